@@ -6,10 +6,12 @@ use std::time::{Duration, Instant};
 
 use futures::future::join_all;
 use knackmesh::{
-    api::{ProfileOrder, Request},
+    api::ProfileOrder,
     home::{Config, Home},
     node::{Node, Running},
 };
+use knackmesh_client::{Client, Connection};
+use knackmesh_node::api::{publication::PublishSummary, wallet::ChangeProfile};
 use knackmesh_protocol::{consent::Present, skill::Level};
 use tokio::sync::watch;
 
@@ -34,8 +36,8 @@ async fn main() {
         let others = nodes.iter().enumerate().filter(|(other, _)| *other != n);
         let watchers: Vec<_> = others.map(|(_, other)| other.summaries.clone()).collect();
         let since = Instant::now();
-        node.handle
-            .ask(Request::Publish {
+        client(node)
+            .call(&PublishSummary {
                 lease_ms: 3_600_000,
                 present: Some(Present::Anyone),
                 proofs: Default::default(),
@@ -69,8 +71,8 @@ async fn start(dir: std::path::PathBuf, bootstrap: Vec<String>) -> Running {
     let node = Node::open(&home).expect("a store");
     let node = node.start(&Config { listen, bootstrap, ..Config::default() }).await.expect("a network");
     let claim = vec![("rust".to_owned(), Level::MAX)];
-    node.handle
-        .ask(Request::Profile(ProfileOrder { terms: None, claim, drop: Vec::new() }))
+    client(&node)
+        .call(&ChangeProfile(ProfileOrder { terms: None, claim, drop: Vec::new() }))
         .await
         .expect("a profile");
     node
@@ -82,4 +84,8 @@ async fn discoverable(mut held: watch::Receiver<usize>, count: usize, since: Ins
         Ok(Ok(_)) => Some(since.elapsed()),
         _ => None,
     }
+}
+
+fn client(node: &Running) -> Client {
+    Client::connected(None, Connection::Node(node.handle.clone()))
 }

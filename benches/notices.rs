@@ -10,9 +10,13 @@ use std::time::{Duration, Instant};
 
 use futures::future::join_all;
 use knackmesh::{
-    api::{Reply, Request},
     home::{Config, Home},
     node::{Node, Running},
+};
+use knackmesh_client::{Client, Connection};
+use knackmesh_node::api::{
+    jobs::{Announce, Unannounce, postings::ListPostings},
+    method::Method,
 };
 use knackmesh_protocol::notice::Announced;
 use serde_json::json;
@@ -41,12 +45,9 @@ async fn main() {
 
     let (mut announced, mut withdrawn) = (Vec::new(), Vec::new());
     for node in nodes.iter().cycle().take(SAMPLES) {
-        announced.push(
-            spread(node, Request::Announce { contents: contents(), lease_ms: 3_600_000 }, &nodes, 2).await,
-        );
+        announced.push(spread(node, Announce { contents: contents(), lease_ms: 3_600_000 }, &nodes, 2).await);
         withdrawn.push(
-            spread(node, Request::Unannounce { names: vec![TITLE.to_owned()], of_roles: None }, &nodes, 0)
-                .await,
+            spread(node, Unannounce { names: vec![TITLE.to_owned()], of_roles: None }, &nodes, 0).await,
         );
     }
     println!("| at all of {NODES} nodes, {SAMPLES} times | p50 | max |\n|---|---|---|");
@@ -73,15 +74,20 @@ fn contents() -> Vec<Announced> {
 }
 
 /// How long after a request to one node all list `count` notices.
-async fn spread(from: &Running, request: Request, nodes: &[Running], count: usize) -> Duration {
+async fn spread(from: &Running, request: impl Method, nodes: &[Running], count: usize) -> Duration {
     let since = Instant::now();
-    from.handle.ask(request).await.expect("the node obeys");
+    client(from).call(&request).await.expect("the node obeys");
     for node in nodes {
-        let list = || node.handle.ask(Request::Notices { skip: 0, most: 10 });
-        while !matches!(list().await, Ok(Reply::Notices(rows)) if rows.len() == count) {
+        let client = client(node);
+        while !matches!(client.call(&ListPostings { skip: 0, most: 10 }).await, Ok(rows) if rows.len() == count)
+        {
             assert!(since.elapsed() < PATIENCE, "a node never learnt of it");
             tokio::time::sleep(Duration::from_millis(2)).await;
         }
     }
     since.elapsed()
+}
+
+fn client(node: &Running) -> Client {
+    Client::connected(None, Connection::Node(node.handle.clone()))
 }

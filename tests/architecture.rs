@@ -172,8 +172,8 @@ const UNIX_TYPES: [&str; 4] = ["UnixListener", "UnixStream", "UnixSocket", "Unix
 
 /// Modules, and the modules and types of this crate that they may not name.
 const UNNAMED: [(&str, &[&str], &[&str]); 3] = [
-    ("cli", &["store", "socket", "service"], &["Request", "Reply", "Answering"]),
-    ("http", &["store", "service"], &["Reply", "Answering"]),
+    ("cli", &["store", "socket", "service"], &["Erased"]),
+    ("http", &["store", "service"], &["Erased"]),
     ("service", &["network", "index", "node"], &[]),
 ];
 
@@ -288,9 +288,7 @@ fn platform_names(sources: &[Source]) -> Vec<String> {
 /// Front ends reach a home through the client alone, and the service has no network.
 fn bypasses(sources: &[Source]) -> Vec<String> {
     let mut broken = Vec::new();
-    // `Keeper` is released with a method that takes a request. The phone app's `Reply` is that of HTTP.
-    let exempt = ["http/keeper.rs", "http/page/app/gate.rs", "http/page/app/mod.rs"];
-    for source in sources.iter().filter(|source| !exempt.contains(&source.file.as_str())) {
+    for source in sources {
         let is_in = |module: &str| source.module.first().is_some_and(|own| own == module);
         let has = |name: &&str| source.tokens.iter().any(|token| token == name);
         let mut named: Vec<&str> = Vec::new();
@@ -508,11 +506,11 @@ fn front_ends_call_the_client_and_the_service_has_no_network() {
 #[test]
 fn a_way_around_the_client_is_caught() {
     let check = |file: &str, text: &str| bypasses(&made_up(&[(file, text)]));
-    caught(check("cli/peers.rs", "use crate::api::Request;"), "`Request`");
+    caught(check("cli/peers.rs", "use crate::api::method::Erased;"), "`Erased`");
     caught(check("http/page/inbox.rs", "use crate::store::Askers;"), "`store`");
     caught(check("service/team.rs", "use crate::network;"), "`network`");
     caught(check("demo.rs", "fn f() { mismatch() }"), "`mismatch`");
-    none(check("client/wallet.rs", "use crate::api::Request; fn f() { mismatch() }"));
+    none(check("client/wallet.rs", "use crate::api::method::Erased; fn f() { mismatch() }"));
 }
 
 #[test]

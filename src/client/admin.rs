@@ -20,9 +20,8 @@ pub use crate::api::admin::outcome::{
 };
 use crate::{
     api::{
-        CheckRow, Code, ConditionReport, DoctorReport, Error, Exit, IndexReport, Reply, Request, State,
-        StatusReport,
-        admin::{GetTrustedTime, Stop, outcome::InitReport},
+        CheckRow, Code, ConditionReport, DoctorReport, Error, Exit, IndexReport, State, StatusReport,
+        admin::{GetCondition, GetMetrics, GetStatus, GetTrustedTime, Stop, outcome::InitReport},
         publication::state::PublicationState,
     },
     clock::now,
@@ -78,7 +77,7 @@ impl Admin<'_> {
     /// # Errors
     /// When the home cannot be opened, or its node does not answer.
     pub async fn status(&self) -> Result<StatusReport, Error> {
-        reply!(self, Request::Status, Reply::Status(status) => *status)
+        self.client.call(&GetStatus {}).await
     }
 
     /// The health of the home and its network connections.
@@ -86,7 +85,7 @@ impl Admin<'_> {
     /// # Errors
     /// As [`Admin::status`].
     pub async fn condition(&self) -> Result<ConditionReport, Error> {
-        reply!(self, Request::Condition, Reply::Condition(report) => *report)
+        self.client.call(&GetCondition {}).await
     }
 
     /// The metrics of the node, as OpenMetrics text.
@@ -94,7 +93,7 @@ impl Admin<'_> {
     /// # Errors
     /// As [`Admin::status`].
     pub async fn metrics(&self) -> Result<String, Error> {
-        reply!(self, Request::Metrics, Reply::Metrics(text) => text)
+        self.client.call(&GetMetrics {}).await
     }
 
     /// Checks the home, the store, the disk, the clock, the running node and its hub, and says what to do about each fault.

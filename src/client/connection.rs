@@ -13,7 +13,7 @@ use tokio::{sync::Mutex, time::Instant};
 
 use crate::{
     api::{
-        Error, Reply, Request,
+        Error,
         method::{Call, Erased},
     },
     home::Home,
@@ -36,7 +36,6 @@ pub enum Connection {
 
 /// [`Direct`] without its type. Otherwise the compiler proves `Send` for all of a node in each future that holds a client.
 pub trait Transport: fmt::Debug + Send + Sync {
-    fn request(&self, request: Request) -> BoxFuture<'_, Result<Reply, Error>>;
     fn call(&self, call: Call) -> BoxFuture<'_, Result<Erased, Error>>;
     fn release(&self) -> BoxFuture<'_, ()>;
 }
@@ -88,19 +87,7 @@ impl Connection {
         all.into_iter().find(holds).map(|direct| Connection::Home(direct))
     }
 
-    /// Boxed, like `call`: every workflow awaits it many times, and would take longer to compile.
-    pub(super) fn request(&self, request: Request) -> BoxFuture<'_, Result<Reply, Error>> {
-        Box::pin(async move {
-            match self {
-                Connection::Node(node) => node.request(request).await,
-                Connection::Socket(path) => {
-                    socket::request(path, &request).await.ok_or_else(socket::stopped)?
-                }
-                Connection::Home(direct) => direct.request(request).await,
-            }
-        })
-    }
-
+    /// Boxed: every workflow awaits it many times, and would take longer to compile.
     pub(super) fn call(&self, call: Call) -> BoxFuture<'_, Result<Erased, Error>> {
         Box::pin(async move {
             call.check_place()?;
@@ -120,23 +107,6 @@ impl Connection {
 }
 
 impl Transport for Direct {
-    fn request(&self, request: Request) -> BoxFuture<'_, Result<Reply, Error>> {
-        Box::pin(async move {
-            let end = Instant::now() + PATIENCE;
-            loop {
-                if let Some(home) = &mut *self.opened.lock().await {
-                    let answer = home.answer(&request).await;
-                    home.notice().into_iter().for_each(self.on_repair);
-                    return answer;
-                }
-                if let Some(answer) = socket::request(&self.home.socket(), &request).await {
-                    return answer;
-                }
-                self.open_or_wait(end).await?;
-            }
-        })
-    }
-
     fn call(&self, mut call: Call) -> BoxFuture<'_, Result<Erased, Error>> {
         Box::pin(async move {
             let end = Instant::now() + PATIENCE;

@@ -27,8 +27,11 @@ pub use crate::api::{
 };
 use crate::{
     api::{
-        Error, InquiryOrder, InquiryReply, InquiryReport, InquiryRow, Reply, Request, RulesReport,
-        inquiry::details::{CloseInquiries, GetCv, GetStandings, SendReply, SendRequests},
+        Error, InquiryReport, InquiryRow, RulesReport,
+        inquiry::{
+            BlockSearcher, ChangeRules, DeclineInquiry, EndInquiry, ListInquiries, ShowInquiry, WriteMessage,
+            details::{CloseInquiries, GetCv, GetStandings, SendReply, SendRequests},
+        },
         trust::witnesses::{GetPresented, GetPublishedBeside},
     },
     verify::{Asker, Question, recheck},
@@ -88,7 +91,7 @@ impl Inquiries<'_> {
     /// # Errors
     /// When a recipient is not among the results, or a field is out of bounds.
     pub async fn send(&self, invite: InviteOrder) -> Result<Vec<InquiryRow>, Error> {
-        self.rows(InquiryOrder::Inquire(InviteOrder { text: normalised(&invite.text), ..invite })).await
+        self.send_job(invite, JobDetails::default()).await
     }
 
     /// The same with the job's place, hours and pay. An empty employer, website or contact is the organisation's.
@@ -96,10 +99,6 @@ impl Inquiries<'_> {
     /// # Errors
     /// When a recipient is not among the results, or a field is out of bounds.
     pub async fn send_job(&self, invite: InviteOrder, job: JobDetails) -> Result<Vec<InquiryRow>, Error> {
-        if job == JobDetails::default() {
-            // A node that was started before an upgrade understands this.
-            return self.send(invite).await;
-        }
         self.client.call(&SendRequests { order: invite, job, summaries: Vec::new() }).await
     }
 
@@ -153,23 +152,9 @@ impl Inquiries<'_> {
     /// When the inquiry is not open, a field is out of bounds, or no published credential proves the skills.
     pub async fn reply(&self, number: u64, reply: Acceptance) -> Result<InquiryReport, Error> {
         reply.check()?;
-        match reply {
-            // A node that was started before an upgrade understands this.
-            Acceptance {
-                name,
-                contact,
-                text,
-                cv: None,
-                share,
-                bare,
-                checked_name: None | Some(false),
-                ..
-            } if name.is_empty() => self.accept(number, Accept { share, bare, contact, text }).await,
-            reply => {
-                self.check_default(number, reply.share.is_empty() && !reply.bare).await?;
-                self.client.call(&SendReply { number, reply }).await
-            }
-        }
+        self.check_default(number, reply.share.is_empty() && !reply.bare).await?;
+        let reply = Acceptance { text: normalised(&reply.text), ..reply };
+        self.client.call(&SendReply { number, reply }).await
     }
 
     /// The CV that came with an acceptance, under a name that is safe to save.
@@ -185,7 +170,7 @@ impl Inquiries<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn list(&self, sent: bool) -> Result<Vec<InquiryRow>, Error> {
-        self.rows(InquiryOrder::List { sent }).await
+        self.client.call(&ListInquiries { sent }).await
     }
 
     /// One inquiry with its messages. It is marked as read, unless `quietly` is set.
@@ -193,7 +178,7 @@ impl Inquiries<'_> {
     /// # Errors
     /// When there is no such inquiry.
     pub async fn show(&self, number: u64, quietly: bool) -> Result<InquiryReport, Error> {
-        self.one(InquiryOrder::Show { number, quietly }).await
+        self.client.call(&ShowInquiry { number, quietly }).await
     }
 
     /// Accepts a received inquiry, and presents credentials to its sender.
@@ -203,7 +188,8 @@ impl Inquiries<'_> {
     pub async fn accept(&self, number: u64, accept: Accept) -> Result<InquiryReport, Error> {
         let Accept { share, bare, contact, text } = accept;
         self.check_default(number, share.is_empty() && !bare).await?;
-        self.one(InquiryOrder::Accept { number, share, bare, contact, text: normalised(&text) }).await
+        let reply = Acceptance { share, bare, contact, text: normalised(&text), ..Acceptance::default() };
+        self.client.call(&SendReply { number, reply }).await
     }
 
     /// A discreet profile, and one whose owner the sender knows from another, shows only credentials that were chosen.
@@ -220,7 +206,7 @@ impl Inquiries<'_> {
     /// # Errors
     /// When the inquiry is not open.
     pub async fn decline(&self, number: u64, reason: Option<&str>) -> Result<InquiryReport, Error> {
-        self.one(InquiryOrder::Decline { number, reason: reason.map(normalised) }).await
+        self.client.call(&DeclineInquiry { number, reason: reason.map(normalised) }).await
     }
 
     /// Writes to the other party of an accepted inquiry.
@@ -228,7 +214,7 @@ impl Inquiries<'_> {
     /// # Errors
     /// When the inquiry is not accepted or was ended, or the text is too long.
     pub async fn write(&self, number: u64, text: &str) -> Result<InquiryReport, Error> {
-        Ok(self.signed(self.one(InquiryOrder::Write { number, text: normalised(text) }).await?).await)
+        Ok(self.signed(self.client.call(&WriteMessage { number, text: normalised(text) }).await?).await)
     }
 
     /// In a workspace, logs who wrote the last message of a conversation.
@@ -248,7 +234,7 @@ impl Inquiries<'_> {
     /// # Errors
     /// When there is no such inquiry, or it cannot be ended.
     pub async fn end(&self, number: u64) -> Result<InquiryReport, Error> {
-        self.one(InquiryOrder::End { number }).await
+        self.client.call(&EndInquiry { number }).await
     }
 
     /// Blocks or unblocks a searcher, who is named by a DID or by the number of an inquiry. Blocking deletes their inquiries.
@@ -256,7 +242,7 @@ impl Inquiries<'_> {
     /// # Errors
     /// When `who` names no searcher.
     pub async fn block(&self, who: &str, blocked: bool) -> Result<RulesReport, Error> {
-        self.rules_after(InquiryOrder::Block { who: who.to_owned(), blocked }).await
+        self.client.call(&BlockSearcher { who: who.to_owned(), blocked }).await
     }
 
     /// Changes who may send inquiries, and returns the rules.
@@ -265,7 +251,7 @@ impl Inquiries<'_> {
     /// When a domain is not valid.
     pub async fn rules(&self, change: Rules) -> Result<RulesReport, Error> {
         let Rules { from, a_day, hide_from, show_to } = change;
-        self.rules_after(InquiryOrder::Rules { from, a_day, hide_from, show_to }).await
+        self.client.call(&ChangeRules { from, a_day, hide_from, show_to }).await
     }
 
     /// Fetches the status lists and keys of the credentials presented for an inquiry, so that [`Inquiries::show`] verifies with them.
@@ -285,17 +271,5 @@ impl Inquiries<'_> {
         // Slow servers must not keep the home locked.
         self.client.release().await;
         Ok(recheck(&texts, &Asker::new(&fetcher, on_fetch)).await)
-    }
-
-    async fn rows(&self, order: InquiryOrder) -> Result<Vec<InquiryRow>, Error> {
-        reply!(self, Request::Inquiries(Box::new(order)), Reply::Inquiries(InquiryReply::Rows(rows)) => rows)
-    }
-
-    async fn one(&self, order: InquiryOrder) -> Result<InquiryReport, Error> {
-        reply!(self, Request::Inquiries(Box::new(order)), Reply::Inquiries(InquiryReply::One(one)) => *one)
-    }
-
-    async fn rules_after(&self, order: InquiryOrder) -> Result<RulesReport, Error> {
-        reply!(self, Request::Inquiries(Box::new(order)), Reply::Inquiries(InquiryReply::Rules(rules)) => rules)
     }
 }

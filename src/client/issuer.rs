@@ -33,12 +33,17 @@ pub use self::{
     badge::{is_token, printed},
     folder::MANIFEST,
 };
-use super::{Client, mismatch};
+use super::Client;
 use crate::api::{
-    AttestOrder, Error, IssueOrder, Issued, IssuedPage, PresentOrder, PublishedList, Reply, Request,
-    SignOrder, StatusListRow, StatusOrder,
-    issuer::batch::{CheckBadges, Rejection},
+    AttestOrder, Error, IssueOrder, Issued, IssuedPage, PresentOrder, PublishedList, SignOrder,
+    StatusListRow, StatusOrder,
+    issuer::{
+        AttestPromise, IssueCredential, IssueMany, ListIssued, SetStatus, SignDocument, SignStatusList,
+        SignStatusLists,
+        batch::{CheckBadges, Rejection},
+    },
     openid4vci::ListTokenStatusLists,
+    wallet::SignPresentation,
 };
 pub use crate::{
     api::issuer::{
@@ -80,7 +85,7 @@ impl Issuer<'_> {
     #[doc(hidden)]
     pub async fn sign_badge(&self, order: IssueOrder) -> Result<String, Error> {
         self.find_site(order.status).await?;
-        let text = reply!(self, Request::Issue(Box::new(order)), Reply::Issued(text) => text);
+        let text = self.client.call(&IssueCredential(order)).await;
         self.client.shares().deliver().await;
         text
     }
@@ -88,13 +93,13 @@ impl Issuer<'_> {
     /// Signs any document of the data model, and returns its text.
     #[doc(hidden)]
     pub async fn sign(&self, order: SignOrder) -> Result<String, Error> {
-        reply!(self, Request::Sign(order), Reply::Issued(text) => text)
+        self.client.call(&SignDocument(order)).await
     }
 
     /// One page of the register.
     #[doc(hidden)]
     pub async fn issued_page(&self, from: u64) -> Result<IssuedPage, Error> {
-        reply!(self, Request::Issued { from }, Reply::IssuedList(page) => page)
+        self.client.call(&ListIssued { from }).await
     }
 
     /// Every status list, signed now.
@@ -104,26 +109,25 @@ impl Issuer<'_> {
         format: Format,
         published: Vec<PublishedList>,
     ) -> Result<Vec<StatusListRow>, Error> {
-        let lists =
-            reply!(self, Request::StatusLists { format, published }, Reply::StatusLists(lists) => lists)?;
+        let lists = self.client.call(&SignStatusLists { format, published }).await?;
         Ok([lists, self.client.call(&ListTokenStatusLists {}).await?].concat())
     }
 
     /// One status list, signed now.
     #[doc(hidden)]
     pub async fn status_list(&self, name: String, format: Format) -> Result<String, Error> {
-        reply!(self, Request::StatusList { name, format }, Reply::StatusList(text) => text)
+        self.client.call(&SignStatusList { name, format }).await
     }
 
     /// Signs a presentation that somebody else put together, and returns its text.
     #[doc(hidden)]
     pub async fn sign_presentation(&self, order: PresentOrder) -> Result<String, Error> {
-        reply!(self, Request::Present(order), Reply::Presented(text) => text)
+        self.client.call(&SignPresentation(order)).await
     }
 
     /// The assessor's verdict on an escrowed credential. Returns the key that opens it, if it was earned.
     pub async fn attest(&self, promise: String, passed: bool) -> Result<Option<String>, Error> {
-        reply!(self, Request::Attest(AttestOrder { promise, passed }), Reply::Attested(key) => key)
+        self.client.call(&AttestPromise(AttestOrder { promise, passed })).await
     }
 
     /// Issues, or with `dry` only checks, and returns a result for each order.
@@ -132,17 +136,12 @@ impl Issuer<'_> {
         orders: Vec<IssueOrder>,
         dry: bool,
     ) -> Result<Vec<Result<Issued, Error>>, Error> {
-        let asked = orders.len();
         self.find_site(orders.iter().all(|order| order.status)).await?;
-        match self.client.request(Request::IssueMany { orders, dry }).await? {
-            Reply::IssuedMany(all) if all.len() == asked => {
-                if !dry {
-                    self.client.shares().deliver().await;
-                }
-                Ok(all)
-            }
-            _ => Err(mismatch()),
+        let all = self.client.call(&IssueMany { orders, dry }).await?;
+        if !dry {
+            self.client.shares().deliver().await;
         }
+        Ok(all)
     }
 
     /// Checks each order, and issues nothing.
@@ -161,6 +160,6 @@ impl Issuer<'_> {
     }
 
     async fn set_status(&self, order: StatusOrder) -> Result<StatusChange, Error> {
-        reply!(self, Request::SetStatus(order), Reply::StatusSet { changed, row, list } => StatusChange { changed, row: *row, list })
+        self.client.call(&SetStatus(order)).await
     }
 }

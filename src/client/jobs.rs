@@ -40,8 +40,8 @@ pub use crate::readers::{
 };
 use crate::{
     api::{
-        Code, Error, Exit, Reply, Request,
-        jobs::{postings::ListPostings, selection::PAGE},
+        Code, Error, Exit,
+        jobs::{Announce, Unannounce, postings::ListPostings, selection::PAGE},
     },
     readers::{advert::Reading, job_file},
 };
@@ -73,7 +73,8 @@ impl Jobs<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn postings(&self, skip: usize, most: usize) -> Result<Vec<NoticeRow>, Error> {
-        reply!(self, Request::Notices { skip, most }, Reply::Notices(rows) => rows)
+        let listings = self.client.call(&ListPostings { skip, most }).await?;
+        Ok(listings.into_iter().map(|listing| listing.row).collect())
     }
 
     /// All postings that the home knows, with its trust list.
@@ -104,10 +105,7 @@ impl Jobs<'_> {
     /// # Errors
     /// When a posting is incomplete, or the lease or the number of postings exceeds its limit.
     pub async fn post(&self, contents: Vec<Announced>, lease_ms: u64) -> Result<Posted, Error> {
-        let posted = async {
-            reply!(self, Request::Announce { contents, lease_ms }, Reply::Announced { notices, announced } => Posted { notices, announced })
-        };
-        self.delivered(posted.await).await
+        self.delivered(self.client.call(&Announce { contents, lease_ms }).await).await
     }
 
     /// Posts one job.
@@ -143,10 +141,9 @@ impl Jobs<'_> {
         names: Vec<String>,
         of_roles: Option<bool>,
     ) -> Result<Vec<NoticeRow>, Error> {
-        let ended =
-            async { reply!(self, Request::Unannounce { names, of_roles }, Reply::Notices(ended) => ended) };
+        let ended = self.client.call(&Unannounce { names, of_roles }).await;
         // An unknown name is the only usage error of this request.
-        self.delivered(ended.await)
+        self.delivered(ended)
             .await
             .map_err(|e| if e.code == Exit::Usage.into() { e.with_code(Code::POSTING_NOT_FOUND) } else { e })
     }

@@ -6,16 +6,6 @@
 
 #![allow(missing_docs, reason = "only the re-exported items need them")]
 
-/// Sends a request, and takes its result from the reply that belongs to it.
-macro_rules! reply {
-    ($feature:expr, $request:expr, $($reply:pat => $output:expr),+ $(,)?) => {
-        match $feature.client.request($request).await? {
-            $($reply => Ok($output),)+
-            _ => Err($crate::mismatch()),
-        }
-    };
-}
-
 pub mod admin;
 #[doc(hidden)]
 pub mod association;
@@ -77,7 +67,7 @@ use knackmesh_protocol::{
 pub use self::connection::{Connection, PATIENCE};
 use crate::{
     api::{
-        Code, Error, Exit, Reply, Request,
+        Code, Error, Exit,
         admin::SendExtension,
         method::{Call, Method},
     },
@@ -273,11 +263,7 @@ impl Client {
     }
 
     #[doc(hidden)]
-    pub async fn request(&self, request: Request) -> Result<Reply, Error> {
-        self.connection.request(request).await
-    }
-
-    pub(crate) async fn call<M: Method>(&self, params: &M) -> Result<M::Output, Error> {
+    pub async fn call<M: Method>(&self, params: &M) -> Result<M::Output, Error> {
         self.connection.call(Call::of(params.clone())).await?.take()
     }
 

@@ -22,13 +22,16 @@ pub use crate::api::{
     publication::report::{ErasureReport, PublishReport, RecordCheck, WithdrawReport},
 };
 use crate::api::{
-    Code, Error, Exit, PlacementRow, PreviewReport, Reply, Request,
+    Code, Error, Exit, PlacementRow, PreviewReport,
     hub::{
         membership::{ListMemberships, Membership},
         series::{HubReceipt, publishing_hubs},
     },
-    publication::proofs::{ChooseIssuers, Issuers, PreviewProofs},
-    publication::state::{GetPublication, Obstacle, PublicationState},
+    publication::{
+        PublishSummary, WithdrawSummary,
+        proofs::{ChooseIssuers, Issuers, PreviewProofs},
+        state::{GetPublication, Obstacle, PublicationState},
+    },
 };
 
 /// How long nodes that keep the summary are waited for. It is published all the same, and placed while the node runs.
@@ -93,11 +96,7 @@ impl Publication<'_> {
     /// # Errors
     /// When there is nothing to publish, or a chosen claim does not exist.
     pub async fn preview(&self, publish: Publish) -> Result<PreviewReport, Error> {
-        if publish.proofs_from.is_some() {
-            return Ok(self.preview_with_offers(publish).await?.preview);
-        }
-        let Publish { present, proofs, claims, .. } = publish;
-        reply!(self, Request::Preview { present, proofs, claims }, Reply::Preview(preview) => *preview)
+        Ok(self.preview_with_offers(publish).await?.preview)
     }
 
     /// The same, and the issuers whose credentials it can prove.
@@ -203,30 +202,7 @@ impl Publication<'_> {
         if let Some(named) = proofs_from {
             self.client.call(&ChooseIssuers { named }).await?;
         }
-        reply!(
-            self,
-            Request::Publish { lease_ms, present, proofs, claims },
-            Reply::Published {
-                view, until, peers, claims, present, bytes, announced, proofs, linked, left_out, clock,
-            } => PublishReport {
-                view,
-                published_until: until,
-                present,
-                claims,
-                bytes,
-                peers,
-                announced,
-                proofs,
-                linked,
-                left_out,
-                placement: None,
-                clock,
-                hubs: Vec::new(),
-                ends_with: None,
-                expiring: Vec::new(),
-                begins: None,
-            }
-        )
+        self.client.call(&PublishSummary { lease_ms, present, proofs, claims }).await
     }
 
     /// How well the summary is placed when that is done, or has taken long enough.
@@ -249,12 +225,12 @@ impl Publication<'_> {
     /// When the withdrawal can be neither saved nor delivered. Nodes that refuse it are counted in the report.
     /// [`Code::WITHDRAWAL_UNCONFIRMED`] when no hub of a member has confirmed it; a running node keeps trying.
     pub async fn withdraw(&self) -> Result<WithdrawReport, Error> {
-        let mut report = self.sign_withdrawal().await?;
+        let mut report = self.client.call(&WithdrawSummary {}).await?;
         let hubs = self.client.hub();
         let mut delivery = hubs.deliver_series().await?;
         // A hub announces what another copy of this home signed above the ceiling, which is known now.
         if delivery.duties.is_published_elsewhere {
-            self.sign_withdrawal().await?;
+            self.client.call(&WithdrawSummary {}).await?;
             delivery = hubs.deliver_series().await?;
         }
         report.hubs = delivery.of_withdrawal();
@@ -264,16 +240,6 @@ impl Publication<'_> {
             return Err(unconfirmed(&report.hubs, delivery.duties.is_unsaved));
         }
         Ok(report)
-    }
-
-    async fn sign_withdrawal(&self) -> Result<WithdrawReport, Error> {
-        reply!(
-            self,
-            Request::Withdraw,
-            Reply::Withdrawn { was_published, asked, acknowledged, refused, announced } => {
-                WithdrawReport { was_published, asked, acknowledged, refused, announced, hubs: Vec::new(), recalled: None }
-            }
-        )
     }
 
     /// Withdraws, and asks every recipient of a presentation to erase it.

@@ -20,9 +20,9 @@ pub use crate::api::search::{
 };
 use crate::{
     api::{
-        Error, QueryOrder, RecordReport, Reply, Request,
+        Error, QueryOrder, RecordReport,
         hub::search::Subject,
-        search::{candidate::RunSearch, feedback::GiveFeedback},
+        search::{ExplainRank, LookUpRecord, candidate::RunSearch, feedback::GiveFeedback},
     },
     node::read_query,
     taxonomies,
@@ -168,7 +168,7 @@ impl Search<'_> {
     /// # Errors
     /// When there was no query, or it has no such rank.
     pub async fn why(&self, rank: usize) -> Result<WhyReport, Error> {
-        reply!(self, Request::Why { rank }, Reply::Why { query, result } => WhyReport { query, result: *result })
+        self.client.call(&ExplainRank { rank }).await
     }
 
     /// Re-sorts the results of the last query by their resemblance to those that the searcher likes and dislikes.
@@ -186,6 +186,6 @@ impl Search<'_> {
     /// # Errors
     /// When no node runs, or the DID is not a pseudonym.
     pub async fn lookup(&self, view: Did) -> Result<RecordReport, Error> {
-        reply!(self, Request::Lookup { view }, Reply::Record(record) => *record)
+        self.client.call(&LookUpRecord { view }).await
     }
 }

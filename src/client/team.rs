@@ -16,8 +16,12 @@ pub use crate::api::team::{
 };
 use crate::{
     api::{
-        Code, ContractOrder, ContractReply, Error, Exit, NotAnInvitation, Position, Reply, Request,
-        team::{AgreeToResult, GetCompletion, GetStaffing, HasContracts, Staffing, StateResult},
+        Code, Error, Exit, NotAnInvitation, Position,
+        team::{
+            AgreeToFinish, AgreeToResult, AssignSeats, FinishContract, FollowContract, ForgetContract,
+            GetCompletion, GetContract, GetStaffing, HasContracts, JoinContract, ListContractCredentials,
+            ListContracts, ProposeContract, Staffing, StateResult,
+        },
     },
     clock::now,
 };
@@ -50,7 +54,7 @@ impl Team<'_> {
     /// # Errors
     /// When the proposal is invalid or has ended.
     pub async fn propose(&self, proposal: Proposal) -> Result<ContractReport, Error> {
-        self.step(ContractOrder::New(proposal)).await
+        self.client.call(&ProposeContract(proposal)).await?.ok_or_else(pending)
     }
 
     /// Signs a contract that is written in TOML or JSON. Issuers may be named as on the trust list. `on_note` is told of pages that
@@ -86,7 +90,7 @@ impl Team<'_> {
     /// # Errors
     /// When the home cannot be written.
     pub async fn follow(&self, invitation: Invitation) -> Result<(), Error> {
-        reply!(self, request(ContractOrder::Follow(invitation)), Reply::Contract(_) => ())
+        self.client.call(&FollowContract(invitation)).await
     }
 
     /// Like [`Team::status`], but follows an invitation and waits for its contract. `on_wait` is called when the wait begins.
@@ -119,7 +123,7 @@ impl Team<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn list(&self) -> Result<Vec<ContractRow>, Error> {
-        reply!(self, request(ContractOrder::List), Reply::Contract(ContractReply::Rows(rows)) => rows)
+        self.client.call(&ListContracts {}).await
     }
 
     /// The state of a contract; `None` while it is followed and has not arrived.
@@ -127,7 +131,7 @@ impl Team<'_> {
     /// # Errors
     /// [`Code::CONTRACT_NOT_FOUND`], or when the name is ambiguous.
     pub async fn get(&self, contract: &str) -> Result<Option<ContractReport>, Error> {
-        self.report(ContractOrder::Show { contract: contract.to_owned() }).await
+        self.client.call(&GetContract { contract: contract.to_owned() }).await
     }
 
     /// The state of a contract that has arrived.
@@ -143,8 +147,7 @@ impl Team<'_> {
     /// # Errors
     /// As for [`Team::get`].
     pub async fn credentials(&self, contract: &str) -> Result<Vec<String>, Error> {
-        let order = ContractOrder::Shown { contract: contract.to_owned() };
-        reply!(self, request(order), Reply::Contract(ContractReply::Shown(texts)) => texts)
+        self.client.call(&ListContractCredentials { contract: contract.to_owned() }).await
     }
 
     /// Applies for a seat, by name or number. This discloses the DID and the credentials that the seat needs to the team.
@@ -153,7 +156,10 @@ impl Team<'_> {
     /// [`Code::SEAT_UNPROVEN`], or when the contract is over.
     pub async fn join(&self, contract: &str, seat: &str) -> Result<ContractReport, Error> {
         self.refresh_own().await?;
-        self.step(ContractOrder::Join { contract: contract.to_owned(), seat: seat.to_owned() }).await
+        self.client
+            .call(&JoinContract { contract: contract.to_owned(), seat: seat.to_owned() })
+            .await?
+            .ok_or_else(pending)
     }
 
     /// Gives each seat to an applicant, or frees it. With no seat named, every free seat goes to an applicant who fits.
@@ -166,7 +172,7 @@ impl Team<'_> {
         seats: Vec<(String, Option<Did>)>,
     ) -> Result<ContractReport, Error> {
         self.refresh_seats().await?;
-        self.step(ContractOrder::Assign { contract: contract.to_owned(), seats }).await
+        self.client.call(&AssignSeats { contract: contract.to_owned(), seats }).await?.ok_or_else(pending)
     }
 
     /// States, as the sponsor, that the work is done.
@@ -175,7 +181,7 @@ impl Team<'_> {
     /// When the owner is not the sponsor, or the contract is not active.
     pub async fn finish(&self, contract: &str) -> Result<ContractReport, Error> {
         self.prepare_awards(contract).await?;
-        self.step(ContractOrder::Finish { contract: contract.to_owned() }).await
+        self.client.call(&FinishContract { contract: contract.to_owned() }).await?.ok_or_else(pending)
     }
 
     /// Like [`Team::finish`], and states how it went. That replaces an earlier result until the members have agreed to one. Members
@@ -219,7 +225,7 @@ impl Team<'_> {
     /// # Errors
     /// When the sponsor has not finished, or the owner has no seat. A stated result takes [`Team::agree_to`].
     pub async fn agree(&self, contract: &str) -> Result<ContractReport, Error> {
-        self.step(ContractOrder::Agree { contract: contract.to_owned() }).await
+        self.client.call(&AgreeToFinish { contract: contract.to_owned() }).await?.ok_or_else(pending)
     }
 
     /// Deletes a contract and what others presented for it. Awards stay in the wallet.
@@ -227,7 +233,7 @@ impl Team<'_> {
     /// # Errors
     /// As for [`Team::get`].
     pub async fn forget(&self, contract: &str) -> Result<(), Error> {
-        reply!(self, request(ContractOrder::Forget { contract: contract.to_owned() }), Reply::Contract(_) => ())
+        self.client.call(&ForgetContract { contract: contract.to_owned() }).await
     }
 
     /// The seats of a contract that has arrived, and the pseudonyms of its applicants.
@@ -264,19 +270,6 @@ impl Team<'_> {
         }
         Ok(all)
     }
-
-    async fn step(&self, order: ContractOrder) -> Result<ContractReport, Error> {
-        self.report(order).await?.ok_or_else(pending)
-    }
-
-    async fn report(&self, order: ContractOrder) -> Result<Option<ContractReport>, Error> {
-        reply!(
-            self,
-            request(order),
-            Reply::Contract(ContractReply::One(report)) => Some(*report),
-            Reply::Contract(ContractReply::Awaited) => None,
-        )
-    }
 }
 
 /// Parses `ID@PEER`.
@@ -295,10 +288,6 @@ pub fn invitation_as_written(text: &str) -> Option<&str> {
     let is_one = |word: &&str| word.parse::<Invitation>().is_ok();
     let mut words = text.split(|c: char| !c.is_ascii_alphanumeric() && !"@/".contains(c));
     words.find_map(|word| Some(word).filter(is_one).or_else(|| word.split('/').find(is_one)))
-}
-
-fn request(order: ContractOrder) -> Request {
-    Request::Contract(Box::new(order))
 }
 
 fn pending() -> Error {

@@ -19,7 +19,10 @@ use super::{Client, mismatch};
 pub use crate::api::tlog::outcome::{
     CheckReport, CosignReport, DisavowReport, ExportReport, PublishReport, RecoverReport, StartReport,
 };
-use crate::api::{Error, Exit, LogOrder, LogReply, LogState, Reply, Request};
+use crate::api::{
+    Error, Exit, LogState,
+    tlog::{AnswerLog, CheckLog, GetLogState, StartLog, WitnessLog},
+};
 
 /// The issuer's transparency log, and witnessing the logs of others.
 ///
@@ -88,10 +91,7 @@ impl Tlog<'_> {
         let policy = Policy::any_of(quorum.unwrap_or(cosigners.len() / 2 + 1), &cosigners).map_err(|e| {
             Error::new(Exit::Usage, e.to_string(), "name each witness once, and a quorum that they can reach")
         })?;
-        match self.ask(LogOrder::Start { name, policy: policy.to_string(), after }).await? {
-            LogReply::Started { key, recovery_words } => Ok(StartReport { log: key, recovery_words }),
-            _ => Err(mismatch()),
-        }
+        self.client.call(&StartLog { name, policy: policy.to_string(), after }).await
     }
 
     /// Audits the log against the home's records, and asks the witnesses whether they know of a newer checkpoint.
@@ -99,10 +99,8 @@ impl Tlog<'_> {
     /// # Errors
     /// When the home has no log. Findings are in the report.
     pub async fn check(&self, progress: impl Fn(Progress) + Sync) -> Result<CheckReport, Error> {
-        let LogReply::Checked { mut wrong, unrecorded } = self.ask(LogOrder::Check).await? else {
-            return Err(mismatch());
-        };
-        let state = self.state(LogOrder::State).await?;
+        let (mut wrong, unrecorded) = self.client.call(&CheckLog {}).await?;
+        let state = self.client.call(&GetLogState {}).await?;
         let (last, entries) = (signed(&state)?, Entries::own(self, state.size).await?);
         let cosigners = Cosigners::new(self.client.home()?, &state)?;
         let heard = cosigners.ask(&last, last.state().size, &entries.tree, &progress).await;
@@ -128,8 +126,8 @@ impl Tlog<'_> {
         name: Option<String>,
         copy: bool,
     ) -> Result<CosignReport, Error> {
-        let order = LogOrder::Cosign { log: log.map(ToString::to_string), name, copy };
-        let LogReply::Cosigns { cosigner, node } = self.ask(order).await? else { return Err(mismatch()) };
+        let (cosigner, node) =
+            self.client.call(&WitnessLog { log: log.map(ToString::to_string), name, copy }).await?;
         Ok(CosignReport {
             log: log.map(|log| log.name().to_owned()),
             at_node: format!("{cosigner}@{node}"),
@@ -140,19 +138,7 @@ impl Tlog<'_> {
     /// Answers the call of a log, as its witness.
     #[doc(hidden)]
     pub async fn answer(&self, call: Call) -> Result<Answer, Error> {
-        self.answered(LogOrder::Answer(call)).await
-    }
-
-    async fn answered(&self, order: LogOrder) -> Result<Answer, Error> {
-        reply!(self, Request::Log(order), Reply::Log(LogReply::Answered(answer)) => answer)
-    }
-
-    async fn state(&self, order: LogOrder) -> Result<LogState, Error> {
-        reply!(self, Request::Log(order), Reply::Log(LogReply::State(state)) => *state)
-    }
-
-    async fn ask(&self, order: LogOrder) -> Result<LogReply, Error> {
-        reply!(self, Request::Log(order), Reply::Log(reply) => reply)
+        self.client.call(&AnswerLog(call)).await
     }
 }
 

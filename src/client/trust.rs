@@ -26,8 +26,11 @@ use super::{
 pub use crate::api::verification::bundle::{Examined, VerifyReport};
 use crate::{
     api::{
-        Error, Exit, FollowOrder, FollowReport, Reply, Request, TrustOrder, TrustReport,
-        trust::witnesses::{WitnessPolicy, Witnesses},
+        Error, Exit, FollowOrder, FollowReport, TrustReport,
+        trust::{
+            AddTrusted, ExportTrusted, FollowList, ListTrusted, RemoveTrusted, UnfollowList,
+            witnesses::{WitnessPolicy, Witnesses},
+        },
     },
     verify::{Asker, Question, Wanted},
 };
@@ -79,7 +82,7 @@ impl Trust<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn list(&self) -> Result<TrustReport, Error> {
-        self.change(TrustOrder::List).await
+        self.client.call(&ListTrusted {}).await
     }
 
     /// Adds an issuer or changes its entry, and returns the list.
@@ -88,7 +91,7 @@ impl Trust<'_> {
     /// When a skill is unknown, or the list is full.
     pub async fn add(&self, issuer: Did, entry: Entry) -> Result<TrustReport, Error> {
         let Entry { name, skills, distrusted } = entry;
-        self.change(TrustOrder::Add { issuer, name, distrusted, skills }).await
+        self.client.call(&AddTrusted { issuer, name, distrusted, skills }).await
     }
 
     /// Removes the owner's entry on an issuer, and returns the list.
@@ -96,7 +99,7 @@ impl Trust<'_> {
     /// # Errors
     /// When there is no such entry.
     pub async fn remove(&self, issuer: Did) -> Result<TrustReport, Error> {
-        self.change(TrustOrder::Remove { issuer }).await
+        self.client.call(&RemoveTrusted { issuer }).await
     }
 
     /// Follows a list that somebody signed. [`FollowReport::followed`] says whether it is followed now.
@@ -112,7 +115,7 @@ impl Trust<'_> {
     /// # Errors
     /// When that list is not followed.
     pub async fn unfollow(&self, signer: Did) -> Result<TrustReport, Error> {
-        self.change(TrustOrder::Unfollow { keeper: signer }).await
+        self.client.call(&UnfollowList { keeper: signer }).await
     }
 
     #[doc(hidden)]
@@ -138,7 +141,7 @@ impl Trust<'_> {
         }
         source::fetch(&opened.text, STATUS_AGE_DEFAULT_MS, &asker).await?;
         let order = FollowOrder { text: opened.text, from: options.from, dry: options.dry_run };
-        reply!(self, Request::Trust(TrustOrder::Follow(order)), Reply::TrustFollowed(report) => *report)
+        self.client.call(&FollowList(order)).await
     }
 
     /// Signs the owner's entries as a list that others can follow.
@@ -148,8 +151,7 @@ impl Trust<'_> {
         format: Format,
         valid_for_ms: u64,
     ) -> Result<String, Error> {
-        let order = TrustOrder::Export { name, format, valid_for_ms };
-        reply!(self, Request::Trust(order), Reply::Issued(text) => text)
+        self.client.call(&ExportTrusted { name, format, valid_for_ms }).await
     }
 
     /// The stored witness policy.
@@ -182,9 +184,5 @@ impl Trust<'_> {
     /// Removes the witness policy.
     pub async fn clear_witness_policy(&self) -> Result<Option<WitnessPolicy>, Error> {
         self.client.call(&Witnesses::Set(None)).await
-    }
-
-    async fn change(&self, order: TrustOrder) -> Result<TrustReport, Error> {
-        reply!(self, Request::Trust(order), Reply::Trust(report) => report)
     }
 }

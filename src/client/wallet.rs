@@ -30,9 +30,13 @@ pub use crate::api::wallet::import::{
 pub use crate::api::wallet::paper::PaperCertificate;
 use crate::api::{
     Code, CredentialRow, DisclosedCredential, DisclosedRow, Error, Exit, ImportOrder, ImportedRow,
-    ProfileOrder, ProfileReport, Reply, Request, ShowOrder, ShownRow,
-    wallet::paper::{DeclarePapers, PaperRow},
-    wallet::report::GetCredentialText,
+    ProfileOrder, ProfileReport, ShowOrder, ShownRow,
+    wallet::{
+        ChangeProfile, CreateSingleUseKeys, ForgetCredentials, ImportCredential, ListCredentialTexts,
+        ListCredentials, ListDisclosures, ShowCredentials,
+        paper::{DeclarePapers, PaperRow},
+        report::GetCredentialText,
+    },
 };
 
 /// Credentials that are asked for at once: an answer has room for them, and the node does other things in between.
@@ -95,7 +99,7 @@ impl Wallet<'_> {
     /// # Errors
     /// [`Code::CREDENTIAL_NOT_IN_WALLET`] unless each names exactly one credential; then none is removed.
     pub async fn forget(&self, ids: Vec<String>) -> Result<Vec<DisclosedCredential>, Error> {
-        reply!(self, Request::Forget { names: ids }, Reply::Forgotten(rows) => rows)
+        self.client.call(&ForgetCredentials { names: ids }).await
     }
 
     /// Makes new single-use keys, for an issuer to bind copies of a credential to.
@@ -103,7 +107,7 @@ impl Wallet<'_> {
     /// # Errors
     /// When the home has no room for so many.
     pub async fn single_use_keys(&self, count: u32) -> Result<Vec<Did>, Error> {
-        reply!(self, Request::SingleUseKeys { count }, Reply::SingleUseKeys(dids) => dids)
+        self.client.call(&CreateSingleUseKeys { count }).await
     }
 
     /// Asks the issuers of all stored credentials for their current status.
@@ -145,7 +149,7 @@ impl Wallet<'_> {
     /// Stores one credential.
     #[doc(hidden)]
     pub async fn store(&self, order: ImportOrder) -> Result<ImportedRow, Error> {
-        reply!(self, Request::Import(order), Reply::Imported(row) => *row)
+        self.client.call(&ImportCredential(order)).await
     }
 
     /// Changes the profile, and returns it. The default order changes nothing.
@@ -153,7 +157,7 @@ impl Wallet<'_> {
     /// # Errors
     /// When a skill is unknown, or the profile has no room for a claim.
     pub async fn profile(&self, order: ProfileOrder) -> Result<ProfileReport, Error> {
-        reply!(self, Request::Profile(order), Reply::Profile(profile) => profile)
+        self.client.call(&ChangeProfile(order)).await
     }
 
     /// Adds certificates on paper to the profile as self-declared claims, and lists all that it has.
@@ -163,7 +167,7 @@ impl Wallet<'_> {
 
     /// Presents credentials to a verifier, and records that. Also returns those that were left out, each with the reason.
     pub async fn show(&self, order: ShowOrder) -> Result<(Vec<ShownRow>, Vec<String>), Error> {
-        reply!(self, Request::Show(order), Reply::Shown { rows, left_out } => (rows, left_out))
+        self.client.call(&ShowCredentials(order)).await
     }
 
     /// One page of the stored credentials, or those with these ids.
@@ -174,13 +178,13 @@ impl Wallet<'_> {
         skip: usize,
         most: Option<usize>,
     ) -> Result<Vec<CredentialRow>, Error> {
-        reply!(self, Request::Credentials { names, skip, most }, Reply::Credentials(rows) => rows)
+        self.client.call(&ListCredentials { names, skip, most }).await
     }
 
     /// One page of their texts.
     #[doc(hidden)]
     pub async fn texts_page(&self, skip: usize, most: Option<usize>) -> Result<Vec<String>, Error> {
-        reply!(self, Request::Texts { skip, most }, Reply::Texts(texts) => texts)
+        self.client.call(&ListCredentialTexts { skip, most }).await
     }
 
     /// The newest records of presentations.
@@ -188,6 +192,6 @@ impl Wallet<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn disclosures(&self, newest: usize) -> Result<Vec<DisclosedRow>, Error> {
-        reply!(self, Request::Disclosures { newest }, Reply::Disclosures(rows) => rows)
+        self.client.call(&ListDisclosures { newest }).await
     }
 }

@@ -19,7 +19,7 @@ use knackmesh_protocol::{
 };
 
 pub use self::maps::{CourseRow, LackingRow, MapReport, MapRow, SkillRow, Staff, WhatIfReport};
-use self::maps::{Planned, map_in, map_of};
+use self::maps::{Planned, map_in};
 use super::{
     Client,
     jobs::{Comparable, Input},
@@ -27,8 +27,11 @@ use super::{
 pub use crate::api::workforce::{JoinedReport, SurveyCode, SurveyReport};
 use crate::{
     api::{
-        Code, Error, Reply, Request, SurveyOrder, SurveyReply,
-        workforce::{FollowSurvey, HasJoinedSurveys, RefreshSurveys},
+        Code, Error,
+        workforce::{
+            BuildMap, FollowSurvey, GetMap, HasJoinedSurveys, JoinSurvey, LeaveSurvey, OpenSurvey,
+            RefreshSurveys,
+        },
     },
     readers::job_file::usual_level,
 };
@@ -75,7 +78,7 @@ impl Workforce<'_> {
     /// # Errors
     /// When `k` is not allowed.
     pub async fn survey(&self, organisation: Did, k: Option<u32>) -> Result<SurveyReport, Error> {
-        reply!(self, request(SurveyOrder::Open { organisation, k }), Reply::Survey(SurveyReply::Open(report)) => report)
+        self.client.call(&OpenSurvey { organisation, k }).await
     }
 
     /// Consents to being counted, without the skills in `leave_out`.
@@ -88,7 +91,7 @@ impl Workforce<'_> {
         lease_ms: u64,
         leave_out: Vec<String>,
     ) -> Result<JoinedReport, Error> {
-        self.membership(SurveyOrder::Join { survey, lease_ms, leave_out, dry: false }).await
+        self.client.call(&JoinSurvey { survey, lease_ms, leave_out, dry: false }).await
     }
 
     /// As [`Workforce::join`]. While the consent lasts, [`Client::upkeep`] also sends the surveyor what the owner learns.
@@ -127,7 +130,7 @@ impl Workforce<'_> {
         lease_ms: u64,
         leave_out: Vec<String>,
     ) -> Result<JoinedReport, Error> {
-        self.membership(SurveyOrder::Join { survey, lease_ms, leave_out, dry: true }).await
+        self.client.call(&JoinSurvey { survey, lease_ms, leave_out, dry: true }).await
     }
 
     /// Withdraws that consent.
@@ -135,7 +138,7 @@ impl Workforce<'_> {
     /// # Errors
     /// When the owner is not counted for the organisation.
     pub async fn leave(&self, organisation: Option<Did>) -> Result<JoinedReport, Error> {
-        self.membership(SurveyOrder::Leave { organisation }).await
+        self.client.call(&LeaveSurvey { organisation }).await
     }
 
     /// Counts, and signs a new map.
@@ -143,7 +146,7 @@ impl Workforce<'_> {
     /// # Errors
     /// When too few people consent, or too few have joined, left or changed their skills since the last map.
     pub async fn build(&self, organisation: Option<Did>) -> Result<Signed<Map>, Error> {
-        self.signed(SurveyOrder::Build { organisation }).await
+        self.client.call(&BuildMap { organisation }).await
     }
 
     /// The last map that the home signed.
@@ -151,7 +154,7 @@ impl Workforce<'_> {
     /// # Errors
     /// When there is none.
     pub async fn map(&self, organisation: Option<Did>) -> Result<Signed<Map>, Error> {
-        self.signed(SurveyOrder::Map { organisation }).await
+        self.client.call(&GetMap { organisation }).await
     }
 
     /// Reads an exported map and verifies its signature.
@@ -178,16 +181,4 @@ impl Workforce<'_> {
         let courses = options.courses.map_or_else(|| Comparable::new(Vec::new(), None), Ok)?;
         Ok(WhatIfReport::new(maps, options.level, &planned, &courses.offers, courses.free(), vocabulary))
     }
-
-    async fn membership(&self, order: SurveyOrder) -> Result<JoinedReport, Error> {
-        reply!(self, request(order), Reply::Survey(SurveyReply::Joined(report)) => report)
-    }
-
-    async fn signed(&self, order: SurveyOrder) -> Result<Signed<Map>, Error> {
-        reply!(self, request(order), Reply::Survey(SurveyReply::Map(digits)) => map_of(&digits)?)
-    }
-}
-
-fn request(order: SurveyOrder) -> Request {
-    Request::Survey(Box::new(order))
 }

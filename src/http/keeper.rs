@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use knackmesh_protocol::credential::TrustList;
 
 use crate::{
-    api::{Error, Reply, Request},
+    api::Error,
     client::{Client, Connection},
     home::Home,
     socket::Handle,
@@ -21,18 +21,10 @@ pub enum Keeper {
 }
 
 impl Keeper {
-    /// Asks the node and waits.
-    ///
-    /// # Errors
-    /// What the node refuses, or that it has stopped.
-    pub async fn ask(&self, request: Request) -> Result<Reply, Error> {
-        Ok(self.client(None).request(request).await?)
-    }
-
     /// The home's trust list, as it is now.
     ///
     /// # Errors
-    /// As [`Keeper::ask`].
+    /// What the node refuses, or that it has stopped.
     pub async fn trust(&self) -> Result<TrustList, Error> {
         Ok(self.client(None).trust().verifier_list().await?)
     }

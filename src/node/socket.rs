@@ -25,8 +25,8 @@ use tokio::{
 
 use crate::{
     api::{
-        Code, Error, Exit, Reply, Request,
-        admin::Stop,
+        Code, Error, Exit,
+        admin::{GetStatus, Stop},
         hub::exchange::Signals,
         method::{Call, Erased, ErasedSender, Method, decode, encode, for_each_method, not_understood},
     },
@@ -44,15 +44,14 @@ const SILENCE_MAX: Duration = Duration::from_secs(15);
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
-/// A request or a typed method on its way to the node, and where its answer goes.
+/// A call on its way to the node, and where its answer goes.
 pub(crate) enum Pending {
-    Request(Request, oneshot::Sender<Result<Reply, Error>>),
     Call(Call, ErasedSender),
     /// A workspace asks its hub for one search.
     Index(NodeId, oneshot::Sender<Result<SharedIndex, Error>>),
 }
 
-/// [`Answer`](crate::api::Answer) for any type of result.
+/// A line back.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 enum Response<T> {
@@ -180,19 +179,6 @@ impl Handle {
         self.round_trip(|sender| Pending::Index(workspace, sender)).await?
     }
 
-    /// Asks the node and waits.
-    ///
-    /// # Errors
-    /// What the node refuses, or that it has stopped.
-    pub async fn ask(&self, request: Request) -> Result<Reply, Error> {
-        Ok(self.request(request).await?)
-    }
-
-    #[doc(hidden)]
-    pub async fn request(&self, request: Request) -> Result<Reply, Error> {
-        self.replicated(|sender| Pending::Request(request, sender)).await?
-    }
-
     pub(crate) async fn call<M: Method>(&self, params: M) -> Result<M::Output, Error> {
         self.send(Call::of(params)).await?.take()
     }
@@ -276,16 +262,10 @@ pub async fn serve(stream: Incoming, node: Handle) -> io::Result<()> {
         if line.last() != Some(&b'\n') {
             return Err(io::Error::other("a command without an end, or over the bound"));
         }
-        let mut bytes = match read_line(&line) {
-            Ok(body) if body.get("method").is_none() => response(match decode(body) {
-                Ok(request) => node.request(request).await,
-                Err(error) => Err(error),
-            })?,
-            body => response(match body.and_then(decode) {
-                Ok(call) => answer(call, &node).await,
-                Err(error) => Err(error),
-            })?,
-        };
+        let mut bytes = response(match read_line(&line).and_then(decode) {
+            Ok(call) => answer(call, &node).await,
+            Err(error) => Err(error),
+        })?;
         bytes.push(b'\n');
         write.write_all(&bytes).await?;
     }
@@ -306,22 +286,6 @@ fn read_line(line: &[u8]) -> Result<Value, Error> {
     match decode::<Versioned<Value>>(line) {
         Ok(Versioned { version, body }) if version == VERSION => Ok(body),
         _ => Err(other_version()),
-    }
-}
-
-/// Asks the node that runs for this home; `None` when none does.
-///
-/// # Errors
-/// What the node refuses, or that it hung up.
-pub async fn ask(socket: &Path, request: &Request) -> Option<Result<Reply, Error>> {
-    Some(self::request(socket, request).await?)
-}
-
-/// As [`ask`], with the code of an error.
-pub async fn request(socket: &Path, request: &Request) -> Option<Result<Reply, Error>> {
-    match in_memory(socket) {
-        Some(node) => Some(node.request(request.clone()).await),
-        None => ask_within(socket, &Versioned::of(request), SILENCE_MAX).await,
     }
 }
 
@@ -369,13 +333,17 @@ async fn ask_within<T: DeserializeOwned>(
 async fn silent(socket: &Path, silence: Duration) {
     loop {
         tokio::time::sleep(silence).await;
-        let answered = async {
-            exchange::<Reply>(control::connect(socket).await?, &Versioned::of(Request::Status)).await
-        };
+        let answered =
+            async { exchange::<Value>(control::connect(socket).await?, &question(GetStatus::NAME)).await };
         if tokio::time::timeout(silence, answered).await.is_err() {
             return;
         }
     }
+}
+
+/// The line that calls a method without parameters.
+fn question(method: &str) -> Versioned<NamedCall> {
+    Versioned::of(NamedCall { method: method.to_owned(), params: Value::Object(Default::default()) })
 }
 
 fn response(result: Result<impl Serialize, Error>) -> serde_json::Result<Vec<u8>> {
@@ -403,6 +371,7 @@ mod tests {
     #![allow(clippy::unwrap_used)]
 
     use super::*;
+    use crate::api::{PeerRow, admin::ListPeers};
 
     #[tokio::test]
     async fn a_node_that_says_nothing_is_given_up_and_one_that_takes_long_is_not() {
@@ -411,7 +380,8 @@ mod tests {
         // Nobody accepts: as with a stopped process, the system takes the connection and the request.
         let stopped = control::listen(&path, dir.path()).unwrap();
         let brief = Duration::from_millis(20);
-        let refusal = ask_within::<Reply>(&path, &Request::Peers, brief).await.unwrap().unwrap_err();
+        let refusal =
+            ask_within::<Value>(&path, &question(ListPeers::NAME), brief).await.unwrap().unwrap_err();
         assert!(refusal.message.contains("does not answer"), "{refusal:?}");
         drop(stopped);
         std::fs::remove_file(&path).unwrap();
@@ -425,21 +395,23 @@ mod tests {
         tokio::spawn(async move {
             let mut waiting = None;
             let mut asked = 0;
-            while let Some(Pending::Request(request, sender)) = errands.recv().await {
-                match request {
-                    Request::Peers => waiting = Some(sender),
-                    _ => drop(sender.send(Ok(Reply::BackedUp))),
+            while let Some(Pending::Call(call, sender)) = errands.recv().await {
+                match call.is::<ListPeers>() {
+                    true => waiting = Some(sender),
+                    false => drop(sender.send(Err(not_understood(call.name)))),
                 }
                 asked += 1;
                 // The long request ends once the node was asked whether it lives.
                 if asked == 4 {
                     let _ = waiting
                         .take()
-                        .map(|sender: oneshot::Sender<_>| sender.send(Ok(Reply::Peers(Vec::new()))));
+                        .map(|sender: ErasedSender| sender.send(Ok(Erased::of(Vec::<PeerRow>::new()))));
                 }
             }
         });
-        let answer = ask_within(&path, &Versioned::of(Request::Peers), Duration::from_secs(1)).await.unwrap();
-        assert!(matches!(answer, Ok(Reply::Peers(_))), "{answer:?}");
+        let answer = ask_within::<Vec<PeerRow>>(&path, &question(ListPeers::NAME), Duration::from_secs(1))
+            .await
+            .unwrap();
+        assert!(answer.as_ref().is_ok_and(Vec::is_empty), "{answer:?}");
     }
 }

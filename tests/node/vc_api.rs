@@ -8,8 +8,9 @@ use std::{
     sync::mpsc,
 };
 
-use knackmesh::api::{Reply, Request, StatusOrder};
-use knackmesh_node::socket;
+use knackmesh::api::StatusOrder;
+use knackmesh_client::{Client, Connection};
+use knackmesh_node::api::issuer::SetStatus;
 use knackmesh_protocol::{
     credential::status::Purpose,
     limits::{API_BODY_BYTES_MAX, API_CONNECTIONS_MAX},
@@ -263,9 +264,8 @@ async fn a_status_is_published_and_counts() {
     }
     assert_eq!(api.verify(&issued, json!({})).with(200)["checks"]["unrevoked"], "PASS");
     let order = StatusOrder { id: id.into(), purpose: Purpose::Revocation, set: true, reason: None };
-    let socket = home.home().join("control.sock");
-    let reply = socket::ask(&socket, &Request::SetStatus(order)).await.expect("the server keeps the home");
-    assert!(matches!(reply, Ok(Reply::StatusSet { changed: true, .. })), "{reply:?}");
+    let client = Client::connected(None, Connection::Socket(home.home().join("control.sock")));
+    assert!(client.call(&SetStatus(order)).await.expect("the server keeps the home").changed);
     let body = api.verify(&issued, json!({})).problem(400, "revoked");
     assert_eq!(body["checks"]["unrevoked"], "FAIL");
     api.get("/status-lists/other").problem(404, "not-found");

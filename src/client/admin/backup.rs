@@ -16,13 +16,15 @@ use super::{
 };
 use crate::{
     PATIENCE,
-    api::{Code, Error, Exit, Reply, Request},
+    api::{
+        Code, Error, Exit,
+        admin::{Archived, NoteBackedUp, WriteArchive},
+    },
     backup::{self, BackupError, PASSPHRASE_CHARACTERS_MIN},
     clock::now,
     connection::FolderLock,
     home::{CVS, Home, HomeError, PROFILES},
     hub_settings::HubSettings,
-    mismatch,
     node::random_number,
     storage::is_outage,
     store::{FindLog, Store, StoreError, add_to_archive, lost_cvs, parts_folder, replica, unpack_with},
@@ -111,9 +113,7 @@ impl Admin<'_> {
     ) -> Result<(T, BackupReport), Error> {
         let (homes, profiles) = (self.client.home()?.profiles()?, self.client.profiles());
         let main = profiles.switch_to(&homes[0]).await?;
-        let Reply::Archived { path, credentials, issued } = main.request(Request::Archive).await? else {
-            return Err(mismatch());
-        };
+        let Archived { path, credentials, issued } = main.call(&WriteArchive {}).await?;
         // It is readable by whoever can read the home, and goes when this ends.
         let (path, phrase) = (TempPath::try_from_path(path).map_err(no_room)?, passphrase.to_owned());
         main.release().await;
@@ -125,7 +125,7 @@ impl Admin<'_> {
         }
         let sealed = self.blocking(move |_| seal(&path, phrase)).await?;
         for home in &homes {
-            profiles.switch_to(home).await?.request(Request::BackedUp).await?;
+            profiles.switch_to(home).await?.call(&NoteBackedUp {}).await?;
         }
         Ok((sealed, BackupReport { bytes: 0, credentials, issued, lost_cvs }))
     }
@@ -135,9 +135,7 @@ impl Admin<'_> {
         let mut parts = Vec::new();
         for home in self.client.home()?.profiles()?.iter().skip(1) {
             let profile = self.client.profiles().switch_to(home).await?;
-            let Reply::Archived { path, .. } = profile.request(Request::Archive).await? else {
-                return Err(mismatch());
-            };
+            let Archived { path, .. } = profile.call(&WriteArchive {}).await?;
             profile.release().await;
             parts.push((home.clone(), TempPath::try_from_path(path).map_err(no_room)?));
         }

@@ -8,7 +8,10 @@ use tokio::time::Instant;
 use super::{Admin, InviteReport, JoinReport};
 use crate::{
     Client,
-    api::{Code, Error, Exit, PeerRow, Reply, Request},
+    api::{
+        Code, Error, Exit, PeerRow,
+        admin::{JoinNetwork, ListPeers},
+    },
     invitation::InvitationKind,
     mismatch,
     network::check_entry,
@@ -51,7 +54,7 @@ impl Admin<'_> {
         let (nodes, running) = match self.client.open_node().await? {
             None => {
                 let node = self.node()?;
-                node.request(Request::Join { addresses: addresses.clone() }).await?;
+                node.call(&JoinNetwork { addresses: addresses.clone() }).await?;
                 (node.admin().company(&addresses, patience).await?, true)
             }
             Some(node) => {
@@ -100,7 +103,7 @@ impl Admin<'_> {
     /// # Errors
     /// As [`Admin::status`].
     pub async fn peers(&self) -> Result<Vec<PeerRow>, Error> {
-        reply!(self, Request::Peers, Reply::Peers(peers) => peers)
+        self.client.call(&ListPeers {}).await
     }
 
     /// A member's node dials its hubs alone, and listens nowhere.

@@ -19,12 +19,15 @@ use crate::{
         partial_file,
     },
     api::{
-        CheckRow, Error, Exit, Request, State,
-        hub::backups::{
-            BeginBackup, BeginDailyBackup, ConfigureReplica, GetEndingsState, GetReplica, IsBackupDone,
-            ReplicaStatus,
+        CheckRow, Error, Exit, State,
+        admin::NoteBackedUp,
+        hub::{
+            backups::{
+                BeginBackup, BeginDailyBackup, ConfigureReplica, GetEndingsState, GetReplica, IsBackupDone,
+                ReplicaStatus,
+            },
+            operation::ProveBackup,
         },
-        hub::operation::ProveBackup,
     },
     backup::BackupKey,
     clock::now,
@@ -106,9 +109,7 @@ impl Hubs<'_> {
 
     async fn note_backup(&self) -> Result<(), Error> {
         for home in self.client.home()?.profiles()? {
-            if let Err(error) =
-                self.client.profiles().switch_to(&home).await?.request(Request::BackedUp).await
-            {
+            if let Err(error) = self.client.profiles().switch_to(&home).await?.call(&NoteBackedUp {}).await {
                 debug!(%error, "the time of the backup was not recorded");
             }
         }

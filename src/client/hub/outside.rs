@@ -18,13 +18,13 @@ use tracing::debug;
 use super::{Hubs, location, transport::unexpected};
 use crate::{
     api::{
-        Code, Error, Reply, Request,
+        Code, Error,
+        admin::ListPeers,
         hub::{directory::SetOutsideHubs, exchange::Encoded},
     },
     duties::Pass,
     fetch::{FetchConfig, Fetcher},
     hub_settings::{Audience, HubSettings},
-    mismatch,
 };
 
 /// Peers that are asked in one pass.
@@ -53,7 +53,7 @@ impl Hubs<'_> {
         if HubSettings::load(self.client.home()?)?.is_none_or(|own| own.audience == Audience::Members) {
             return Ok(());
         }
-        let Reply::Peers(peers) = self.client.request(Request::Peers).await? else { return Err(mismatch()) };
+        let peers = self.client.call(&ListPeers {}).await?;
         let partners = self.client.console("").partners().await?;
         let mut nodes: Vec<NodeId> =
             peers.iter().filter(|peer| !peer.relayed).filter_map(|peer| peer.peer_id.parse().ok()).collect();

@@ -26,15 +26,19 @@ use super::{
 use crate::{
     Client, Connection,
     api::{
-        Code, Error, Exit, Reply, Request,
+        Code, Error, Exit,
+        admin::ListPeers,
         hub::employer::ListJoinedHubs,
-        jobs::hosting::{
-            BoardJob, BoardPage, BoardRevision, GetBoardJob, GetBoardPage, GetBoardRevision,
-            HostedPostingRow, HostingDuty, HostingReceipt, HostingState, ListCursor, ListCursors,
-            ListHostedPostings, ListHostingDuties, NoteHosting, RemoveHostedPosting, SignHostings,
-            SignUnhosting, TakeListed, Version,
+        jobs::{
+            alerts::TakePostings,
+            hosting::{
+                BoardJob, BoardPage, BoardRevision, GetBoardJob, GetBoardPage, GetBoardRevision,
+                HostedPostingRow, HostingDuty, HostingReceipt, HostingState, ListCursor, ListCursors,
+                ListHostedPostings, ListHostingDuties, NoteHosting, RemoveHostedPosting, SignHostings,
+                SignUnhosting, TakeListed, Version,
+            },
+            selection::Selection,
         },
-        jobs::{alerts::TakePostings, selection::Selection},
     },
     clock::now,
     duties::Pass,
@@ -208,7 +212,7 @@ impl Hubs<'_> {
 
     /// An advert from a hub that the node is connected to. A node that is no hub does not learn what is wanted.
     pub(crate) async fn advert_at_neighbours(&self, request: GetAdvert) -> Option<String> {
-        let Ok(Reply::Peers(mut peers)) = self.client.request(Request::Peers).await else { return None };
+        let Ok(mut peers) = self.client.call(&ListPeers {}).await else { return None };
         // The nodes that it dialled include those that its owner chose.
         peers.sort_by_key(|peer| !peer.outbound);
         let hubs: Vec<HubAddress> = peers

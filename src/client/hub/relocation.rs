@@ -15,7 +15,8 @@ use tracing::{debug, info};
 use super::Hubs;
 use crate::{
     api::{
-        Error, Request,
+        Error,
+        admin::JoinNetwork,
         hub::{
             employer::{AddJoinedHub, Admission},
             membership::{Change, Membership},
@@ -171,7 +172,7 @@ impl Hubs<'_> {
         if !known.is_empty() && addresses != known {
             info!(hub = %hub.node, "a hub has new addresses");
             settings::replace_bootstrap(self.client.home()?, &known, &addresses)?;
-            self.client.request(Request::Join { addresses }).await?;
+            self.client.call(&JoinNetwork { addresses }).await?;
         }
         Ok(())
     }

@@ -11,7 +11,7 @@ use knackmesh_protocol::{
 use super::Issuer;
 use crate::{
     Client,
-    api::{Error, Exit, IssueOrder, PromiseOrder, Reply, Request},
+    api::{Error, Exit, IssueOrder, PromiseOrder, issuer::PromiseCredential},
     clock::now,
     mismatch,
     service::names,
@@ -76,7 +76,7 @@ impl Issuer<'_> {
     ) -> Result<String, Error> {
         let issue = badge.order(self.client)?;
         let order = PromiseOrder { issue, criteria, assessor, attest_by: now().plus_ms(attest_within_ms) };
-        reply!(self, Request::Promise(Box::new(order)), Reply::Promised(promise) => promise)
+        self.client.call(&PromiseCredential(order)).await
     }
 }
 

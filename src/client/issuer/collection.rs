@@ -17,7 +17,8 @@ use tracing::{debug, warn};
 use crate::{
     Client, Connection,
     api::{
-        Code, Error, Exit, ImportOrder, Request,
+        Code, Error, Exit, ImportOrder,
+        admin::JoinNetwork,
         issuer::pickup::{
             Collection, CollectionState, KeptCollection, ListCollections, NoteCollectionAtHub, SetCollection,
             refusal_of, wrong_address_code,
@@ -247,7 +248,7 @@ impl Wallet<'_> {
             }
             _ => {
                 settings::add_bootstrap(self.client.home()?, &addresses)?;
-                self.client.request(Request::Join { addresses }).await?;
+                self.client.call(&JoinNetwork { addresses }).await?;
             }
         }
         Ok(collection)

@@ -20,12 +20,12 @@ pub use self::folder::{MintedFile, Repeat};
 use super::{Certificate, Issuer};
 use crate::{
     api::{
-        Code, Error, Exit, Registered, Reply, Request, SignOrder,
+        Code, Error, Exit, Registered, SignOrder,
         issuer::once::{FindSigned, SignOnce},
         share::WorkEvidence,
     },
     clock::now,
-    jobs::inputs::{Answering, mismatch},
+    mismatch,
     readers::evidence::{EvidenceReport, EvidenceRow, NAMED_IN, Scan, Tally, names_did},
     service::random_id,
 };
@@ -123,23 +123,6 @@ impl Minting {
             let lines: Vec<String> = scan.passages(row).iter().map(ToString::to_string).collect();
             self.quotations.insert(row.skill.clone(), lines);
         }
-    }
-
-    /// Has a home sign each as the attestor.
-    ///
-    /// # Errors
-    /// What the home refuses.
-    pub async fn sign(&self, mut home: impl Answering) -> Result<Vec<Minted>, Error> {
-        let attestor = attestor(&mut home).await?;
-        let mut minted = Vec::new();
-        for (row, level) in &self.ticked {
-            let Reply::Issued(text) = home.answer(Request::Sign(self.order(&attestor, row, *level)?)).await?
-            else {
-                return Err(mismatch());
-            };
-            minted.push(Minted::new(row, *level, text, &minted)?);
-        }
-        Ok(minted)
     }
 
     /// The names under which the register has this person's skill, from `level` upwards.
@@ -254,9 +237,4 @@ impl Issuer<'_> {
         }
         Ok(minted)
     }
-}
-
-async fn attestor(home: &mut impl Answering) -> Result<Did, Error> {
-    let Reply::Status(status) = home.answer(Request::Status).await? else { return Err(mismatch()) };
-    status.did.parse().map_err(|_| mismatch())
 }

@@ -16,8 +16,10 @@ use super::{ExportedList, Issuer};
 use crate::{
     Client,
     api::{
-        Error, Exit, LogOrder, LogReply, LogState, PublishedList, Reply, Request, StatusListRow,
-        exports::ExportedLists, issuer::pickup::SetStatusUrl,
+        Error, Exit, LogState, PublishedList, StatusListRow,
+        exports::ExportedLists,
+        issuer::pickup::SetStatusUrl,
+        tlog::{EnterInLog, GetLogState},
     },
     clock::now,
     fetch::{FetchConfig, FetchError, Fetcher, Freshness, Kind},
@@ -144,7 +146,7 @@ impl Issuer<'_> {
     async fn record_export(&self, url: &str, text: &str, file: Option<&Path>) -> Result<(), Error> {
         if let Ok(signed) = Credential::parse(text) {
             let file = file.map(absolute).unwrap_or_default();
-            self.client.request(Request::Log(LogOrder::Enter { credential: signed.id(), file })).await?;
+            self.client.call(&EnterInLog { credential: signed.id(), file }).await?;
         }
         self.client.call(&ExportedLists { add: vec![url.to_owned()] }).await.map(drop)
     }
@@ -168,7 +170,7 @@ impl Issuer<'_> {
     /// The state of the issuer's transparency log.
     #[doc(hidden)]
     pub async fn log_state(&self) -> Result<LogState, Error> {
-        reply!(self, Request::Log(LogOrder::State), Reply::Log(LogReply::State(state)) => *state)
+        self.client.call(&GetLogState {}).await
     }
 
     /// The lists, signed after what is published now was read: what `out` has, and what is at `from`.

@@ -16,9 +16,8 @@ use knackmesh_protocol::{
 use serde::de::IgnoredAny;
 
 use crate::{
-    Client,
     api::{
-        Code, Error, Exit, Reply, Request,
+        Code, Error, Exit,
         table::{TableChoices, TableKind, TableReading},
     },
     batch::import::Import,
@@ -29,23 +28,6 @@ use crate::{
     node::skill_named,
     service::names,
 };
-
-/// A home that answers its owner, however it is reached: commands and the page each have their way.
-pub trait Answering {
-    /// Asks it and waits.
-    fn answer(&mut self, request: Request) -> impl Future<Output = Result<Reply, Error>>;
-}
-
-impl Answering for &Client {
-    async fn answer(&mut self, request: Request) -> Result<Reply, Error> {
-        Ok(self.request(request).await?)
-    }
-}
-
-/// The node answered another kind of question: our own mistake.
-pub(crate) fn mismatch() -> Error {
-    crate::mismatch().into()
-}
 
 /// The content of a file, and the name by which notes and errors refer to it. The format is detected from the content.
 #[derive(Clone, Debug)]

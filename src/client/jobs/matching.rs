@@ -19,8 +19,9 @@ use super::{
 };
 use crate::{
     api::{
-        Code, Error, Exit, Reply, Request, ShowOrder, ShownRow,
+        Code, Error, Exit, ShowOrder, ShownRow,
         jobs::selection::{CountDemand, ListJobDigests, Selection, job_digest},
+        wallet::{ListHoldings, ShowCredentials},
     },
     mismatch,
     readers::job_file::occupation,
@@ -69,7 +70,7 @@ impl Jobs<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn holdings(&self) -> Result<(Vec<Holding>, Vec<String>), Error> {
-        reply!(self, Request::Holdings, Reply::Holdings { holdings, left_out } => (holdings, left_out))
+        self.client.call(&ListHoldings {}).await
     }
 
     /// The holder's claims with what is assumed. `on_note` is told what was left out or guessed.
@@ -240,6 +241,7 @@ impl Jobs<'_> {
     }
 
     async fn present(&self, order: ShowOrder) -> Result<ShownRow, Error> {
-        reply!(self, Request::Show(order), Reply::Shown { rows, .. } => rows.into_iter().next().ok_or_else(mismatch)?)
+        let (rows, _) = self.client.call(&ShowCredentials(order)).await?;
+        rows.into_iter().next().ok_or_else(mismatch)
     }
 }

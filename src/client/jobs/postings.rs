@@ -23,15 +23,9 @@ use knackmesh_protocol::{
 };
 use serde::Serialize;
 
-use super::{
-    inputs::{Answering, mismatch},
-    report::{DemandReport, GapReport, label_through},
-};
+use super::report::{DemandReport, GapReport, label_through};
 use crate::{
-    api::{
-        Code, Error, Exit, NoticeRow, Reply, Request, ShowOrder, ShownRow, TrustOrder, TrustReport,
-        jobs::{postings::Listing, selection::PAGE},
-    },
+    api::{Code, Error, Exit, NoticeRow, ShowOrder, TrustReport, jobs::postings::Listing},
     readers::catalogue::file::Offered,
 };
 
@@ -99,29 +93,7 @@ pub struct Application {
     pub(super) order: ShowOrder,
 }
 
-#[knackmesh_macros::boxed]
 impl Board {
-    /// Reads what a home holds.
-    ///
-    /// # Errors
-    /// What the home refuses.
-    pub async fn read(mut home: impl Answering) -> Result<Self, Error> {
-        let mut notices = Vec::new();
-        loop {
-            let request = Request::Notices { skip: notices.len(), most: PAGE };
-            let Reply::Notices(rows) = home.answer(request).await? else { return Err(mismatch()) };
-            let is_last = rows.len() < PAGE;
-            notices.extend(rows);
-            if is_last {
-                break;
-            }
-        }
-        let Reply::Trust(report) = home.answer(Request::Trust(TrustOrder::List)).await? else {
-            return Err(mismatch());
-        };
-        Ok(Board::new(notices, report))
-    }
-
     pub(super) fn new(notices: Vec<NoticeRow>, trust: TrustReport) -> Self {
         let mut board = Board { notices, ..Board::default() };
         board.set_trust(trust);
@@ -342,31 +314,7 @@ impl<'b> Job<'b> {
     }
 }
 
-#[knackmesh_macros::boxed]
-impl Application {
-    /// The names of the credentials that [`Application::present`] would show. Nothing is given out or recorded.
-    ///
-    /// # Errors
-    /// What the home refuses.
-    pub async fn preview(&self, home: impl Answering) -> Result<Vec<String>, Error> {
-        Ok(show(home, ShowOrder { preview: true, ..self.order.clone() }).await?.credentials)
-    }
-
-    /// The presentation for the job's employer. The home records it.
-    ///
-    /// # Errors
-    /// What the home refuses.
-    pub async fn present(&self, home: impl Answering) -> Result<ShownRow, Error> {
-        show(home, self.order.clone()).await
-    }
-}
-
 pub fn closed() -> Error {
     Error::new(Exit::Refused, "this job is no longer posted", "list the posted jobs: `knack job matches`")
         .with_code(Code::POSTING_CLOSED)
-}
-
-async fn show(mut home: impl Answering, order: ShowOrder) -> Result<ShownRow, Error> {
-    let Reply::Shown { rows, .. } = home.answer(Request::Show(order)).await? else { return Err(mismatch()) };
-    rows.into_iter().next().ok_or_else(mismatch)
 }

@@ -12,8 +12,12 @@ use serde_json::{Value, value::RawValue};
 use super::{ErasureReport, Publication, RecordCheck};
 use crate::{
     api::{
-        ConsentOrder, ConsentReply, ConsentRow, DeletionsReport, Error, Reply, Request,
-        exports::ConsentRecords, inquiry::delivery::GetRecordGap,
+        ConsentRow, DeletionsReport, Error,
+        exports::ConsentRecords,
+        inquiry::delivery::GetRecordGap,
+        publication::consent::{
+            GetConsent, ListConsents, ListDeletions, RequestErasure, RequestUnrecordedErasure,
+        },
     },
     mismatch,
 };
@@ -28,8 +32,7 @@ impl Publication<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn consents(&self, most: usize, shown: bool) -> Result<Vec<ConsentRow>, Error> {
-        let request = Request::Consent(ConsentOrder::List { most, shown });
-        reply!(self, request, Reply::Consent(ConsentReply::Rows(rows)) => rows)
+        self.client.call(&ListConsents { most, shown }).await
     }
 
     /// One entry, with its signed record.
@@ -37,8 +40,7 @@ impl Publication<'_> {
     /// # Errors
     /// When there is no such entry.
     pub async fn consent(&self, number: u64) -> Result<ConsentRow, Error> {
-        let request = Request::Consent(ConsentOrder::Show { number });
-        reply!(self, request, Reply::Consent(ConsentReply::One(row)) => *row)
+        self.client.call(&GetConsent { number }).await
     }
 
     /// The signed record of one entry, as JSON-LD.
@@ -88,16 +90,12 @@ impl Publication<'_> {
 
     /// The same for this profile alone.
     pub(crate) async fn request_own_erasure(&self, from: Option<String>) -> Result<ErasureReport, Error> {
-        let unrecorded_since = self.unrecorded_since().await?.filter(|_| from.is_none());
-        let report = reply!(
-            self,
-            Request::Consent(ConsentOrder::Recall { from }),
-            Reply::Consent(ConsentReply::Recalled { asked, not_reached }) => {
-                ErasureReport { asked, not_reached, unrecorded_since }
-            }
-        );
+        let report = self.client.call(&RequestErasure { from }).await?;
+        if report.unrecorded_since.is_some() {
+            self.client.call(&RequestUnrecordedErasure {}).await?;
+        }
         self.client.shares().deliver().await;
-        report
+        Ok(report)
     }
 
     /// The nodes that were asked to delete something since the last withdrawal, and those that have.
@@ -105,8 +103,7 @@ impl Publication<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn deletions(&self) -> Result<DeletionsReport, Error> {
-        let request = Request::Consent(ConsentOrder::Deletions);
-        reply!(self, request, Reply::Consent(ConsentReply::Deletions(report)) => report)
+        self.client.call(&ListDeletions {}).await
     }
 
     /// The date of the backup that this home was restored from, while recipients unknown to it may hold data.

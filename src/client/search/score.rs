@@ -9,7 +9,7 @@ use knackmesh_protocol::{
 
 use super::{ScoreReport, Search};
 use crate::{
-    api::{Error, Exit, Reply, Request, ScoreFile},
+    api::{Error, Exit, ScoreFile, search::GetScoreFile},
     taxonomies,
 };
 
@@ -20,7 +20,7 @@ impl Search<'_> {
     /// # Errors
     /// When there was no query, or it has no such rank.
     pub async fn score(&self, rank: usize) -> Result<ScoreFile, Error> {
-        reply!(self, Request::Score { rank }, Reply::Score(file) => file)
+        self.client.call(&GetScoreFile { rank }).await
     }
 
     /// Computes a signed score again from its inputs.

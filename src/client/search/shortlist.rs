@@ -1,7 +1,13 @@
 //! The shortlist. Every change returns the list as it is afterwards.
 
 use super::Search;
-use crate::api::{Error, ListedRow, Reply, Request, ShortlistOrder, search::listing::RefreshShortlist};
+use crate::api::{
+    Error, ListedRow,
+    search::{
+        listing::RefreshShortlist,
+        shortlist::{ListShortlist, RemoveFromShortlist, ShortlistAccepted, ShortlistRanks},
+    },
+};
 
 #[knackmesh_macros::boxed]
 impl Search<'_> {
@@ -11,7 +17,7 @@ impl Search<'_> {
     /// When the home cannot be read.
     pub async fn shortlist(&self) -> Result<Vec<ListedRow>, Error> {
         self.client.call(&RefreshShortlist {}).await?;
-        self.shortlist_after(ShortlistOrder::List).await
+        self.client.call(&ListShortlist {}).await
     }
 
     /// Adds candidates by their ranks in the last query, and returns the shortlist.
@@ -19,7 +25,7 @@ impl Search<'_> {
     /// # Errors
     /// When a rank does not exist, or its candidate has proven nothing.
     pub async fn shortlist_ranks(&self, ranks: Vec<usize>, note: &str) -> Result<Vec<ListedRow>, Error> {
-        self.shortlist_after(ShortlistOrder::Add { ranks, note: note.to_owned() }).await
+        self.client.call(&ShortlistRanks { ranks, note: note.to_owned() }).await
     }
 
     /// Adds the candidate who accepted an inquiry, and returns the shortlist.
@@ -27,7 +33,7 @@ impl Search<'_> {
     /// # Errors
     /// When the inquiry is not accepted, or its presentation does not verify.
     pub async fn shortlist_accepted(&self, inquiry: u64, note: &str) -> Result<Vec<ListedRow>, Error> {
-        self.shortlist_after(ShortlistOrder::AddAccepted { inquiry, note: note.to_owned() }).await
+        self.client.call(&ShortlistAccepted { inquiry, note: note.to_owned() }).await
     }
 
     /// Removes a candidate by their number on the shortlist, and returns the rest.
@@ -35,10 +41,6 @@ impl Search<'_> {
     /// # Errors
     /// When there is no such number.
     pub async fn remove_from_shortlist(&self, number: u64) -> Result<Vec<ListedRow>, Error> {
-        self.shortlist_after(ShortlistOrder::Remove { number }).await
-    }
-
-    async fn shortlist_after(&self, order: ShortlistOrder) -> Result<Vec<ListedRow>, Error> {
-        reply!(self, Request::Shortlist(order), Reply::Shortlist(rows) => rows)
+        self.client.call(&RemoveFromShortlist { number }).await
     }
 }

@@ -6,7 +6,7 @@ use knackmesh_protocol::log::{Hash, SignedCheckpoint, Tree, VerifierKey, copy::P
 
 use super::Tlog;
 use crate::{
-    api::{Error, Exit, LogOrder, LogReply},
+    api::{Error, Exit, tlog::ListLogEntries},
     mismatch,
     wallet::source::File,
     writing::{folder, write_copy, write_whole},
@@ -34,10 +34,11 @@ impl Entries {
     /// Reads those of the home's log up to `size` that are not here yet.
     pub async fn read(&mut self, tlog: &Tlog<'_>, size: u64) -> Result<(), Error> {
         while self.size() < size {
-            match tlog.ask(LogOrder::Entries { from: self.size() }).await? {
-                LogReply::Entries(page) if !page.0.is_empty() => self.extend(&page.0, size),
-                _ => return Err(mismatch()),
+            let page = tlog.client.call(&ListLogEntries { from: self.size() }).await?;
+            if page.0.is_empty() {
+                return Err(mismatch());
             }
+            self.extend(&page.0, size);
         }
         Ok(())
     }

@@ -17,7 +17,10 @@ use super::{
     witnesses::{Cosigners, why_not},
 };
 use crate::{
-    api::{Error, Exit, LogOrder, LogReply, tlog::outcome::DisavowReport},
+    api::{
+        Error, Exit,
+        tlog::{DisavowLog, GetCosignedBefore, GetLogState, outcome::DisavowReport},
+    },
     clock::now,
     mismatch,
     wallet::source::File,
@@ -42,7 +45,7 @@ impl Tlog<'_> {
         last: Option<&Path>,
         since: Option<Timestamp>,
     ) -> Result<Draft, Error> {
-        let log = self.state(LogOrder::State).await?;
+        let log = self.client.call(&GetLogState {}).await?;
         let cosigners = Cosigners::new(self.client.home()?, &log)?;
         let last = self.last_state(last, since, &cosigners).await?;
         let entries = Entries::own(self, log.size).await?;
@@ -82,7 +85,7 @@ impl Tlog<'_> {
             Error::new(Exit::Refused, format!("these are not the 24 words of {}", report.log), hint)
         })?;
         write_new(out, disavowal.to_string().as_bytes())?;
-        self.ask(LogOrder::Disavow(disavowal.to_string())).await?;
+        self.client.call(&DisavowLog(disavowal.to_string())).await?;
         report.file = Some(out.display().to_string());
         for (cosigner, answer) in
             cosigners.call_all(&Call::Tell(vec![format!("{}\n{disavowal}", cosigners.log)])).await
@@ -118,8 +121,8 @@ impl Tlog<'_> {
             ));
         }
         let since = since.unwrap_or(Timestamp::from_unix_ms(u64::MAX));
-        match self.ask(LogOrder::CosignedBefore(since)).await? {
-            LogReply::Checkpoint(Some(state)) => SignedCheckpoint::parse(&state).map_err(|_| mismatch()),
+        match self.client.call(&GetCosignedBefore(since)).await? {
+            Some(state) => SignedCheckpoint::parse(&state).map_err(|_| mismatch()),
             _ => Err(Error::new(
                 Exit::Refused,
                 "this home has no checkpoint that was cosigned by then",

@@ -15,7 +15,7 @@ use super::{
     entries::{Entries, published},
 };
 use crate::{
-    api::{Error, Exit, LogOrder, LogReply},
+    api::{Error, Exit, tlog::GetMirroredCheckpoint},
     mismatch,
 };
 
@@ -28,7 +28,7 @@ impl Tlog<'_> {
     pub async fn export(&self, key: &VerifierKey, out: impl AsRef<Path>) -> Result<ExportReport, Error> {
         let out = out.as_ref();
         let (log, name) = (key.to_string(), shown(key.name()));
-        let LogReply::Checkpoint(Some(state)) = self.ask(LogOrder::Copied { log: log.clone() }).await? else {
+        let Some(state) = self.client.call(&GetMirroredCheckpoint { log: log.clone() }).await? else {
             let hint = "after `knack issuer log cosign VKEY --copy`, the mirror is filled with the log's next publication";
             return Err(Error::new(Exit::Failed, format!("this home has no mirror of {name}"), hint));
         };
@@ -36,10 +36,8 @@ impl Tlog<'_> {
         let (size, mut entries) = (state.state().size, Entries::default());
         while entries.size() < size {
             let call = Call::Entries { log: log.clone(), from: entries.size() };
-            match self.ask(LogOrder::Answer(call)).await? {
-                LogReply::Answered(Answer::Entries(page)) if !page.0.is_empty() => {
-                    entries.extend(&page.0, size)
-                }
+            match self.answer(call).await? {
+                Answer::Entries(page) if !page.0.is_empty() => entries.extend(&page.0, size),
                 _ => return Err(mismatch()),
             }
         }

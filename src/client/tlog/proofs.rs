@@ -8,7 +8,10 @@ use knackmesh_protocol::{
 
 use super::{Tlog, entries::Entries};
 use crate::{
-    api::{Error, Exit, LogOrder, LogReply, Reply, Request},
+    api::{
+        Error, Exit,
+        tlog::{EraseLogEntry, FindLogEntry, GetLogState},
+    },
     files::Found,
     mismatch,
     node::id_of,
@@ -20,17 +23,14 @@ use crate::{
 impl Tlog<'_> {
     /// Writes the proof of the credential in each file beside it. Returns the files written.
     pub async fn write_proofs(&self, files: &[String]) -> Result<Vec<String>, Error> {
-        let size = self.state(LogOrder::State).await?.size;
+        let size = self.client.call(&GetLogState {}).await?.size;
         let tree = Entries::own(self, size).await?.tree;
         let mut written = Vec::new();
         for file in files {
             let id = credential(file)?.id();
-            let LogReply::Found { opening, checkpoint } = self.ask(LogOrder::Find { credential: id }).await?
-            else {
-                return Err(mismatch());
-            };
+            let found = self.client.call(&FindLogEntry { credential: id }).await?;
             let refuse = |what: &str, hint: &str| Error::new(Exit::Failed, format!("{file}: {what}"), hint);
-            let opening = opening.ok_or_else(|| {
+            let (opening, checkpoint) = found.ok_or_else(|| {
                 refuse("it has no entry in the log", "issue it, then `knack issuer log publish`")
             })?;
             let checkpoint = checkpoint.ok_or_else(|| {
@@ -50,8 +50,7 @@ impl Tlog<'_> {
     /// Forgets to whom the credential in a file was issued. Returns whether there was anything to erase.
     pub async fn erase(&self, file: &str) -> Result<bool, Error> {
         let credential = credential(file)?;
-        let order = LogOrder::Erase { credential: credential.id(), id: id_of(&credential) };
-        reply!(self, Request::Log(order), Reply::Log(LogReply::Erased(erased)) => erased)
+        self.client.call(&EraseLogEntry { credential: credential.id(), id: id_of(&credential) }).await
     }
 }
 

@@ -18,7 +18,10 @@ use super::{
     witnesses::{Cosigner, Cosigners, why_not},
 };
 use crate::{
-    api::{Error, Exit, LogOrder},
+    api::{
+        Error, Exit,
+        tlog::{GetLogState, RecoverLog},
+    },
     mismatch,
 };
 
@@ -43,7 +46,7 @@ impl Tlog<'_> {
         progress: impl Fn(Progress) + Sync,
     ) -> Result<RecoverReport, Error> {
         let progress = &progress;
-        let log = self.state(LogOrder::State).await?;
+        let log = self.client.call(&GetLogState {}).await?;
         let cosigners = Cosigners::new(self.client.home()?, &log)?;
         let (newest, sources) = look(folder, &cosigners, progress).await?;
         let size = newest.state().size;
@@ -64,7 +67,7 @@ impl Tlog<'_> {
         // With nothing lacking, an empty piece tells a restored home that it has the newest state.
         for from in (log.size..=size).step_by(LOG_PAGE) {
             let piece = entries.piece(from).ok_or_else(mismatch)?;
-            self.ask(LogOrder::Recover { state: newest.to_string(), piece }).await?;
+            self.client.call(&RecoverLog { state: newest.to_string(), piece }).await?;
         }
         Ok(RecoverReport {
             log: newest.state().origin.clone(),

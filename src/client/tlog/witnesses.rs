@@ -18,7 +18,7 @@ use knackmesh_protocol::{
 use super::{Observer, Progress, entries::Entries};
 use crate::{
     Client,
-    api::{Code, Error, LogOrder, LogState},
+    api::{Code, Error, LogState, tlog::AskWitness},
     fetch::Fetcher,
     home::Home,
     mismatch, network,
@@ -113,13 +113,13 @@ impl Cosigners {
         match &cosigner.place {
             Place::Web(url) => self.post(url, call).await,
             Place::Node(node, address) => {
-                let order = LogOrder::Ask { node: node.clone(), address: address.clone(), call };
-                let answer = self.order(order.clone()).await?;
+                let asked = |call| AskWitness { node: node.clone(), address: address.clone(), call };
+                let answer = self.ask_node(asked(call.clone())).await?;
                 if !matches!(answer, Answer::Said { status: 429, .. }) {
                     return Ok(answer);
                 }
                 tokio::time::sleep(PAUSE).await;
-                self.order(order).await
+                self.ask_node(asked(call)).await
             }
         }
     }
@@ -130,8 +130,8 @@ impl Cosigners {
             .await
     }
 
-    async fn order(&self, order: LogOrder) -> Result<Answer, String> {
-        self.node.tlog().answered(order).await.map_err(|error| match error.code == Code::NODE_STOPPED {
+    async fn ask_node(&self, asked: AskWitness) -> Result<Answer, String> {
+        self.node.call(&asked).await.map_err(|error| match error.code == Code::NODE_STOPPED {
             true => "no node runs for this home; start one: `knack up`".to_owned(),
             false => format!("{}; {}", error.message, error.hint),
         })

@@ -10,7 +10,11 @@ use knackmesh_protocol::{
 
 use super::{Examined, Trust, VerifyReport};
 use crate::{
-    api::{Error, Exit, LogOrder, LogReply, Reply, Request, TrustRow, trust::anchors::AnchorRow},
+    api::{
+        Error, Exit, TrustRow,
+        tlog::{ListDisavowals, NoteCheckpoint},
+        trust::anchors::AnchorRow,
+    },
     clock::now,
     home::HomeError,
     verify::{Asker, Examination, Logs, Question, Wanted, listed, prefetch, shared_in, trust_list},
@@ -112,11 +116,9 @@ impl Trust<'_> {
             let Examined::Report { report, .. } = document else { continue };
             for row in report.rows_mut().filter_map(|row| row.log.as_mut()) {
                 let Some(state) = logs.state_of(&row.key) else { continue };
-                let order = LogOrder::Seen { log: row.key.clone(), state };
+                let seen = NoteCheckpoint { log: row.key.clone(), state };
                 // A home that cannot be written to remembers nothing, and the verification stands.
-                if let Ok(Reply::Log(LogReply::Seen { forked })) =
-                    self.client.request(Request::Log(order)).await
-                {
+                if let Ok(forked) = self.client.call(&seen).await {
                     row.forked = forked;
                 }
             }
@@ -149,10 +151,8 @@ impl Verify {
             (Wanted::Of(all), Wanted::Of(one)) => Wanted::Of([all, one.clone()].concat()),
             _ => Wanted::All,
         });
-        if let Some(home) = home.filter(|_| !logs.proofs.is_empty())
-            && let Reply::Log(LogReply::Disavowals(known)) =
-                home.client.request(Request::Log(LogOrder::Disavowals(logs.states()))).await?
-        {
+        if let Some(home) = home.filter(|_| !logs.proofs.is_empty()) {
+            let known = home.client.call(&ListDisavowals(logs.states())).await?;
             logs.learn(&known);
         }
         Ok(logs)

@@ -28,7 +28,9 @@ use super::{
 use crate::{
     Connection,
     api::{
-        Code, Error, Exit, ImportOrder, ImportedRow, LogOrder, ProfileOrder, Request, method::Call,
+        Code, Error, Exit, ImportOrder, ImportedRow, ProfileOrder,
+        method::Call,
+        tlog::{KeepLogProof, NoteCheckpoint},
         wallet::words::ReviewCv,
     },
     clock::now,
@@ -224,10 +226,9 @@ impl<'a> Importer<'a> {
         let Some(log) = credential.log() else { return Ok(()) };
         row.credential.checks.log = logs.find(&credential, now());
         if let Some(proof) = logs.proofs.iter().find(|proof| proof.check(credential.id(), &log).is_ok()) {
-            let order = LogOrder::Keep { credential: credential.id(), proof: proof.to_string() };
-            client.request(Request::Log(order)).await?;
+            client.call(&KeepLogProof { credential: credential.id(), proof: proof.to_string() }).await?;
             if let Some(state) = logs.state_of(&log.to_string()) {
-                client.request(Request::Log(LogOrder::Seen { log: log.to_string(), state })).await?;
+                client.call(&NoteCheckpoint { log: log.to_string(), state }).await?;
             }
         }
         Ok(())

@@ -10,7 +10,6 @@ use knackmesh_protocol::{
     text::shown,
     time::Timestamp,
     vocabulary::Vocabulary,
-    wire,
     workforce::{Map, Row},
 };
 use schemars::JsonSchema;
@@ -64,15 +63,6 @@ pub struct MapRow {
     pub level: Level,
     /// How many.
     pub people: u32,
-}
-
-/// The map that a text in hexadecimal digits encodes, as nodes hand it out.
-///
-/// # Errors
-/// [`Error`] when it is none.
-pub fn map_of(digits: &str) -> Result<Signed<Map>, Error> {
-    let bytes = wire::unhex(digits).unwrap_or_default();
-    Signed::decode(&bytes).map_err(|e| Error::new(Exit::Failed, e.to_string(), "report this"))
 }
 
 /// The map in the bytes of a file that is called so.

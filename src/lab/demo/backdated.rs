@@ -15,7 +15,14 @@ use knackmesh_protocol::{
 
 use super::{Actor, broken};
 use crate::{
-    api::{Error, IssueOrder, LogOrder, LogReply, LogRow, LogState, Reply, Request},
+    api::{
+        Error, IssueOrder, LogRow, LogState,
+        method::Method,
+        tlog::{
+            AnswerLog, FindLogEntry, GetLogState, GrowLog, ListLogEntries, StartLog, TakeCosignatures,
+            WitnessLog,
+        },
+    },
     clock::now,
 };
 
@@ -23,18 +30,8 @@ use crate::{
 const STATED: &str = "2019-06-30T00:00:00Z";
 
 impl Actor {
-    async fn log(&self, order: LogOrder) -> Result<LogReply, Error> {
-        match self.named(self.client.request(Request::Log(order)).await)? {
-            Reply::Log(reply) => Ok(reply),
-            _ => Err(broken(&self.name, "answered another question")),
-        }
-    }
-
-    async fn log_state(&self, order: LogOrder) -> Result<LogState, Error> {
-        match self.log(order).await? {
-            LogReply::State(state) => Ok(*state),
-            _ => Err(broken(&self.name, "answered another question")),
-        }
+    async fn call<M: Method>(&self, method: M) -> Result<M::Output, Error> {
+        self.named(self.client.call(&method).await)
     }
 }
 
@@ -43,19 +40,12 @@ pub(super) async fn found(academy: &Actor, cosigners: &[Actor], holder: &Did) ->
     let failed = |what: &str| broken(&academy.name, what);
     let mut keys: Vec<(VerifierKey, Option<String>)> = Vec::new();
     for cosigner in cosigners {
-        let LogReply::Cosigns { cosigner: key, .. } =
-            cosigner.log(LogOrder::Cosign { log: None, name: None, copy: false }).await?
-        else {
-            return Err(broken(&cosigner.name, "cosigns nothing"));
-        };
+        let (key, _) = cosigner.call(WitnessLog { log: None, name: None, copy: false }).await?;
         keys.push((key.parse().map_err(|_| failed("has a cosigner without a key"))?, None));
     }
     let policy = Policy::any_of(keys.len(), &keys).map_err(|e| failed(&e.to_string()))?;
     let name = "academy.example/log/1".to_owned();
-    let start = LogOrder::Start { name, policy: policy.to_string(), after: false };
-    let LogReply::Started { key, .. } = academy.log(start).await? else {
-        return Err(failed("begins no log"));
-    };
+    let key = academy.call(StartLog { name, policy: policy.to_string(), after: false }).await?.log;
 
     let stated: Timestamp = STATED.parse().map_err(|_| failed("has no calendar"))?;
     let level = Level::try_from(5).map_err(|e| failed(&e.to_string()))?;
@@ -67,13 +57,12 @@ pub(super) async fn found(academy: &Actor, cosigners: &[Actor], holder: &Did) ->
     let credential = Credential::parse(&text).map_err(|e| failed(&e.to_string()))?;
 
     for cosigner in cosigners {
-        cosigner.log(LogOrder::Cosign { log: Some(key.clone()), name: None, copy: false }).await?;
+        cosigner.call(WitnessLog { log: Some(key.clone()), name: None, copy: false }).await?;
     }
-    let (first, _) = cosigned(academy, cosigners, LogOrder::State, 0).await?;
-    let (checkpoint, tree) = cosigned(academy, cosigners, LogOrder::Grow, first.state().size).await?;
-    let LogReply::Found { opening: Some(opening), .. } =
-        academy.log(LogOrder::Find { credential: credential.id() }).await?
-    else {
+    let (first, _) = cosigned(academy, cosigners, academy.call(GetLogState {}).await?, 0).await?;
+    let (checkpoint, tree) =
+        cosigned(academy, cosigners, academy.call(GrowLog {}).await?, first.state().size).await?;
+    let Some((opening, _)) = academy.call(FindLogEntry { credential: credential.id() }).await? else {
         return Err(failed("did not log what it issued"));
     };
     let path =
@@ -89,29 +78,27 @@ pub(super) async fn found(academy: &Actor, cosigners: &[Actor], holder: &Did) ->
     }
 }
 
-/// The state of the academy's log after `order`, signed by all cosigners, who signed `old` entries last; and its tree.
+/// A state of the academy's log, signed by all cosigners, who signed `old` entries last; and its tree.
 async fn cosigned(
     academy: &Actor,
     cosigners: &[Actor],
-    order: LogOrder,
+    state: LogState,
     old: u64,
 ) -> Result<(SignedCheckpoint, Tree), Error> {
     let failed = |what: &str| broken(&academy.name, what);
     let signed =
         |state: LogState| SignedCheckpoint::parse(&state.checkpoint).map_err(|e| failed(&e.to_string()));
-    let checkpoint = signed(academy.log_state(order).await?)?;
-    let LogReply::Entries(entries) = academy.log(LogOrder::Entries { from: 0 }).await? else {
-        return Err(failed("shows no entries"));
-    };
+    let checkpoint = signed(state)?;
+    let entries = academy.call(ListLogEntries { from: 0 }).await?;
     let tree: Tree = entries.0.iter().map(|entry| tree::leaf(entry)).collect();
     let path = tree.consistency(old, tree.size()).ok_or_else(|| failed("lost an entry"))?;
     let call = Call::Cosign(Submission { old, path, checkpoint }.to_string());
     let mut lines = String::new();
     for cosigner in cosigners {
-        match cosigner.log(LogOrder::Answer(call.clone())).await? {
-            LogReply::Answered(Answer::Said { status: 200, body }) => lines += &body,
+        match cosigner.call(AnswerLog(call.clone())).await? {
+            Answer::Said { status: 200, body } => lines += &body,
             _ => return Err(broken(&cosigner.name, "did not cosign")),
         }
     }
-    Ok((signed(academy.log_state(LogOrder::Cosigned { lines }).await?)?, tree))
+    Ok((signed(academy.call(TakeCosignatures { lines }).await?)?, tree))
 }

@@ -4,6 +4,8 @@ pub(crate) mod network;
 pub mod outcome;
 pub(crate) mod turned_away;
 
+use std::path::PathBuf;
+
 use knackmesh_protocol::{message::Replica, peer::Placement, skill::SkillId, time::Timestamp};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -11,7 +13,7 @@ use serde::{Deserialize, Serialize};
 pub use self::turned_away::GetTurnedAway;
 pub(crate) use self::turned_away::{Reason, TurnedAway};
 use crate::{
-    api::{Code, Error, Exit, method::methods, rfc3339, schemas},
+    api::{Code, ConditionReport, Error, Exit, PeerRow, method::methods, rfc3339, schemas},
     settings::SettingError,
 };
 
@@ -167,7 +169,27 @@ pub struct SendExtension {
     pub request_hex: String,
 }
 
+/// The whole home in one file that is not encrypted yet.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Archived {
+    /// The caller removes it.
+    pub path: PathBuf,
+    pub credentials: usize,
+    pub issued: u64,
+}
+
 methods! {
+    GetStatus "node.status" {} -> StatusReport where WithoutIndex => |node, _| Box::pin(node.status()).await;
+    ListPeers "node.peers" {} -> Vec<PeerRow> where WithoutIndex => |node, _| node.peers().await;
+    /// It vouches for the index, so it needs that.
+    GetCondition "node.condition" {} -> ConditionReport => |node, _| node.condition().await;
+    /// The output is OpenMetrics text.
+    GetMetrics "node.metrics" {} -> String where WithoutIndex => |node, _| Box::pin(node.metrics()).await;
+    /// Joins a network by these addresses, until the node ends.
+    JoinNetwork "node.join" { addresses: Vec<String> } -> () => |node, p| node.join_network(p.addresses).await;
+    WriteArchive "backup.archive" {} -> Archived => |home, _| home.archive();
+    /// The archive was encrypted, and is where it has to be.
+    NoteBackedUp "backup.note_done" {} -> () => |home, _| home.backed_up();
     /// Asks a running node to shut down. Its loop answers, and then ends.
     Stop "node.stop" () -> () => |home, _| home.refuse_stop();
     GetTrustedTime "node.trusted_time" {} -> knackmesh_protocol::hub::rules::TrustedTime where Computer

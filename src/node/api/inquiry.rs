@@ -13,7 +13,7 @@ use knackmesh_protocol::{key::Did, skill::SkillId, time::Timestamp};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{ChecksRow, Code, SkillRow, rfc3339, schemas};
+use crate::api::{ChecksRow, Code, SkillRow, method::methods, rfc3339, schemas};
 pub use crate::store::Askers;
 
 impl Code {
@@ -27,80 +27,6 @@ impl Code {
     pub const CONVERSATION_CLOSED: Code = Code::new("conversation_closed");
     /// No published credential proves the skills that are to be shared.
     pub const SKILLS_UNPROVEN: Code = Code::new("skills_unproven");
-}
-
-/// What to do with inquiries that wait for people.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-#[serde(tag = "action", rename_all = "snake_case")]
-pub enum InquiryOrder {
-    /// Ask people whom the last query found.
-    Inquire(InviteOrder),
-    /// List those sent, or those received.
-    List {
-        /// Which of the two.
-        sent: bool,
-    },
-    /// Show one, with all that was written.
-    Show {
-        /// Its number.
-        number: u64,
-        /// Whether its news stays news: a script looked, and not the owner.
-        #[serde(default)]
-        quietly: bool,
-    },
-    /// Agree, and present credentials.
-    Accept {
-        /// Its number.
-        number: u64,
-        /// Skills to be proven, by URI or name; those asked for when there is none.
-        share: Vec<String>,
-        /// Agree to talk, and present nothing.
-        #[serde(default)]
-        bare: bool,
-        /// Where the holder is reached; may be empty.
-        contact: String,
-        /// What else the holder writes; may be empty.
-        text: String,
-    },
-    /// Do not agree. The seeker is told only where there is a reason.
-    Decline {
-        /// Its number.
-        number: u64,
-        /// Why.
-        reason: Option<String>,
-    },
-    /// Write to the other one.
-    Write {
-        /// The inquiry's number.
-        number: u64,
-        /// What.
-        text: String,
-    },
-    /// End it.
-    End {
-        /// Its number.
-        number: u64,
-    },
-    /// Take in nothing of a seeker, or do so again.
-    Block {
-        /// The number of an inquiry of theirs, or their DID.
-        who: String,
-        /// Whether they are blocked from now on.
-        blocked: bool,
-    },
-    /// Say, or change, who may ask.
-    Rules {
-        /// Who.
-        from: Option<Askers>,
-        /// How many a day; 0 for as many as come.
-        a_day: Option<u32>,
-        /// Domains from which none is taken in any more.
-        #[serde(default)]
-        hide_from: Vec<String>,
-        /// Domains from which they are taken in again.
-        #[serde(default)]
-        show_to: Vec<String>,
-    },
 }
 
 /// An inquiry to people whom the last query found.
@@ -149,18 +75,6 @@ impl InviteOrder {
             organisation: None,
         }
     }
-}
-
-/// What an order came to.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum InquiryReply {
-    /// Inquiries: those sent now, or those listed.
-    Rows(Vec<InquiryRow>),
-    /// One of them.
-    One(Box<InquiryReport>),
-    /// Who may ask.
-    Rules(RulesReport),
 }
 
 /// An inquiry.
@@ -343,4 +257,23 @@ pub struct RulesReport {
     /// Domains from which nothing is taken in.
     #[serde(default)]
     pub hidden_from: Vec<String>,
+}
+
+methods! {
+    ListInquiries "inquiry.list" { sent: bool } -> Vec<InquiryRow> => |home, p| home.rows(p.sent);
+    /// With `quietly` its news stays news: a script looked, and not the owner.
+    ShowInquiry "inquiry.show" { number: u64, quietly: bool } -> InquiryReport
+        => |home, p| home.recall_presentable(p.number).await.and_then(|()| home.show_inquiry(p.number, p.quietly));
+    /// The searcher is told only if there is a reason.
+    DeclineInquiry "inquiry.decline" { number: u64, reason: Option<String> } -> InquiryReport
+        => |home, p| home.decline(p.number, p.reason);
+    WriteMessage "inquiry.write" { number: u64, text: String } -> InquiryReport
+        => |home, p| home.write(p.number, knackmesh_protocol::letter::Tidings::Wrote { text: p.text });
+    EndInquiry "inquiry.end" { number: u64 } -> InquiryReport
+        => |home, p| home.write(p.number, knackmesh_protocol::letter::Tidings::Ended);
+    /// `who` is the number of one of the searcher's inquiries, or their DID.
+    BlockSearcher "inquiry.block" { who: String, blocked: bool } -> RulesReport => |home, p| home.block(&p.who, p.blocked);
+    /// What is absent stays. `a_day` is 0 for no limit; the lists hold domains.
+    ChangeRules "inquiry.change_rules" { from: Option<Askers>, a_day: Option<u32>, hide_from: Vec<String>, show_to: Vec<String> }
+        -> RulesReport => |home, p| home.change_rules(p);
 }

@@ -56,7 +56,8 @@ impl Flag {
 /// | handler | runs |
 /// |---|---|
 /// | `\|home, p\|` | in one transaction on the open home, and returns the output |
-/// | `\|node, p\|` | the same on the node, with its peer, index and network |
+/// | `\|postings, p\|` | on the node's postings, which a command without a node reads from the store |
+/// | `\|node, p\|` | in one transaction on the node, with its peer, index and network |
 /// | `\|node, p, sender\|` | on the node, which sends the output later through a [`Sender`]. An error ends the node |
 ///
 /// Handlers are compiled where they are dispatched, in `service/methods.rs` and `node/methods.rs`.
@@ -84,6 +85,7 @@ macro_rules! methods {
     };
     (@flags home $($flag:ident)*) => { &[$($crate::api::method::Flag::$flag),*] };
     (@flags node $($flag:ident)*) => { $crate::api::method::methods!(@flags home Node $($flag)*) };
+    (@flags postings) => { $crate::api::method::methods!(@flags node WithoutIndex) };
     (@type $(#[$meta:meta])* $name:ident _) => {};
     (@type $(#[$meta:meta])* $name:ident ($($kind:ty)?)) => {
         $(#[$meta])*
@@ -98,7 +100,7 @@ macro_rules! methods {
 }
 pub(crate) use methods;
 
-/// Expands `$then!(home|node Name HANDLER)` for every method, with the name's module as `table`.
+/// Expands `$then!(home|postings|node Name HANDLER)` for every method, with the name's module as `table`.
 macro_rules! for_each_method {
     ($then:ident) => {
         // Every module that declares methods. For one that is missing, the compiler reports an unused macro.
@@ -113,6 +115,7 @@ macro_rules! for_each_method {
             hub::feeds, hub::mirror, hub::partners, jobs::alerts, jobs::selection, jobs::trends, openid4vci, openid4vp, place, privacy, profiles,
             publication::certified, publication::proofs, publication::state, search::candidate,
             search::feedback, search::listing, search::proof, hub::statistics, key_replacement, lifetimes, share, table, team,
+            inquiry, issuer, jobs, publication, publication::consent, search, search::shortlist, tlog, trust, wallet,
             trust::anchors, trust::witnesses, wallet::checklist, wallet::paper,
             wallet::report, wallet::versions, wallet::words, workforce, workspace,
         }

@@ -22,7 +22,7 @@ pub mod place;
 pub mod privacy;
 pub mod profiles;
 pub mod publication;
-pub(crate) mod request;
+
 pub mod rfc3339;
 pub mod schemas;
 pub mod search;
@@ -50,8 +50,8 @@ pub use self::{
     },
     error::{Code, Error, Exit},
     inquiry::{
-        InquiryOrder, InquiryReply, InquiryReport, InquiryRow, InquiryState, InviteOrder, LetterRow,
-        PresentedReport, Promises, RulesReport, ShowableRow,
+        InquiryReport, InquiryRow, InquiryState, InviteOrder, LetterRow, PresentedReport, Promises,
+        RulesReport, ShowableRow,
     },
     issuer::{
         IssueOrder, Issued, IssuedPage, PresentOrder, PublishedList, Registered, SignOrder, StatusListRow,
@@ -62,26 +62,25 @@ pub use self::{
     jobs::NoticeRow,
     publication::{
         ClaimsOrder, ProofsOrder,
-        consent::{ConsentOrder, ConsentReply, ConsentRow, ConsentState, DeletionRow, DeletionsReport},
+        consent::{ConsentRow, ConsentState, DeletionRow, DeletionsReport},
         preview::PreviewReport,
     },
-    request::{Answer, Reply, Request},
     search::{
         QueryOrder, RecordReport,
         report::{CellsRow, ClaimRow, CoverageRow, WithheldRow, grouped},
-        shortlist::{FoundRow, ListedRow, ScoreFile, ShortlistOrder},
+        shortlist::{FoundRow, ListedRow, ScoreFile},
     },
     skills::{ConceptReport, ConceptRow, LinkedReport, LinkedRow, NamedRow},
     team::{
-        Applicant, ContractOrder, ContractReply, ContractReport, ContractRow, Invitation, Named, NeedRow,
-        NotAnInvitation, Position, Proposal, Seating,
+        Applicant, ContractReport, ContractRow, Invitation, Named, NeedRow, NotAnInvitation, Position,
+        Proposal, Seating,
     },
     tlog::{
-        LogOrder, LogReply, LogState, OpeningRow,
+        LogState, OpeningRow,
         report::{LogFound, LogRow},
     },
     trust::{
-        Change, ChangeRow, FollowOrder, FollowReport, TrustOrder,
+        Change, ChangeRow, FollowOrder, FollowReport,
         report::{FollowedRow, TrustReport, TrustRow, VoucherRow},
     },
     verification::{
@@ -96,5 +95,5 @@ pub use self::{
         profile::{ProfileOrder, ProfileReport},
         report::{CredentialRow, SkillRow},
     },
-    workforce::{JoinedReport, NotASurveyCode, SurveyCode, SurveyOrder, SurveyReply, SurveyReport},
+    workforce::{JoinedReport, NotASurveyCode, SurveyCode, SurveyReport},
 };

@@ -107,7 +107,7 @@ methods! {
         => |home, p| home.check_pin(p);
     HandOverToWallet "hand_over_to_wallet" { claim: WalletClaim } -> String where Computer
         => |home, p| home.hand_over_to_wallet(p.claim);
-    /// Apart from `Request::StatusLists`, whose callers read every row as a bitstring list.
+    /// Apart from `SignStatusLists`, whose callers read every row as a bitstring list.
     ListTokenStatusLists "list_token_status_lists" {} -> Vec<StatusListRow> where Computer => |home, _| home.token_status_lists();
     SignKeyProof "sign_key_proof" { proof: KeyProof } -> String where Computer => |home, p| home.sign_key_proof(&p.proof);
 }

@@ -1,15 +1,20 @@
 //! Publishing a summary, and the consent behind it.
 
 pub mod certified;
-pub(crate) mod consent;
+pub mod consent;
 pub(crate) mod preview;
 pub mod proofs;
 pub mod report;
 pub mod state;
 
+use knackmesh_protocol::consent::Present;
 use serde::{Deserialize, Serialize};
 
-use crate::api::Code;
+use crate::api::{
+    Code,
+    method::methods,
+    publication::report::{PublishReport, WithdrawReport},
+};
 pub use crate::store::NETWORK;
 
 /// The purpose in the record of a publication whose audience is the members of a hub.
@@ -38,4 +43,11 @@ pub struct ClaimsOrder {
     /// All but these, by URI, name or number in the preview.
     #[serde(default)]
     pub leave_out: Vec<String>,
+}
+
+methods! {
+    /// Without `present`, the policy is that of the last publication.
+    PublishSummary "publication.publish" { lease_ms: u64, present: Option<Present>, proofs: ProofsOrder, claims: ClaimsOrder }
+        -> PublishReport => |node, p, sender| Box::pin(node.publish_summary(p, sender)).await;
+    WithdrawSummary "publication.withdraw" {} -> WithdrawReport => |node, _, sender| node.withdraw_summary(sender);
 }

@@ -8,12 +8,12 @@ pub mod listing;
 pub mod number;
 pub mod proof;
 pub mod report;
-pub(crate) mod shortlist;
+pub mod shortlist;
 
-use knackmesh_protocol::time::Timestamp;
+use knackmesh_protocol::{key::Did, time::Timestamp};
 use serde::{Deserialize, Serialize};
 
-use crate::api::{Code, rfc3339};
+use crate::api::{Code, ScoreFile, method::methods, rfc3339, search::explanation::WhyReport};
 
 impl Code {
     /// The shortlist has no such number.
@@ -56,4 +56,13 @@ pub struct RecordReport {
     pub expires: Option<Timestamp>,
     /// The summary's content.
     pub content: Option<knackmesh_protocol::summary::Content>,
+}
+
+methods! {
+    /// Why a result of the last query has its rank.
+    ExplainRank "search.why" { rank: usize } -> WhyReport where Computer => |home, p| home.why(p.rank);
+    GetScoreFile "search.score" { rank: usize } -> ScoreFile where Computer => |home, p| home.score_file(p.rank);
+    /// A view's newest record in the distributed hash table.
+    LookUpRecord "search.look_up" { view: Did } -> RecordReport where WithoutIndex
+        => |node, p, sender| node.look_up_record(p.view, sender).await;
 }

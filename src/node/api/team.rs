@@ -27,57 +27,6 @@ impl Code {
     pub const SEAT_UNPROVEN: Code = Code::new("seat_unproven");
 }
 
-/// What to do about contracts of teams.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-#[serde(tag = "action", rename_all = "snake_case")]
-pub enum ContractOrder {
-    /// Sign a new one.
-    New(Proposal),
-    /// Ask a node for one, and hold it from then on.
-    Follow(Invitation),
-    /// All that are held.
-    List,
-    /// How one stands.
-    Show {
-        /// Its id, or the beginning of it.
-        contract: String,
-    },
-    /// The credentials that were shown for it, to ask their issuers how they stand.
-    Shown {
-        /// Its id, or the beginning of it.
-        contract: String,
-    },
-    /// Ask for a seat.
-    Join {
-        /// Its id, or the beginning of it.
-        contract: String,
-        /// The seat's name or number.
-        seat: String,
-    },
-    /// Give seats to those who ask for them.
-    Assign {
-        /// Its id, or the beginning of it.
-        contract: String,
-        /// Seats, each with a DID, or with nobody. Where there is none, every free seat goes to somebody who fits.
-        seats: Vec<(String, Option<Did>)>,
-    },
-    /// Say that it is done.
-    Finish {
-        /// Its id, or the beginning of it.
-        contract: String,
-    },
-    /// Say so, too.
-    Agree {
-        /// Its id, or the beginning of it.
-        contract: String,
-    },
-    /// Hold it no longer.
-    Forget {
-        /// Its id, or the beginning of it.
-        contract: String,
-    },
-}
-
 /// What a sponsor proposes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Proposal {
@@ -123,22 +72,6 @@ impl FromStr for Invitation {
         let contract = contract.parse().map_err(|_| NotAnInvitation)?;
         Ok(Invitation { contract, node: super::hub::requests::node_and_hub(node).ok_or(NotAnInvitation)?.0 })
     }
-}
-
-/// What an order came to.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum ContractReply {
-    /// To `List`.
-    Rows(Vec<ContractRow>),
-    /// To most.
-    One(Box<ContractReport>),
-    /// To `Follow`, and to `Show` until the contract has come.
-    Awaited,
-    /// To `Shown`: their texts.
-    Shown(Vec<String>),
-    /// To `Forget`.
-    Forgotten,
 }
 
 /// A contract in short.
@@ -362,6 +295,27 @@ pub struct Staffing {
 }
 
 crate::api::method::methods! {
+    // A contract is named by its id or the beginning of it. Its report is `None` until it has arrived.
+    ProposeContract "team.propose" (Proposal) -> Option<ContractReport> => |home, p| Box::pin(home.propose_contract(p.0)).await;
+    /// Asks a node for a contract, and holds it from then on.
+    FollowContract "team.follow" (Invitation) -> () => |home, p| home.follow_contract(&p.0);
+    ListContracts "team.list" {} -> Vec<ContractRow> => |home, _| home.contract_rows();
+    GetContract "team.get" { contract: String } -> Option<ContractReport>
+        => |home, p| Box::pin(home.get_contract(&p.contract)).await;
+    /// The texts of the credentials that were presented for a contract.
+    ListContractCredentials "team.credentials" { contract: String } -> Vec<String>
+        => |home, p| home.contract_credentials(&p.contract);
+    /// `seat` is a name or a number.
+    JoinContract "team.join" { contract: String, seat: String } -> Option<ContractReport>
+        => |home, p| Box::pin(home.join_team(&p.contract, &p.seat)).await;
+    /// Gives each seat to a DID, or frees it. Without any, every free seat goes to an applicant who fits.
+    AssignSeats "team.assign" { contract: String, seats: Vec<(String, Option<Did>)> } -> Option<ContractReport>
+        => |home, p| Box::pin(home.assign_seats(&p.contract, p.seats)).await;
+    FinishContract "team.finish" { contract: String } -> Option<ContractReport>
+        => |home, p| Box::pin(home.finish_team(&p.contract)).await;
+    AgreeToFinish "team.agree" { contract: String } -> Option<ContractReport>
+        => |home, p| Box::pin(home.agree_to_finish(&p.contract)).await;
+    ForgetContract "team.forget" { contract: String } -> () => |home, p| home.forget_named_contract(&p.contract);
     GetStaffing "get_staffing" { contract: Id } -> Staffing => |home, p| home.staffing(p.contract);
     HasContracts "team.has_any" {} -> bool => |home, _| home.store.teams.has_any();
     ListWaitingInContracts "team.waiting" {} -> Vec<super::workspace::Waiting> where Computer, Internal

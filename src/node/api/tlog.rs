@@ -16,185 +16,7 @@ use knackmesh_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
-/// What to do with logs.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum LogOrder {
-    /// Begin a log.
-    Start {
-        /// What it is called.
-        name: String,
-        /// Who cosigns it, as a policy.
-        policy: String,
-        /// Whether it takes the place of an earlier one, which ends.
-        after: bool,
-    },
-    /// How the log stands.
-    State,
-    /// Entries from this place on, as many as fit into an answer.
-    Entries {
-        /// The first.
-        from: u64,
-    },
-    /// Give what is pending its places, and sign the new state.
-    Grow,
-    /// Take in signatures of cosigners under the state that was signed last.
-    Cosigned {
-        /// A line for each.
-        lines: String,
-    },
-    /// What opens the entries from this place on.
-    Openings {
-        /// The first.
-        from: u64,
-    },
-    /// Holders have proofs of all entries before this one.
-    Proven {
-        /// The first without.
-        size: u64,
-    },
-    /// Where a credential is, and the first state that has it and that enough cosigners signed.
-    Find {
-        /// What identifies it.
-        credential: Id,
-    },
-    /// Keep the proof that a credential of the holder came with.
-    Keep {
-        /// What identifies the credential.
-        credential: Id,
-        /// The proof.
-        proof: String,
-    },
-    /// The proofs of these credentials, as far as they are kept.
-    Proofs {
-        /// What identifies them.
-        credentials: Vec<Id>,
-    },
-    /// Remember a state that came with a credential, and compare it with what is known.
-    Seen {
-        /// The log's name and public key.
-        log: String,
-        /// The state, with the log's signature.
-        state: String,
-    },
-    /// Add something else that this home signed, such as a status list. Without a log nothing is done.
-    Enter {
-        /// What identifies it.
-        credential: Id,
-        /// The file that it was written into.
-        file: String,
-    },
-    /// Whether every entry is of something that was issued here, or is padding.
-    Check,
-    /// Forget whom a credential is of. Its entry stays and says nothing.
-    Erase {
-        /// What identifies it.
-        credential: Id,
-        /// Its `id`, by which the register knows it.
-        id: String,
-    },
-    /// Cosign a log from now on.
-    Cosign {
-        /// Its name and public key; with none, this home only says what its own are as a cosigner.
-        log: Option<String>,
-        /// What this home is called as a cosigner, if it is named here first.
-        name: Option<String>,
-        /// Whether a copy of the log is kept, too.
-        #[serde(default)]
-        copy: bool,
-    },
-    /// Answer what another home asks.
-    Answer(Call),
-    /// Ask another node. Only a node that runs can.
-    Ask {
-        /// Whom.
-        node: NodeId,
-        /// Where it is, if that is known.
-        address: Option<String>,
-        /// What.
-        call: Call,
-    },
-    /// The newest state of another's log of which the copy here has all entries.
-    Copied {
-        /// Its name and public key.
-        log: String,
-    },
-    /// Take over entries that the log has and this home lacks.
-    Recover {
-        /// The newest state that the log signed.
-        state: String,
-        /// Its next entries.
-        piece: Piece,
-    },
-    /// The last state that enough cosigners had signed at an instant.
-    CosignedBefore(Timestamp),
-    /// End the log by this disavowal, and tell it to other nodes.
-    Disavow(String),
-    /// The disavowals that are known of the logs that signed these states.
-    Disavowals(Vec<String>),
-}
-
-/// What an order came to.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum LogReply {
-    /// To `Start`.
-    Started {
-        /// The log's name and public key.
-        key: String,
-        /// The key that alone can say which entries are not the issuer's, as words. It is kept nowhere here.
-        recovery_words: String,
-    },
-    /// To `State`, `Grow`, `Cosigned` and `Proven`.
-    State(Box<LogState>),
-    /// To `Entries`.
-    Entries(Hashes<LOG_PAGE>),
-    /// To `Openings`.
-    Openings {
-        /// In the order of their places.
-        openings: Vec<OpeningRow>,
-        /// From where to ask for more; null when there is no more.
-        next: Option<u64>,
-    },
-    /// To `Find`.
-    Found {
-        /// What opens its entry; null where it has none.
-        opening: Option<Box<OpeningRow>>,
-        /// The state; null where there is none yet.
-        checkpoint: Option<String>,
-    },
-    /// To `Seen`.
-    Seen {
-        /// Whether the log has shown two histories, as far as is known here.
-        forked: bool,
-    },
-    /// To `Keep`, `Enter`, `Recover` and `Disavow`.
-    Kept,
-    /// To `Proofs`.
-    Proofs(Vec<String>),
-    /// To `Check`.
-    Checked {
-        /// What is wrong, in words.
-        wrong: Vec<String>,
-        /// Entries that are neither padding nor of anything that is recorded here.
-        unrecorded: usize,
-    },
-    /// To `Erase`: whether there was anything to erase.
-    Erased(bool),
-    /// To `Cosign`.
-    Cosigns {
-        /// This home's name and public key as a cosigner.
-        cosigner: String,
-        /// Its node, which answers logs while it runs.
-        node: NodeId,
-    },
-    /// To `Answer` and `Ask`.
-    Answered(Answer),
-    /// To `Copied` and `CosignedBefore`: a state with its signatures, if there is one.
-    Checkpoint(Option<String>),
-    /// To `Disavowals`.
-    Disavowals(Vec<String>),
-}
+use crate::api::{method::methods, tlog::outcome::StartReport};
 
 /// How a log stands.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -230,4 +52,57 @@ pub struct OpeningRow {
     pub credential: Id,
     /// The file that it was written into, if any.
     pub file: Option<PathBuf>,
+}
+
+methods! {
+    /// With `after`, it takes the place of an earlier log, which ends.
+    StartLog "log.start" { name: String, policy: String, after: bool } -> StartReport where Computer
+        => |home, p| home.start_log(&p.name, &p.policy, p.after);
+    GetLogState "log.state" {} -> LogState where Computer => |home, _| home.log_state();
+    ListLogEntries "log.entries" { from: u64 } -> Hashes<LOG_PAGE> where Computer => |home, p| home.log_entries(p.from);
+    /// Gives what is pending its places, and signs the new checkpoint.
+    GrowLog "log.grow" {} -> LogState where Computer => |home, _| home.grow();
+    /// Takes in signatures of witnesses under the last checkpoint, a line for each.
+    TakeCosignatures "log.take_cosignatures" { lines: String } -> LogState where Computer
+        => |home, p| home.take_cosignatures(&p.lines);
+    /// Also returns from where to ask for more.
+    ListOpenings "log.openings" { from: u64 } -> (Vec<OpeningRow>, Option<u64>) where Computer => |home, p| home.openings(p.from);
+    /// Holders have proofs of the first `size` entries.
+    NoteProven "log.note_proven" { size: u64 } -> LogState where Computer => |home, p| home.note_proven(p.size);
+    /// What opens a credential's entry, and the first checkpoint that has it and that enough witnesses signed.
+    FindLogEntry "log.find" { credential: Id } -> Option<(OpeningRow, Option<String>)> where Computer
+        => |home, p| home.find_entry(p.credential);
+    /// Adds something else that the home signed, such as a status list. Without a log it does nothing.
+    EnterInLog "log.enter" { credential: Id, file: String } -> () where Computer
+        => |home, p| home.append(p.credential, Some(&p.file), false);
+    /// Returns what is wrong, and how many entries are neither padding nor recorded here.
+    CheckLog "log.check" {} -> (Vec<String>, usize) where Computer => |home, _| home.check_log();
+    /// Forgets whom a credential is of, and returns whether there was anything to erase. The register knows it by `id`.
+    EraseLogEntry "log.erase" { credential: Id, id: String } -> bool where Computer
+        => |home, p| home.erase_entry(&p.credential, &p.id);
+    /// Takes over the next entries of the newest checkpoint, which this home lacks.
+    RecoverLog "log.recover" { state: String, piece: Piece } -> () where Computer => |home, p| home.recover(&p.state, &p.piece);
+    /// The last checkpoint that enough witnesses had signed by then.
+    GetCosignedBefore "log.cosigned_before" (Timestamp) -> Option<String> where Computer => |home, p| home.cosigned_before(p.0);
+    /// Ends the log by this disavowal, and tells it to other nodes.
+    DisavowLog "log.disavow" (String) -> () where Computer => |home, p| home.disavow(&p.0);
+
+    /// Keeps the proof that a credential of the holder came with.
+    KeepLogProof "log.keep_proof" { credential: Id, proof: String } -> () where Computer
+        => |home, p| home.store.log.put_proof(&p.credential, &p.proof);
+    /// Remembers a checkpoint that came with a credential, and returns whether the log has shown two histories.
+    NoteCheckpoint "log.note_checkpoint" { log: String, state: String } -> bool where Computer
+        => |home, p| home.seen(&p.log, &p.state);
+    /// The known disavowals of the logs that signed these checkpoints.
+    ListDisavowals "log.disavowals" (Vec<String>) -> Vec<String> where Computer => |home, p| home.disavowals_of(&p.0);
+
+    /// Witnesses `log` from now on, if there is one. Returns this home's key as a witness, and its node.
+    WitnessLog "witness.cosign" { log: Option<String>, name: Option<String>, copy: bool } -> (String, NodeId) where Computer
+        => |home, p| home.cosign_from_now(p.log.as_deref(), p.name.as_deref(), p.copy);
+    AnswerLog "witness.answer" (Call) -> Answer where Computer => |home, p| home.answer_call(p.0);
+    AskWitness "witness.ask" { node: NodeId, address: Option<String>, call: Call } -> Answer where Computer, WithoutIndex
+        => |node, p, sender| node.ask_witness(p, sender).await;
+    /// The newest checkpoint of another's log of which the mirror has all entries.
+    GetMirroredCheckpoint "witness.mirrored" { log: String } -> Option<String> where Computer
+        => |home, p| home.store.log.copied(&p.log).map(|copy| copy.and_then(|copy| copy.state));
 }

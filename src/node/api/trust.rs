@@ -11,52 +11,7 @@ use knackmesh_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
-use crate::api::rfc3339;
-
-/// What to do with the trust list.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-#[serde(tag = "action", rename_all = "snake_case")]
-pub enum TrustOrder {
-    /// Show it.
-    List,
-    /// Add an own entry, or change it.
-    Add {
-        /// On whom.
-        issuer: Did,
-        /// What it is called; as before when absent.
-        #[serde(default)]
-        name: Option<String>,
-        /// Whether it is distrusted.
-        #[serde(default)]
-        distrusted: bool,
-        /// What it is recognised for, by URI or name; the same as before when there is none, and at first everything.
-        #[serde(default)]
-        skills: Vec<String>,
-    },
-    /// Forget an own entry.
-    Remove {
-        /// On whom.
-        issuer: Did,
-    },
-    /// Forget all that came from somebody's list.
-    Unfollow {
-        /// Whose.
-        keeper: Did,
-    },
-    /// Sign the own entries as a list for others.
-    Export {
-        /// What the list is called.
-        #[serde(default)]
-        name: Option<String>,
-        /// In which form it is signed.
-        #[serde(default)]
-        format: Format,
-        /// For how long it holds.
-        valid_for_ms: u64,
-    },
-    /// Follow a signed list.
-    Follow(FollowOrder),
-}
+use crate::api::{TrustReport, method::methods, rfc3339};
 
 /// A list to follow.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -123,4 +78,17 @@ pub enum Change {
     Unchanged,
     /// There is an entry of one's own, which stands.
     OwnStands,
+}
+
+methods! {
+    ListTrusted "trust.list" {} -> TrustReport => |home, _| home.list_trusted();
+    /// Adds an own entry, or changes it. An absent name and empty skills stay as they were.
+    AddTrusted "trust.add" { issuer: Did, name: Option<String>, distrusted: bool, skills: Vec<String> } -> TrustReport
+        => |home, p| home.add_trusted(p);
+    RemoveTrusted "trust.remove" { issuer: Did } -> TrustReport => |home, p| home.remove_trusted(&p.issuer);
+    FollowList "trust.follow" (FollowOrder) -> FollowReport => |home, p| Box::pin(home.follow_list(p.0)).await;
+    UnfollowList "trust.unfollow" { keeper: Did } -> TrustReport => |home, p| home.unfollow_list(&p.keeper);
+    /// Signs the own entries as a list for others, and returns its text.
+    ExportTrusted "trust.export" { name: Option<String>, format: Format, valid_for_ms: u64 } -> String
+        => |home, p| home.export_trusted(p);
 }

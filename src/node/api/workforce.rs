@@ -5,10 +5,11 @@ use std::{fmt, str::FromStr};
 use knackmesh_protocol::{
     id::NodeId,
     key::{Did, PublicKey},
+    signed::Signed,
     skill::{Level, SkillId},
     text::shown,
     time::Timestamp,
-    workforce::Claim,
+    workforce::{Claim, Map},
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -23,6 +24,19 @@ impl Code {
 }
 
 methods! {
+    /// Begins to count an organisation's staff, or says how many consent. Counts are rounded down to multiples of `k`.
+    OpenSurvey "survey.open" { organisation: Did, k: Option<u32> } -> SurveyReport where Computer
+        => |home, p| home.open_survey(p.organisation, p.k);
+    /// With `dry`, only says what would be counted.
+    JoinSurvey "survey.join" { survey: SurveyCode, lease_ms: u64, leave_out: Vec<String>, dry: bool } -> JoinedReport where Computer
+        => |home, p| Box::pin(home.join_survey(&p.survey, p.lease_ms, &p.leave_out, p.dry)).await;
+    // Without an organisation, the home's only survey is meant.
+    LeaveSurvey "survey.leave" { organisation: Option<Did> } -> JoinedReport where Computer
+        => |home, p| home.leave_survey(p.organisation.as_ref());
+    BuildMap "survey.build_map" { organisation: Option<Did> } -> Signed<Map> where Computer
+        => |home, p| home.build_map(p.organisation.as_ref());
+    GetMap "survey.map" { organisation: Option<Did> } -> Signed<Map> where Computer
+        => |home, p| home.last_map(p.organisation.as_ref());
     ListSettledNames "workforce_names" {} -> Vec<SettledName> where Computer => |home, _| home.settled_names();
     /// Forgets some names, remembers others, and returns all.
     SettleNames "workforce_settle" { names: Vec<SettledName>, forget: Vec<String> } -> Vec<SettledName> where Computer
@@ -141,45 +155,6 @@ pub fn name_key(name: &str) -> String {
     shown(name).to_lowercase()
 }
 
-/// What to do about surveys.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-#[serde(tag = "action", rename_all = "snake_case")]
-pub enum SurveyOrder {
-    /// Begin to count an organisation's staff, or say how many consent.
-    Open {
-        /// Whose staff.
-        organisation: Did,
-        /// By how many people numbers are rounded down; as before when absent.
-        k: Option<u32>,
-    },
-    /// Be counted by somebody.
-    Join {
-        /// By whom, and for whom.
-        survey: SurveyCode,
-        /// For how long.
-        lease_ms: u64,
-        /// Skills that are not counted, by URI or name.
-        leave_out: Vec<String>,
-        /// Only say what would be counted.
-        dry: bool,
-    },
-    /// Be counted no longer.
-    Leave {
-        /// Whose survey; the only one when absent.
-        organisation: Option<Did>,
-    },
-    /// Count anew.
-    Build {
-        /// Whose staff; the only one when absent.
-        organisation: Option<Did>,
-    },
-    /// The last map.
-    Map {
-        /// Of whom; the only one when absent.
-        organisation: Option<Did>,
-    },
-}
-
 /// By what an employee finds a survey: the organisation, who counts, and that one's node. It is written `DID@DID@PEER`.
 ///
 /// A member's ends in `/HUB`, which `Hubs::note_invitation` reads.
@@ -217,18 +192,6 @@ impl FromStr for SurveyCode {
             node: super::hub::requests::node_and_hub(node).ok_or(NotASurveyCode)?.0,
         })
     }
-}
-
-/// What an order came to.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum SurveyReply {
-    /// To `Open`.
-    Open(SurveyReport),
-    /// To `Join` and `Leave`.
-    Joined(JoinedReport),
-    /// To `Build` and `Map`: the signed map, in hexadecimal digits.
-    Map(String),
 }
 
 /// A survey, as the one who makes it sees it.

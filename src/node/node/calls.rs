@@ -13,10 +13,11 @@ use knackmesh_protocol::{
 };
 use tracing::warn;
 
-use super::{Node, NodeError, requests::Sender};
+use super::{Node, NodeError, methods::Sender, requests::no_node};
 use crate::{
-    api::{Error, Exit, LogOrder, LogReply, Reply, Request},
+    api::{Error, Exit, tlog::AskWitness},
     network::{self, RequestFailure},
+    system::is_browser,
 };
 
 /// The highest bit that is set in the tokens of these requests.
@@ -25,7 +26,7 @@ const CALL: u64 = 1 << 61;
 /// Calls for whose answers commands wait.
 #[derive(Default)]
 pub(super) struct Calls {
-    waiting: BTreeMap<u64, Sender>,
+    waiting: BTreeMap<u64, Sender<Answer>>,
     next_token: u64,
 }
 
@@ -51,18 +52,30 @@ impl Calls {
             }
         };
         // An operator who hung up does not want the answer.
-        let _ = sender.send(answer.map(|answer| Reply::Log(LogReply::Answered(answer))));
+        let _ = sender.send(answer);
     }
 }
 
 impl Node {
+    pub(super) async fn ask_witness(
+        &mut self,
+        asked: AskWitness,
+        sender: Sender<Answer>,
+    ) -> Result<(), NodeError> {
+        if self.network.is_none() {
+            let _ = sender.send(Err(no_node()));
+            return Ok(());
+        }
+        self.call(asked.node, asked.address, asked.call, Some(sender)).await
+    }
+
     /// Asks another node; the answer goes to `sender`, if anybody waits for it.
     pub(super) async fn call(
         &mut self,
         peer: NodeId,
         address: Option<String>,
         call: Call,
-        sender: Option<Sender>,
+        sender: Option<Sender<Answer>>,
     ) -> Result<(), NodeError> {
         let token = CALL | self.calls.next_token;
         self.calls.next_token += 1;
@@ -72,15 +85,16 @@ impl Node {
     }
 
     /// The response to another node's call. What it changed is on the disk.
-    pub(super) async fn called(&mut self, call: Call) -> Response {
-        Response::Log(match self.own.answer(Request::Log(LogOrder::Answer(call))).await {
-            Ok(Ok(Reply::Log(LogReply::Answered(answer)))) => answer,
-            Ok(Err(error)) => {
-                warn!(%error, "a log request was not answered");
-                Answer::unavailable()
-            }
-            _ => Answer::unavailable(),
-        })
+    pub(super) fn called(&mut self, call: Call) -> Response {
+        if is_browser() {
+            return Response::Log(Answer::unavailable());
+        }
+        self.own.enforce_retention();
+        let answer = self.own.answer_call(call);
+        Response::Log(self.own.commit(answer).unwrap_or_else(|error| {
+            warn!(%error, "a log request was not answered");
+            Answer::unavailable()
+        }))
     }
 
     /// Tells what is known of logs when a node was met. Gossip repeats nothing for somebody who came late, so what speaks against a log is

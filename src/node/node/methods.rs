@@ -6,13 +6,20 @@ use futures::future::BoxFuture;
 
 use super::{Node, NodeError};
 pub(super) use crate::api::method::Sender;
-use crate::api::{
-    Error,
-    method::{Call, Erased, ErasedSender, Flag, Method, for_each_method, is_built},
+use crate::{
+    api::{
+        Error,
+        method::{Call, Erased, ErasedSender, Flag, Method, for_each_method, is_built},
+    },
+    service::jobs::index::PostingSource,
 };
+
+type PostingQuery = fn(PostingSource<'_>, &Erased) -> Result<Erased, Error>;
 
 #[derive(Clone, Copy)]
 enum Handler {
+    /// It only reads postings.
+    OfPostings(PostingQuery),
     /// It returns the output.
     Now(for<'n> fn(&'n mut Node, Erased) -> BoxFuture<'n, Result<Erased, Error>>),
     /// It sends the output, perhaps later.
@@ -23,6 +30,16 @@ static HANDLERS: LazyLock<BTreeMap<TypeId, Handler>> = LazyLock::new(|| {
     let mut all = BTreeMap::new();
     macro_rules! declare {
         (home $($rest:tt)*) => {};
+        (postings $name:ident |$postings:ident, $params:tt| $handler:expr) => {
+            all.insert(
+                TypeId::of::<table::$name>(),
+                Handler::OfPostings(|$postings, params| {
+                    let $params = params.get::<table::$name>()?;
+                    let output: <table::$name as Method>::Output = $handler?;
+                    Ok(Erased::of(output))
+                }),
+            );
+        };
         (node $name:ident |$node:ident, $params:tt| $handler:expr) => {
             if const { is_built::<table::$name>() } {
                 fn handle($node: &mut Node, params: Erased) -> BoxFuture<'_, Result<Erased, Error>> {
@@ -61,10 +78,24 @@ static HANDLERS: LazyLock<BTreeMap<TypeId, Handler>> = LazyLock::new(|| {
     all
 });
 
+/// The handler of a call that a command can answer from the stored postings, without a node.
+pub(super) fn query_of_postings(call: &Call) -> Option<PostingQuery> {
+    match HANDLERS.get(&call.method)? {
+        Handler::OfPostings(query) => Some(*query),
+        Handler::Now(_) | Handler::Later(_) => None,
+    }
+}
+
 pub(super) async fn invoke(node: &mut Node, call: Call, sender: ErasedSender) -> Result<(), NodeError> {
+    if !call.has(Flag::Internal) {
+        node.note_clock();
+    }
     let affects_capacity = call.has(Flag::Capacity);
     let unchanged = call.has(Flag::Internal).then(|| node.own.store.changes());
     let result = match HANDLERS.get(&call.method).copied() {
+        Some(Handler::OfPostings(query)) => {
+            query(PostingSource::Node(&node.own, node.posting_index.of(&node.notices)), &call.params)
+        }
         Some(Handler::Now(handle)) => {
             let output = handle(node, call.params).await;
             node.own.commit(output)

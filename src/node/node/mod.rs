@@ -74,7 +74,11 @@ pub use self::{
 };
 // Released under these paths.
 use crate::{
-    api::{self, Error, Exit, IndexReport, Request, admin::Stop, method::Erased},
+    api::{
+        self, Error, Exit, IndexReport,
+        admin::Stop,
+        method::{Call, Erased, Method},
+    },
     home::{Config, Home, HomeError},
     network::{self, Network, NetworkError, Trial},
     service::{OpenHome, jobs::index::PostingIndex},
@@ -245,24 +249,15 @@ impl Node {
         Node { discovery: false, ..self }
     }
 
-    /// Carries out one request without a network.
-    ///
-    /// # Errors
-    /// What the node refuses.
-    pub async fn execute(&mut self, request: Request) -> Result<api::Reply, Error> {
-        Ok(self.answer(request).await?)
+    /// Carries out one method without a network.
+    #[doc(hidden)]
+    pub async fn execute<M: Method>(&mut self, params: M) -> Result<M::Output, Error> {
+        self.answer(Call::of(params)).await?.take()
     }
 
-    async fn answer(&mut self, request: Request) -> Result<api::Reply, Error> {
-        let (sender, receiver) = oneshot::channel();
-        self.errand(request, sender).await?;
-        self.run_until_answered(receiver).await
-    }
-
-    async fn run_until_answered<T>(
-        &mut self,
-        mut receiver: oneshot::Receiver<Result<T, Error>>,
-    ) -> Result<T, Error> {
+    async fn answer(&mut self, call: Call) -> Result<Erased, Error> {
+        let (sender, mut receiver) = oneshot::channel();
+        methods::invoke(self, call, sender).await?;
         loop {
             self.settle().await?;
             if let Ok(answer) = receiver.try_recv() {
@@ -430,11 +425,6 @@ impl Node {
                     None => break Err(NetworkError::Stopped.into()),
                 },
                 Some(next) = pending.recv() => match next {
-                    Pending::Request(request, sender) => {
-                        if let Err(e) = self.errand(request, sender).await {
-                            break Err(e);
-                        }
-                    }
                     Pending::Index(workspace, sender) => if !is_browser() {
                         drop(sender.send(self.share_index(workspace)));
                     },
@@ -610,7 +600,7 @@ impl Node {
                 }
                 Output::AnswerLog { channel, call } => {
                     if let Some(to) = self.channels.remove(&channel) {
-                        let bytes = self.called(*call).await.encode();
+                        let bytes = self.called(*call).encode();
                         self.send(network::Command::Respond { to, bytes }).await?;
                     }
                 }

@@ -1,17 +1,18 @@
 //! A home that is opened for requests while no node runs.
 
-use tokio::sync::oneshot;
-
 use super::{Node, NodeError, methods, recovery::Extent};
 use crate::{
     api::{
-        Error, Exit, Reply, Request,
+        Error, Exit,
+        admin::{GetMetrics, GetStatus},
         hub::series::GetDuties,
         method::{Call, Erased, Flag},
     },
     home::Home,
-    service::{OpenHome, jobs::index::StoredPostings},
-    store::Items,
+    service::{
+        OpenHome,
+        jobs::index::{PostingSource, StoredPostings},
+    },
 };
 
 /// A home that is open for commands, as far as they need it: most need no index and nothing that others publish.
@@ -59,43 +60,24 @@ impl Opened {
             return home.invoke(call).await;
         }
         if let State::Home(home) = &self.state
-            && let Some(answer) = StoredPostings::answer(&mut self.postings, home, &call)
+            && let Some(query) = methods::query_of_postings(&call)
         {
-            return answer;
+            let answer = query(PostingSource::Store(home, &mut self.postings), &call.params);
+            // A store that could not be read needs a repair, which is the node's work.
+            if self.postings.is_some() {
+                return answer;
+            }
         }
         let mut extent = Extent::of_call(&call);
         // Listing the duties retires an abandoned series, which applies its tombstone.
         if call.is::<GetDuties>() && self.node(extent)?.abandoned_ceiling()?.is_some() {
             extent = Extent::All;
         }
-        let (node, (sender, receiver)) = (self.node(extent)?, oneshot::channel());
-        methods::invoke(node, call, sender).await?;
-        node.run_until_answered(receiver).await
-    }
-
-    /// Carries out one request without a network.
-    ///
-    /// # Errors
-    /// What the home or the node refuses.
-    pub async fn execute(&mut self, request: Request) -> Result<Reply, Error> {
-        Ok(self.answer(&request).await?)
-    }
-
-    /// As [`Opened::execute`], with the code of an error.
-    #[doc(hidden)]
-    pub async fn answer(&mut self, request: &Request) -> Result<Reply, Error> {
-        if let State::Home(home) = &mut self.state
-            && let Ok(answer) = home.answer(request.clone()).await
-        {
-            return answer;
+        // Counting the summaries can meet damage, which opening them repairs.
+        if (call.is::<GetStatus>() || call.is::<GetMetrics>()) && self.node(extent)?.has_damaged_summaries() {
+            extent = Extent::All;
         }
-        let node = self.node(Extent::of_request(request))?;
-        let answer = node.answer(request.clone()).await;
-        // Counting the summaries met damage, which opening them repairs.
-        if answer.is_err() && node.extent() == Extent::Own && Items::is_damaged(&node.own.home) {
-            return self.node(Extent::All)?.answer(request.clone()).await;
-        }
-        answer
+        self.node(extent)?.answer(call).await
     }
 
     /// The node, with at least this much loaded.

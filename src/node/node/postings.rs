@@ -23,18 +23,16 @@ use tracing::warn;
 use super::{Node, NodeError};
 use crate::{
     api::{
-        Code, Error, Exit, NoticeRow, Reply,
+        Code, Error, Exit, NoticeRow,
         jobs::{
+            Posted,
             hosting::TakeListed,
             postings::{Listing, Post, PostingOptions},
         },
     },
     clock::now,
     network,
-    service::{
-        Answer,
-        jobs::postings::{Own, OwnNotice, SETTING, naming_hub, retention_terms},
-    },
+    service::jobs::postings::{Own, OwnNotice, SETTING, naming_hub, retention_terms},
     store::StoreError,
 };
 
@@ -49,7 +47,7 @@ impl Node {
     }
 
     /// Announces roles and offers for as long as `lease_ms`, each in the place of what has its title.
-    pub(super) fn announce(&mut self, contents: Vec<Announced>, lease_ms: u64) -> Answer {
+    pub(super) fn announce(&mut self, contents: Vec<Announced>, lease_ms: u64) -> Result<Posted, Error> {
         self.own.require_trusted_clock()?;
         let at = now();
         let mut own = self.open_notices(at)?;
@@ -61,7 +59,7 @@ impl Node {
         }
         self.publish_notices(&own, &signed, at)?;
         let notices = signed.iter().map(|notice| NoticeRow::new(notice, true)).collect();
-        Ok(Reply::Announced { notices, announced: self.network.is_some() })
+        Ok(Posted { notices, announced: self.network.is_some() })
     }
 
     /// Posts jobs and courses with their details.
@@ -279,7 +277,11 @@ impl Node {
     }
 
     /// Ends notices of the owner's, by their titles or the beginnings of their ids.
-    pub(super) fn withdraw_notices(&mut self, names: &[String], of_roles: Option<bool>) -> Answer {
+    pub(super) fn withdraw_notices(
+        &mut self,
+        names: &[String],
+        of_roles: Option<bool>,
+    ) -> Result<Vec<NoticeRow>, Error> {
         let is_named = |own: &OwnNotice| {
             let (id, content) = (own.notice.id().to_string(), own.notice.body().content());
             let is_of_kind = of_roles.is_none_or(|roles| roles == content.is_role());
@@ -293,7 +295,7 @@ impl Node {
             let hint = "list your postings: `knack job list --own`, `knack course list --own`";
             return Err(Error::new(Exit::Usage, "you have no posting of that name", hint));
         }
-        Ok(Reply::Notices(ended.iter().map(|own| NoticeRow::new(&own.notice, true)).collect()))
+        Ok(ended.iter().map(|own| NoticeRow::new(&own.notice, true)).collect())
     }
 
     pub(super) fn withdraw_posting(&mut self, key: PublicKey) -> Result<(), Error> {
@@ -339,11 +341,6 @@ impl Node {
             self.shelf.items.flush()?;
         }
         Ok(())
-    }
-
-    /// What is announced, some at a time.
-    pub(super) fn list_notices(&self, skip: usize, most: usize) -> Answer {
-        Ok(Reply::Notices(self.listings(skip, most)?.into_iter().map(|listing| listing.row).collect()))
     }
 
     pub(super) fn listings(&self, skip: usize, most: usize) -> Result<Vec<Listing>, Error> {

@@ -10,10 +10,7 @@ use knackmesh_protocol::{
 
 use super::{Node, ShelfError, summary_store::Shelf};
 use crate::{
-    api::{
-        Request,
-        method::{Call, Flag},
-    },
+    api::method::{Call, Flag},
     clock::now,
     service::OpenHome,
     store::{Items, StoreError},
@@ -29,20 +26,6 @@ pub(super) enum Extent {
 }
 
 impl Extent {
-    /// What a request needs. `Condition` vouches for the index, so it needs that too.
-    pub fn of_request(request: &Request) -> Self {
-        match request {
-            Request::Status
-            | Request::Peers
-            | Request::Metrics
-            | Request::Lookup { .. }
-            | Request::Announce { .. }
-            | Request::Unannounce { .. }
-            | Request::Notices { .. } => Extent::Own,
-            _ => Extent::All,
-        }
-    }
-
     /// What a typed method needs.
     pub fn of_call(call: &Call) -> Self {
         if call.has(Flag::Node) && !call.has(Flag::WithoutIndex) { Extent::All } else { Extent::Own }
@@ -87,6 +70,10 @@ impl Node {
             Extent::All => 0,
         };
         Ok(self.peer.summaries().saturating_add(unloaded))
+    }
+
+    pub(super) fn has_damaged_summaries(&self) -> bool {
+        self.extent() == Extent::Own && self.summaries_held().is_err() && Items::is_damaged(&self.own.home)
     }
 
     /// Closes everything but the home.

@@ -1,4 +1,4 @@
-//! What a node does for its operator: each request of the control socket, carried out.
+//! The methods that wait for the peer or the network: publishing, withdrawing, searching and looking up.
 
 use knackmesh_protocol::{
     credential::cv::{self, CvFormat},
@@ -13,16 +13,18 @@ use knackmesh_protocol::{
     time::Timestamp,
     vocabulary::Vocabulary,
 };
-use tokio::sync::oneshot;
 
-use super::{Node, NodeError};
+use super::{Node, NodeError, methods::Sender};
 use crate::{
     api::{
-        ConsentOrder, Error, Exit, FetchedRow, IndexRow, LogOrder, PlacementRow, ProtocolsRow, QueryOrder,
-        RecordReport, Reply, Request, StatusReport,
+        Error, Exit, FetchedRow, IndexRow, PlacementRow, ProtocolsRow, QueryOrder, RecordReport,
+        StatusReport,
         hub::search::{HubAnswers, HubSearch},
         jobs::Advert,
-        method::not_understood,
+        publication::{
+            PublishSummary,
+            report::{PublishReport, WithdrawReport},
+        },
         search::{
             candidate::{RunSearch, SearchReport},
             listing::{ListLeads, ListResults},
@@ -31,28 +33,26 @@ use crate::{
     },
     clock::now,
     network::{self, Protocols},
-    service::{Answer, publication::proofs::Attached},
+    service::publication::proofs::Attached,
 };
-
-pub(super) type Sender = oneshot::Sender<Answer>;
 
 /// A request that waits for the peer.
 pub(super) enum Wait {
     Publish {
-        sender: Sender,
+        sender: Sender<PublishReport>,
         linked: bool,
         left_out: Vec<String>,
     },
-    Withdraw(Sender),
+    Withdraw(Sender<WithdrawReport>),
     /// The search of a saved job.
     Matches {
         number: u64,
         hubs: Vec<HubSearch>,
         index: Option<crate::shared_index::SharedIndex>,
-        sender: super::methods::Sender<crate::api::hiring::SavedJob>,
+        sender: Sender<crate::api::hiring::SavedJob>,
     },
     /// A search that only tells who is still found.
-    Leads(super::methods::Sender<(Vec<String>, bool)>, Vec<HubSearch>),
+    Leads(Sender<(Vec<String>, bool)>, Vec<HubSearch>),
     Query {
         searcher: Searcher,
         text: String,
@@ -75,9 +75,8 @@ impl Wait {
     pub fn refuse(self, refusal: Error) {
         // An operator who hung up does not want the answer.
         match self {
-            Wait::Publish { sender, .. } | Wait::Withdraw(sender) => {
-                let _ = sender.send(Err(refusal));
-            }
+            Wait::Publish { sender, .. } => _ = sender.send(Err(refusal)),
+            Wait::Withdraw(sender) => _ = sender.send(Err(refusal)),
             Wait::Query { searcher, .. } => searcher.answer(Err(refusal)),
             Wait::Leads(sender, _) => _ = sender.send(Err(refusal)),
             Wait::Matches { sender, .. } => super::hiring::respond(sender, Err(refusal)),
@@ -87,16 +86,14 @@ impl Wait {
 
 /// The client that waits for a search, by the form of the results that it asked for.
 pub(super) enum Searcher {
-    Rows(Sender),
-    Candidates(super::methods::Sender<SearchReport>),
-    Listing(super::methods::Sender<crate::api::search::listing::Listing>, Option<Box<Advert>>),
+    Candidates(Sender<SearchReport>),
+    Listing(Sender<crate::api::search::listing::Listing>, Option<Box<Advert>>),
 }
 
 impl Searcher {
     fn answer(self, result: Result<SearchReport, Error>) {
         // A client that hung up does not want the answer.
         match self {
-            Searcher::Rows(sender) => drop(sender.send(result.map(|report| Reply::Found(Box::new(report))))),
             Searcher::Candidates(sender) => _ = sender.send(result),
             // A search that ends well sends its listing itself.
             Searcher::Listing(sender, _) => _ = result.map_err(|error| sender.send(Err(error))),
@@ -106,98 +103,79 @@ impl Searcher {
 
 /// A look-up that waits for the network.
 pub(super) struct Lookup {
-    sender: Sender,
+    sender: Sender<RecordReport>,
     view: Did,
 }
 
 impl Node {
-    /// Begins to carry out a request; an error here ends the node.
-    pub(super) async fn errand(&mut self, request: Request, sender: Sender) -> Result<(), NodeError> {
-        if self.network.is_some()
-            && let Request::Log(LogOrder::Ask { node, address, call }) = request
-        {
-            return self.call(node, address, call, Some(sender)).await;
-        }
-        self.note_clock();
-        let erases_all = matches!(request, Request::Consent(ConsentOrder::Recall { from: None }));
-        let may_end_news = matches!(request, Request::Inquiries(_));
-        let request = match self.own.answer(request).await {
-            Ok(mut answer) => {
-                if erases_all && answer.is_ok() {
-                    let asked = self.own.request_erasure_of_unrecorded(self.peer.peers());
-                    answer = self.own.commit(asked.and(answer));
-                }
-                if may_end_news {
-                    self.tell_news();
-                }
-                // An operator who hung up does not want the answer.
-                let _ = sender.send(answer);
-                return Ok(());
-            }
-            Err(request) => *request,
-        };
-        let answer = match request {
-            Request::Status => self.status().await,
-            Request::Peers => self.peers().await,
-            Request::Condition => self.condition().await,
-            Request::Join { addresses } => {
-                self.send(network::Command::Join { addresses }).await?;
-                self.condition().await
-            }
-            Request::Metrics => self.metrics().await,
-            Request::Publish { lease_ms, present, proofs, claims } if self.uses_hubs() => {
-                self.publish_series(lease_ms, present, proofs, &claims).await
-            }
-            Request::Publish { lease_ms, .. } if lease_ms > LEASE_MAX_MS => Err(Error::new(
+    pub(super) async fn join_network(&mut self, addresses: Vec<String>) -> Result<(), Error> {
+        Ok(self.send(network::Command::Join { addresses }).await?)
+    }
+
+    pub(super) async fn publish_summary(
+        &mut self,
+        asked: PublishSummary,
+        sender: Sender<PublishReport>,
+    ) -> Result<(), NodeError> {
+        let PublishSummary { lease_ms, present, proofs, claims } = asked;
+        self.own.enforce_retention();
+        let answer = if self.uses_hubs() {
+            self.publish_series(lease_ms, present, proofs, &claims).await
+        } else if lease_ms > LEASE_MAX_MS {
+            Err(Error::new(
                 Exit::Refused,
                 "without a hub, a publication lasts at most 7 days",
                 "choose a shorter time, or stay findable for up to 90 days through a hub: `knack join LINK`",
-            )),
-            Request::Publish { lease_ms, present, proofs, claims } => {
-                match self.own.draft_to_publish(present, proofs, &claims).await {
-                    Ok((draft, present)) => {
-                        let Attached { links: linked, left_out, .. } = draft.attached;
-                        let command = Command::Publish {
-                            content: draft.content,
-                            openings: draft.openings,
-                            present,
-                            lease_ms,
-                        };
-                        self.command(command, Wait::Publish { sender, linked, left_out });
-                        return Ok(());
-                    }
-                    Err(refusal) => Err(refusal),
-                }
-            }
-            Request::Withdraw => {
-                self.end_pause();
-                if !self.uses_hubs() {
-                    self.command(Command::Withdraw, Wait::Withdraw(sender));
+            ))
+        } else {
+            match self.own.draft_to_publish(present, proofs, &claims).await {
+                Ok((draft, present)) => {
+                    let Attached { links: linked, left_out, .. } = draft.attached;
+                    let command = Command::Publish {
+                        content: draft.content,
+                        openings: draft.openings,
+                        present,
+                        lease_ms,
+                    };
+                    self.command(command, Wait::Publish { sender, linked, left_out });
                     return Ok(());
                 }
-                self.withdraw_as_member()
-            }
-            Request::Query(order) => {
-                self.begin_search(order, &HubAnswers::default(), Searcher::Rows(sender));
-                return Ok(());
-            }
-            Request::Shortlist(order) => self.shortlist(order),
-            Request::Lookup { view } => match self.lookup(&view) {
-                Ok(key) => {
-                    let token = self.next_command;
-                    self.next_command += 1;
-                    self.lookups.insert(token, Lookup { sender, view });
-                    return self.send(network::Command::GetRecord { token, key }).await;
-                }
                 Err(refusal) => Err(refusal),
-            },
-            Request::Announce { contents, lease_ms } => self.announce(contents, lease_ms),
-            Request::Unannounce { names, of_roles } => self.withdraw_notices(&names, of_roles),
-            Request::Notices { skip, most } => self.list_notices(skip, most),
-            _ => Err(not_understood("the open home has passed on a request of its own")),
+            }
         };
+        // A client that hung up does not want the answer.
         let _ = sender.send(answer);
         Ok(())
+    }
+
+    /// It commits nothing itself: a full disk must not keep anybody listed.
+    pub(super) fn withdraw_summary(&mut self, sender: Sender<WithdrawReport>) -> Result<(), NodeError> {
+        self.own.enforce_retention();
+        self.end_pause();
+        if self.uses_hubs() {
+            let _ = sender.send(self.withdraw_as_member());
+        } else {
+            self.command(Command::Withdraw, Wait::Withdraw(sender));
+        }
+        Ok(())
+    }
+
+    pub(super) async fn look_up_record(
+        &mut self,
+        view: Did,
+        sender: Sender<RecordReport>,
+    ) -> Result<(), NodeError> {
+        let key = match self.lookup(&view) {
+            Ok(key) => key,
+            Err(refusal) => {
+                let _ = sender.send(Err(refusal));
+                return Ok(());
+            }
+        };
+        let token = self.next_command;
+        self.next_command += 1;
+        self.lookups.insert(token, Lookup { sender, view });
+        self.send(network::Command::GetRecord { token, key }).await
     }
 
     pub(super) fn note_clock(&mut self) {
@@ -220,7 +198,7 @@ impl Node {
     pub(super) fn run_search(
         &mut self,
         RunSearch { order, hubs }: RunSearch,
-        sender: super::methods::Sender<SearchReport>,
+        sender: Sender<SearchReport>,
     ) -> Result<(), NodeError> {
         self.search_for(order, hubs, Searcher::Candidates(sender))
     }
@@ -228,7 +206,7 @@ impl Node {
     pub(super) fn list_results(
         &mut self,
         ListResults { order, hubs, advert }: ListResults,
-        sender: super::methods::Sender<crate::api::search::listing::Listing>,
+        sender: Sender<crate::api::search::listing::Listing>,
     ) -> Result<(), NodeError> {
         self.search_for(order, hubs, Searcher::Listing(sender, advert.map(Box::new)))
     }
@@ -236,7 +214,7 @@ impl Node {
     pub(super) fn list_leads(
         &mut self,
         ListLeads { order, hubs }: ListLeads,
-        sender: super::methods::Sender<(Vec<String>, bool)>,
+        sender: Sender<(Vec<String>, bool)>,
     ) -> Result<(), NodeError> {
         match self.specification(&order) {
             Ok((Specification { query, top, deadline_ms, .. }, _)) => {
@@ -257,7 +235,6 @@ impl Node {
         hubs: Option<HubAnswers>,
         searcher: Searcher,
     ) -> Result<(), NodeError> {
-        self.note_clock();
         self.own.enforce_retention();
         self.begin_search(order, &hubs.unwrap_or_default(), searcher);
         Ok(())
@@ -284,10 +261,9 @@ impl Node {
         reply: PeerReply,
         trace: SearchTrace,
     ) -> Result<(), NodeError> {
-        let (sender, answer) = match (wait, reply) {
+        match (wait, reply) {
             (Wait::Matches { number, hubs, index, sender }, reply) => {
                 self.finish_job_search(number, &hubs, index, sender, reply, trace);
-                return Ok(());
             }
             (Wait::Leads(sender, hubs), PeerReply::Found(result)) => {
                 let ranked = trace.ranked.into_iter().flat_map(|(_, results)| results);
@@ -300,7 +276,6 @@ impl Node {
                     Err(e) => Err(Error::new(Exit::Refused, e.to_string(), "try again in a moment")),
                 };
                 let _ = sender.send(answer);
-                return Ok(());
             }
             (Wait::Publish { sender, linked, left_out }, PeerReply::Published(result)) => {
                 let published = result.map_err(|e| {
@@ -309,10 +284,10 @@ impl Node {
                 let lease_ms = |summary: &Summary| summary.expires().since_ms(summary.issued());
                 let clock = self.peer.clock_difference();
                 let published = published.and_then(|p| self.retire_earlier_series().map(|()| p));
-                let answer = published.map(|p| Reply::Published {
+                let answer = published.map(|p| PublishReport {
                     clock: clock.filter(|clock| clock.hides(lease_ms(p.summary.body()))).map(Into::into),
                     view: p.summary.body().view().to_string(),
-                    until: p.summary.body().expires(),
+                    published_until: p.summary.body().expires(),
                     peers: p.peers,
                     claims: p.summary.body().content().claims().len(),
                     present: p.summary.body().present(),
@@ -321,8 +296,13 @@ impl Node {
                     proofs: p.summary.body().content().proofs().len(),
                     linked,
                     left_out,
+                    placement: None,
+                    hubs: Vec::new(),
+                    ends_with: None,
+                    expiring: Vec::new(),
+                    begins: None,
                 });
-                (sender, answer)
+                sender.send(answer);
             }
             (Wait::Withdraw(sender), PeerReply::Withdrawn(withdrawn)) => {
                 let retired = self.retire_earlier_series();
@@ -340,14 +320,16 @@ impl Node {
                     tracing::warn!(%error, "the recipients of the erasure request were not saved");
                     self.own.store.undo();
                 }
-                let answer = Reply::Withdrawn {
+                let report = WithdrawReport {
                     was_published: withdrawn.was_published,
                     asked: withdrawn.asked,
                     acknowledged: withdrawn.acknowledgements.len(),
                     refused: withdrawn.refused,
                     announced,
+                    hubs: Vec::new(),
+                    recalled: None,
                 };
-                (sender, retired.map(|()| answer))
+                sender.send(retired.map(|()| report));
             }
             (
                 Wait::Query {
@@ -392,24 +374,22 @@ impl Node {
                     Err(e) => Err(Error::new(Exit::Usage, e.to_string(), "see `knack query --help`")),
                 };
                 searcher.answer(answer);
-                return Ok(());
             }
             (wait, _) => {
                 wait.refuse(Error::new(Exit::Failed, "unexpected response from the peer", "report this"));
-                return Ok(());
             }
-        };
-        let _ = sender.send(answer);
+        }
         Ok(())
     }
 
-    async fn status(&self) -> Answer {
+    pub(super) async fn status(&mut self) -> Result<StatusReport, Error> {
+        self.own.enforce_retention();
         let snapshot = match &self.network {
             Some(network) => network.snapshot().await.ok(),
             None => None,
         };
         let protocols = Protocols::default();
-        Ok(Reply::Status(Box::new(StatusReport {
+        Ok(StatusReport {
             running: self.network.is_some(),
             did: self.own.identity.root.did().to_string(),
             view: self.peer.view().to_string(),
@@ -439,7 +419,7 @@ impl Node {
                 identify: protocols.identify,
                 gossip: message::TOPIC_PREFIX.to_owned(),
             },
-        })))
+        })
     }
 
     pub(super) fn specification(&self, order: &QueryOrder) -> Result<(Specification, Vec<String>), Error> {
@@ -469,7 +449,7 @@ impl Node {
     pub(super) fn review_cv(
         &self,
         asked: ReviewCv,
-        sender: super::methods::Sender<Option<knackmesh_protocol::credential::cv::Review>>,
+        sender: Sender<Option<knackmesh_protocol::credential::cv::Review>>,
     ) -> Result<(), NodeError> {
         let vocabulary = self.own.vocabulary.clone();
         crate::system::spawn_blocking(move || {
@@ -482,7 +462,7 @@ impl Node {
 
     fn lookup(&self, view: &Did) -> Result<Vec<u8>, Error> {
         if self.network.is_none() {
-            return Err(Error::new(Exit::Network, "no node runs for this home", "start one: `knack up`"));
+            return Err(no_node());
         }
         let view = view.public_key().ok_or_else(|| {
             Error::new(Exit::Usage, "a pseudonym is a did:key of an Ed25519 key", "see `knack query --json`")
@@ -517,8 +497,12 @@ impl Node {
                 Item::Tombstone(_) => None,
             }),
         };
-        let _ = sender.send(Ok(Reply::Record(Box::new(report))));
+        let _ = sender.send(Ok(report));
     }
+}
+
+pub(super) fn no_node() -> Error {
+    Error::new(Exit::Network, "no node runs for this home", "start one: `knack up`")
 }
 
 /// What a query asks for.

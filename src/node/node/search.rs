@@ -5,18 +5,22 @@ use knackmesh_protocol::{key::PublicKey, peer::Index, text::shown};
 use super::Node;
 use crate::{
     api::{
-        Error, FoundRow, ListedRow, Reply, ShortlistOrder,
+        Error, FoundRow, ListedRow,
         search::listing::{ListPresence, Presence},
     },
     clock::now,
-    service::Answer,
+    service::OpenHome,
     store::Listed,
 };
 
 impl Node {
-    /// Carries out an order about the shortlist. Whether what somebody published still stands, the network's items tell.
-    pub(super) fn shortlist(&mut self, order: ShortlistOrder) -> Answer {
-        let changed = self.own.shortlist(order);
+    /// Changes the shortlist, and lists it. Whether what somebody published still stands, the network's items tell.
+    pub(super) fn shortlist_after(
+        &mut self,
+        change: impl FnOnce(&OpenHome) -> Result<(), Error>,
+    ) -> Result<Vec<ListedRow>, Error> {
+        self.own.enforce_retention();
+        let changed = change(&self.own);
         self.own.commit(changed)?;
         let threads = self.own.store.inquiries.all(true)?;
         let row = |(number, listed): (u64, Listed)| {
@@ -25,8 +29,7 @@ impl Node {
             let stands = listed.published_until > now() && !self.peer.has_withdrawn(&listed.view);
             Ok(row_of(number, listed, found, stands))
         };
-        let rows = self.own.store.shortlist.all(now())?.into_iter().map(row);
-        Ok(Reply::Shortlist(rows.collect::<Result<_, Error>>()?))
+        self.own.store.shortlist.all(now())?.into_iter().map(row).collect()
     }
 
     pub(super) async fn presence(&mut self, asked: ListPresence) -> Result<Vec<Presence>, Error> {

@@ -8,11 +8,10 @@ use super::{Node, requests::Wait};
 use crate::{
     api::{
         BootstrapRow, ClockRow, ConditionReport, ConnectionsRow, Error, NetworkReport, PeerRow,
-        ReachabilityRow, Reply, State,
+        ReachabilityRow, State,
         hub::{health::Health, operation::HubStatus},
     },
     network::{self, Snapshot},
-    service::Answer,
     store::StoreError,
 };
 
@@ -24,19 +23,19 @@ const READ_ONLY: &str = "the home cannot be written to";
 
 impl Node {
     /// Connected nodes.
-    pub(super) async fn peers(&self) -> Answer {
+    pub(super) async fn peers(&self) -> Result<Vec<PeerRow>, Error> {
         let peers = self.looked_at().await.map(|snapshot| snapshot.peers).unwrap_or_default();
-        Ok(Reply::Peers(peers.into_iter().map(peer_row).collect()))
+        Ok(peers.into_iter().map(peer_row).collect())
     }
 
     /// How the home is.
-    pub(super) async fn condition(&self) -> Answer {
+    pub(super) async fn condition(&self) -> Result<ConditionReport, Error> {
         let snapshot = self.looked_at().await;
-        Ok(Reply::Condition(Box::new(self.condition_of(snapshot)?)))
+        Ok(self.condition_of(snapshot)?)
     }
 
     /// What is counted, as OpenMetrics text. Nothing in it names a person, a peer or a query.
-    pub(super) async fn metrics(&self) -> Answer {
+    pub(super) async fn metrics(&self) -> Result<String, Error> {
         let snapshot = self.looked_at().await;
         let counted = snapshot.as_ref().map(|s| s.counters.clone()).unwrap_or_default();
         let running = self.waiting.values().filter(|wait| matches!(wait, Wait::Query { .. })).count();
@@ -50,7 +49,7 @@ impl Node {
             server.health.iter().for_each(|health| write_health_metrics(&mut text, health));
         }
         text.push_str(END);
-        Ok(Reply::Metrics(text))
+        Ok(text)
     }
 
     pub(super) fn note_health(&mut self, health: Health) -> Result<(), Error> {

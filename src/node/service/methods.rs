@@ -16,6 +16,7 @@ static HANDLERS: LazyLock<BTreeMap<TypeId, Handler>> = LazyLock::new(|| {
     let mut all: BTreeMap<TypeId, Handler> = BTreeMap::new();
     macro_rules! declare {
         (node $($rest:tt)*) => {};
+        (postings $($rest:tt)*) => {};
         (home $name:ident |$home:ident, $params:tt| $handler:expr) => {
             if const { is_built::<table::$name>() } {
                 fn handle($home: &mut OpenHome, params: Erased) -> BoxFuture<'_, Result<Erased, Error>> {

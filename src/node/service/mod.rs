@@ -34,13 +34,7 @@ pub(crate) mod workspace;
 use knackmesh_protocol::id::Id;
 
 pub(crate) use self::open_home::OpenHome;
-use crate::{
-    api::{Error, Reply},
-    home::HomeError,
-};
-
-/// The outcome of a request.
-pub(crate) type Answer = Result<Reply, Error>;
+use crate::home::HomeError;
 
 /// Sixteen random bytes, for the id of a credential.
 ///

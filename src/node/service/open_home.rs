@@ -22,7 +22,6 @@ use knackmesh_protocol::{
 use tracing::debug;
 
 use super::{
-    Answer,
     inquiry::erasure::Erasures,
     knowledge::Knowledge,
     publication::revision::Reviewed,
@@ -30,10 +29,7 @@ use super::{
     trust::{anchors, list::Recognised},
 };
 use crate::{
-    api::{
-        Error, Exit, InquiryOrder, Request, jobs::hosting::ListCursor, method::needs_computer,
-        trust::witnesses::Witnesses,
-    },
+    api::{Error, Exit, jobs::hosting::ListCursor, trust::witnesses::Witnesses},
     fetch::{FetchConfig, Fetcher},
     home::{FetchSettings, Home, HomeError},
     store::{Items, Store, StoreError},
@@ -188,89 +184,9 @@ impl OpenHome {
         Ok((items, memory))
     }
 
-    /// Carries out a request of the holder, the issuer or the verifier; gives back one that needs the node.
-    ///
-    /// # Errors
-    /// The request.
-    pub async fn answer(&mut self, request: Request) -> Result<Answer, Box<Request>> {
-        self.enforce_retention();
-        let answer = self.carry_out(request).await?;
-        Ok(self.commit(answer))
-    }
-
     /// Ends the transaction of a command: it is done as a whole, or not at all.
     pub(crate) fn commit<T>(&mut self, result: Result<T, Error>) -> Result<T, Error> {
         result.and_then(|output| Ok(self.store.flush().map(|()| output)?)).inspect_err(|_| self.store.undo())
-    }
-
-    async fn carry_out(&mut self, request: Request) -> Result<Answer, Box<Request>> {
-        Ok(match request {
-            Request::Issue(_)
-            | Request::Promise(_)
-            | Request::Attest(_)
-            | Request::IssueMany { .. }
-            | Request::Sign(_)
-            | Request::Score { .. }
-            | Request::Survey(_)
-            | Request::Issued { .. }
-            | Request::SetStatus(_)
-            | Request::StatusList { .. }
-            | Request::StatusLists { .. }
-            | Request::Log(_)
-            | Request::Why { .. }
-                if is_browser() =>
-            {
-                Err(needs_computer())
-            }
-            Request::Import(order) => self.import(&order).await,
-            Request::Credentials { names, skip, most } => self.credentials(&names, skip, most).await,
-            Request::Texts { skip, most } => self.texts(skip, most),
-            Request::Issue(order) => self.issue(&order),
-            Request::Promise(order) => self.promise(&order),
-            Request::Attest(order) => self.attest(&order),
-            Request::IssueMany { orders, dry } => self.issue_many(&orders, dry),
-            Request::Sign(order) => self.sign(order),
-            Request::Present(order) => self.present(order),
-            Request::Show(order) => self.show(&order).await,
-            Request::Forget { names } => self.forget(&names),
-            Request::Inquiries(order) => match *order {
-                InquiryOrder::Accept { number, .. } | InquiryOrder::Show { number, .. } => {
-                    self.recall_presentable(number).await.and_then(|()| self.inquiries(*order))
-                }
-                _ => self.inquiries(*order),
-            },
-            Request::Consent(order) => self.consent(order),
-            Request::Score { rank } => self.score_file(rank),
-            Request::Contract(order) => self.contract(*order).await,
-            Request::Survey(order) => self.surveys(*order).await,
-            Request::Disclosures { newest } => self.disclosures(newest),
-            Request::Issued { from } => self.issued(from),
-            Request::SetStatus(order) => self.set_status(order),
-            Request::StatusList { name, format } => self.status_list(&name, format),
-            Request::StatusLists { format, published } => self.all_status_lists(format, &published),
-            Request::Log(order) => self.log(order),
-            Request::Archive => self.archive(),
-            Request::BackedUp => self.backed_up(),
-            Request::Preview { present, proofs, claims } => self.preview(present, proofs, &claims).await,
-            Request::SingleUseKeys { count } => self.single_use_keys(count),
-            Request::Trust(order) => self.trust(order).await,
-            Request::Profile(order) => self.profile(&order),
-            Request::Why { rank } => self.why(rank),
-            Request::Holdings => self.holdings().await,
-            Request::Status
-            | Request::Peers
-            | Request::Condition
-            | Request::Join { .. }
-            | Request::Metrics
-            | Request::Publish { .. }
-            | Request::Withdraw
-            | Request::Query(_)
-            | Request::Shortlist(_)
-            | Request::Lookup { .. }
-            | Request::Announce { .. }
-            | Request::Unannounce { .. }
-            | Request::Notices { .. } => return Err(Box::new(request)),
-        })
     }
 
     /// A fetcher by this home's settings, as `config` has them.

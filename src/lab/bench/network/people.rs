@@ -12,7 +12,11 @@ use knackmesh_protocol::{
 
 use super::{Settings, failed};
 use crate::{
-    api::{Error, ImportOrder, IssueOrder, ProfileOrder, Reply, Request},
+    api::{
+        Error, ImportOrder, IssueOrder, ProfileOrder,
+        issuer::IssueCredential,
+        wallet::{ChangeProfile, ImportCredential},
+    },
     client::{Client, publication::Publish},
     home::{Config, Home},
     network::Trial,
@@ -91,14 +95,12 @@ pub async fn prepare(
     let mut node = Node::open(&home)?;
     if let Some((proven, claimed)) = own.split_first() {
         let order = IssueOrder::new(keys.root.did(), vec![proven.to_string()], level());
-        let Reply::Issued(text) = issuer.execute(Request::Issue(Box::new(order))).await? else {
-            return Err(failed(&"the issuer issued nothing"));
-        };
-        node.execute(Request::Import(ImportOrder { name: "credential.json".into(), text, email: None }))
+        let text = issuer.execute(IssueCredential(order)).await?;
+        node.execute(ImportCredential(ImportOrder { name: "credential.json".into(), text, email: None }))
             .await?;
         let claim = claimed.iter().map(|skill| (skill.to_string(), level())).collect();
         let profile = ProfileOrder { terms: None, claim, drop: Vec::new() };
-        node.execute(Request::Profile(profile)).await?;
+        node.execute(ChangeProfile(profile)).await?;
     }
     let config = settings.config(number as usize);
     let (id, view) = (NodeId::of(&keys.node.public()), keys.view.public());

@@ -43,7 +43,15 @@ use super::{
     measured::{Measured, SETTLED_MS},
 };
 use crate::{
-    api::{ClaimsOrder, Error, Exit, ImportOrder, ProfileOrder, QueryOrder, Reply, Request, TrustOrder},
+    api::{
+        ClaimsOrder, Error, Exit, ImportOrder, ProfileOrder, QueryOrder,
+        method::Method,
+        publication::{PublishSummary, WithdrawSummary},
+        search::candidate::{RunSearch, SearchReport},
+        trust::AddTrusted,
+        wallet::{ChangeProfile, ImportCredential},
+    },
+    client::{Client, Connection},
     clock::now,
     home::{Config, Home},
     network::{Lag, Trial},
@@ -193,17 +201,17 @@ pub async fn people(plan: &Full, seed: u64) -> Result<Measured, Error> {
                 // Exactly the model's claims: a real node would add the names of its credentials.
                 let claims = person.content.iter().flat_map(|(content, _)| content.claims());
                 let show = claims.map(|claim| claim.skill().to_string()).collect();
-                let request = Request::Publish {
+                let publish = PublishSummary {
                     lease_ms,
                     present: Some(person.present),
                     proofs: Default::default(),
                     claims: ClaimsOrder { show, leave_out: Vec::new() },
                 };
-                ask(&mut doing, &nodes[node as usize], request, None);
+                ask(&mut doing, &nodes[node as usize], publish, |_| None);
             }
             Deed::Withdraw(node) => {
                 ordered.push((persons[node as usize].identity.view.public(), false, Instant::now()));
-                ask(&mut doing, &nodes[node as usize], Request::Withdraw, None);
+                ask(&mut doing, &nodes[node as usize], WithdrawSummary {}, |_| None);
             }
             Deed::Search { node, query, top } => {
                 let Ok(parsed) = parse(&query, &population.vocabulary, now()) else { continue };
@@ -217,7 +225,8 @@ pub async fn people(plan: &Full, seed: u64) -> Result<Measured, Error> {
                     contact: "privacy@example.org".to_owned(),
                     fetch: false,
                 };
-                ask(&mut doing, &nodes[node as usize], Request::Query(order), Some(relevant));
+                let search = RunSearch { order, hubs: None };
+                ask(&mut doing, &nodes[node as usize], search, |report| Some((report, relevant)));
             }
             // A plan that can be validated has none of these.
             Deed::Start(_) | Deed::Stop { .. } | Deed::Part(_) | Deed::Heal => {}
@@ -237,7 +246,7 @@ pub async fn people(plan: &Full, seed: u64) -> Result<Measured, Error> {
         }
     }
     for outcome in done {
-        if let (Reply::Found(report), Some(relevant)) = outcome? {
+        if let Some((report, relevant)) = outcome? {
             measured.search.push(report.elapsed_ms as f64);
             let found: BTreeSet<&str> = report.results.iter().map(|row| row.view.as_str()).collect();
             let hits = relevant.iter().filter(|view| found.contains(view.did().as_str())).count();
@@ -298,18 +307,18 @@ async fn prepare(dir: &Path, person: &Person) -> Result<(Node, Config), Error> {
     let mut node = Node::open(&home)?;
     for (issuer, _) in person.trust.iter() {
         let (issuer, name, skills) = (issuer.clone(), None, Vec::new());
-        node.execute(Request::Trust(TrustOrder::Add { issuer, name, distrusted: false, skills })).await?;
+        node.execute(AddTrusted { issuer, name, distrusted: false, skills }).await?;
     }
     if let Some((content, openings)) = &person.content {
         let ids: BTreeSet<Id> = openings.iter().map(|opening| opening.credential).collect();
         for credential in ids.iter().filter_map(|id| person.purse.credential(id)) {
             let (name, text) = ("credential.json".to_owned(), credential.text().to_owned());
-            node.execute(Request::Import(ImportOrder { name, text, email: None })).await?;
+            node.execute(ImportCredential(ImportOrder { name, text, email: None })).await?;
         }
         let bare = content.claims().iter().filter(|claim| claim.backing().is_none());
         let claim = bare.map(|claim| (claim.skill().to_string(), claim.level())).collect();
         let terms = Some(content.terms().clone());
-        node.execute(Request::Profile(ProfileOrder { terms, claim, drop: Vec::new() })).await?;
+        node.execute(ChangeProfile(ProfileOrder { terms, claim, drop: Vec::new() })).await?;
     }
     let config = Config { listen: vec!["/ip4/127.0.0.1/tcp/0".to_owned()], ..Config::default() };
     Ok((node, config))
@@ -358,11 +367,18 @@ fn port(address: &str) -> String {
     address.split('/').nth(4).unwrap_or_default().to_owned()
 }
 
-type Done = Result<(Reply, Option<BTreeSet<PublicKey>>), Error>;
+/// A report, and who matches its query.
+type Searched = (SearchReport, BTreeSet<PublicKey>);
+type Done = Result<Option<Searched>, Error>;
 
-fn ask(doing: &mut JoinSet<Done>, node: &Running, request: Request, relevant: Option<BTreeSet<PublicKey>>) {
-    let handle = node.handle.clone();
-    doing.spawn(async move { handle.ask(request).await.map(|reply| (reply, relevant)) });
+fn ask<M: Method + Sync>(
+    doing: &mut JoinSet<Done>,
+    node: &Running,
+    method: M,
+    searched: impl FnOnce(M::Output) -> Option<Searched> + Send + 'static,
+) {
+    let client = Client::connected(None, Connection::Node(node.handle.clone()));
+    doing.spawn(async move { client.call(&method).await.map(searched) });
 }
 
 /// Who matches a query, as only somebody who sees all can know.

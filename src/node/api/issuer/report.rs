@@ -79,7 +79,7 @@ pub struct StatusRow {
 }
 
 /// The result of a revocation, suspension or reinstatement.
-#[derive(Clone, Debug, Serialize, JsonSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 pub struct StatusChange {
     /// Whether anything changed.
     pub changed: bool,

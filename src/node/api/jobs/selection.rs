@@ -117,11 +117,11 @@ pub(crate) fn text_digest(text: &str) -> u64 {
 // `None` stands for a node that lacks the method, or the client's vocabulary.
 methods! {
     /// Asks for a part of a selection, of at most [`PAGE`] postings.
-    SelectPostings "select_postings" { selection: Selection, skip: usize, most: usize } -> Option<Selected> where WithoutIndex
-        => |node, p| node.posting_index.of(&node.notices).select(&node.own, &p);
+    SelectPostings "select_postings" { selection: Selection, skip: usize, most: usize } -> Option<Selected>
+        => |postings, p| postings.select(p);
     /// Asks for the demand of vouched jobs, and for that of recognised organisations.
-    CountDemand "count_demand" { seeker: Seeker } -> Option<[DemandCounts; 2]> where WithoutIndex
-        => |node, p| node.posting_index.of(&node.notices).demand(&node.own, &p.seeker);
+    CountDemand "count_demand" { seeker: Seeker } -> Option<[DemandCounts; 2]>
+        => |postings, p| postings.demand(&p.seeker);
     /// Asks for the [`job_digest`] of each job that others posted.
     ListJobDigests "list_job_digests" {} -> Vec<u64> where WithoutIndex
         => |node, _| node.posting_index.of(&node.notices).job_digests(&node.own);

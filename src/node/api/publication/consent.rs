@@ -7,53 +7,9 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    api::{rfc3339, schemas},
+    api::{method::methods, publication::report::ErasureReport, rfc3339, schemas},
     store::Act,
 };
-
-/// What to do with the record of consent.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-#[serde(tag = "action", rename_all = "snake_case")]
-pub enum ConsentOrder {
-    /// List what was consented to, newest first.
-    List {
-        /// At most so many.
-        most: usize,
-        /// Only what was shown to somebody by name.
-        shown: bool,
-    },
-    /// Show one, with its signed record.
-    Show {
-        /// Its number.
-        number: u64,
-    },
-    /// End the consent to what was shown, and have it deleted.
-    Recall {
-        /// Of one recipient: the number of an entry, or a DID. Of all when absent.
-        from: Option<String>,
-    },
-    /// Who was asked to delete something, and who has.
-    Deletions,
-}
-
-/// What an order came to.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum ConsentReply {
-    /// Entries.
-    Rows(Vec<ConsentRow>),
-    /// One of them.
-    One(Box<ConsentRow>),
-    /// Whose consent ended.
-    Recalled {
-        /// Those who are asked to delete it.
-        asked: Vec<ConsentRow>,
-        /// Those who cannot be asked by this program.
-        not_reached: Vec<ConsentRow>,
-    },
-    /// Who deletes.
-    Deletions(DeletionsReport),
-}
 
 /// An act by which consent was given, or ended.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
@@ -145,4 +101,18 @@ pub struct DeletionRow {
     /// Why it will not.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub trouble: Option<String>,
+}
+
+methods! {
+    /// Newest first. With `shown`, only what was shown to somebody by name.
+    ListConsents "consent.list" { most: usize, shown: bool } -> Vec<ConsentRow> => |home, p| home.consents(p.most, p.shown);
+    /// One entry, with its signed record.
+    GetConsent "consent.get" { number: u64 } -> ConsentRow => |home, p| home.consent(p.number);
+    /// Ends the consent to what was shown. `from` is an entry's number or a DID; without it, every recipient is meant.
+    RequestErasure "consent.request_erasure" { from: Option<String> } -> ErasureReport
+        => |home, p| home.recall_shown(p.from.as_deref());
+    /// Asks every connected node too, since a restored home may not know all recipients.
+    RequestUnrecordedErasure "consent.request_unrecorded_erasure" {} -> () where WithoutIndex
+        => |node, _| node.own.request_erasure_of_unrecorded(node.peer.peers());
+    ListDeletions "consent.deletions" {} -> DeletionsReport => |home, _| home.deletions();
 }

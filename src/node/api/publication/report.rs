@@ -2,12 +2,12 @@
 
 use knackmesh_protocol::{consent::Present, time::Timestamp};
 use schemars::JsonSchema;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use crate::api::{ClockRow, ConsentRow, PlacementRow, hub::series::HubReceipt, rfc3339, schemas};
 
 /// A summary that was just published.
-#[derive(Clone, Debug, Serialize, JsonSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "Published")]
 pub struct PublishReport {
     /// The pseudonym.
@@ -48,13 +48,13 @@ pub struct PublishReport {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub expiring: Vec<String>,
     /// When hubs begin to announce it, if that is still to come.
-    #[serde(with = "rfc3339::optional", skip_serializing_if = "Option::is_none")]
+    #[serde(default, with = "rfc3339::optional", skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<schemas::DateTime>")]
     pub begins: Option<Timestamp>,
 }
 
 /// A withdrawal, and the nodes that confirmed it.
-#[derive(Clone, Debug, Serialize, JsonSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "Withdrawn")]
 pub struct WithdrawReport {
     /// Whether anything was published.
@@ -76,7 +76,7 @@ pub struct WithdrawReport {
 }
 
 /// The recipients whose consent ended.
-#[derive(Clone, Debug, Serialize, JsonSchema)]
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "Erasure")]
 pub struct ErasureReport {
     /// Those who are asked to delete what they were shown.
@@ -84,7 +84,7 @@ pub struct ErasureReport {
     /// Those whom the holder must tell.
     pub not_reached: Vec<ConsentRow>,
     /// The date of the backup that this home was restored from: later recipients may be missing.
-    #[serde(with = "rfc3339::optional", skip_serializing_if = "Option::is_none")]
+    #[serde(default, with = "rfc3339::optional", skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<schemas::DateTime>")]
     pub unrecorded_since: Option<Timestamp>,
 }

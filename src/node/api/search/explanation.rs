@@ -4,7 +4,7 @@ use knackmesh_protocol::{
     ranking::{Standing, Term},
     time::Timestamp,
 };
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use crate::api::{rfc3339, search::candidate::Candidate};
 
@@ -20,7 +20,7 @@ pub struct Explanation {
 }
 
 /// One result of the last query.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct WhyReport {
     /// The query's text.
     pub query: String,

@@ -1,12 +1,12 @@
 //! The results of operations on a log.
 
 use knackmesh_protocol::time::Timestamp;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use crate::api::rfc3339;
 
 /// A new log.
-#[derive(Clone, Debug, Serialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct StartReport {
     /// The log's name and public key.
     pub log: String,

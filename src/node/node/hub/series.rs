@@ -19,7 +19,7 @@ use tokio::sync::oneshot;
 
 use crate::{
     api::{
-        ClaimsOrder, ClockRow, Error, Exit, ProofsOrder, Reply,
+        ClaimsOrder, ClockRow, Error, Exit, ProofsOrder,
         hub::{
             membership::{self, Membership},
             series::{
@@ -27,10 +27,11 @@ use crate::{
                 SignedSeries, Withdrawal, publishing_hubs,
             },
         },
+        publication::report::{PublishReport, WithdrawReport},
     },
     clock::now,
     node::{Node, requests::Wait},
-    service::{Answer, publication::validity::Expiries},
+    service::publication::validity::Expiries,
     store::{Deletion, StoreError},
 };
 
@@ -42,7 +43,7 @@ impl Node {
         present: Option<Present>,
         proofs: ProofsOrder,
         claims: &ClaimsOrder,
-    ) -> Answer {
+    ) -> Result<PublishReport, Error> {
         // Before drafting uses up single-use copies.
         if lease_ms > SERIES_MAX_MS {
             return Err(unsigned(SigningError::TooLong));
@@ -51,9 +52,9 @@ impl Node {
         let (draft, present) = self.own.draft_to_publish(present, proofs, claims).await?;
         let series = self.sign_as_chosen(draft.content, draft.openings, lease_ms)?;
         let content = series.first().content();
-        Ok(Reply::Published {
+        Ok(PublishReport {
             view: self.peer.view().to_string(),
-            until: series.end(),
+            published_until: series.end(),
             peers: self.peer.peers().len(),
             claims: content.claims().len(),
             present,
@@ -64,6 +65,11 @@ impl Node {
             left_out: draft.attached.left_out,
             // A clock that is ahead was corrected for.
             clock: clock.filter(|clock| clock.ahead_ms < 0 && clock.hides(lease_ms)).map(Into::into),
+            placement: None,
+            hubs: Vec::new(),
+            ends_with: None,
+            expiring: Vec::new(),
+            begins: None,
         })
     }
 
@@ -176,7 +182,7 @@ impl Node {
     }
 
     /// Withdraws all that a member may have published. The client tells the hubs.
-    pub(in crate::node) fn withdraw_as_member(&mut self) -> Answer {
+    pub(in crate::node) fn withdraw_as_member(&mut self) -> Result<WithdrawReport, Error> {
         let (now, state) = (now(), self.series_state()?);
         let was_published = self.peer.publication().is_some_and(|one| one.summary.body().expires() > now);
         // A ceiling further ahead would delay the next series. A hub reports what another clock signed above this one.
@@ -185,7 +191,15 @@ impl Node {
         let until = self.known_until(&state)?.max(unremembered);
         self.retire(state, ceiling, until);
         let announced = self.network.is_some();
-        Ok(Reply::Withdrawn { was_published, asked: 0, acknowledged: 0, refused: 0, announced })
+        Ok(WithdrawReport {
+            was_published,
+            asked: 0,
+            acknowledged: 0,
+            refused: 0,
+            announced,
+            hubs: Vec::new(),
+            recalled: None,
+        })
     }
 
     /// After a direct publication or withdrawal: signs tombstones for earlier series, which outlast a single tombstone.

@@ -9,7 +9,12 @@ use knackmesh_protocol::{
 
 use super::*;
 use crate::{
-    api::{Reply, hub::series::GetDuties, publication::state::GetPublication},
+    api::{
+        StatusReport,
+        admin::GetStatus,
+        hub::series::GetDuties,
+        publication::{WithdrawSummary, state::GetPublication},
+    },
     home::Home,
     node::Opened,
     store::Published,
@@ -33,8 +38,7 @@ fn home_with(all: &[Item]) -> (tempfile::TempDir, Home) {
 }
 
 async fn counted(opened: &mut Opened) -> usize {
-    let Reply::Status(status) = opened.execute(Request::Status).await.unwrap() else { panic!("no status") };
-    status.index.summaries
+    opened.call(Call::of(GetStatus {})).await.unwrap().take::<StatusReport>().unwrap().index.summaries
 }
 
 #[tokio::test]
@@ -50,7 +54,7 @@ async fn status_counts_what_a_node_would_hold_and_opens_no_index() {
     opened.call(Call::of(GetPublication)).await.unwrap();
     opened.call(Call::of(GetDuties {})).await.unwrap();
     assert!(!home.index().exists());
-    opened.execute(Request::Withdraw).await.unwrap();
+    opened.call(Call::of(WithdrawSummary {})).await.unwrap();
     assert!(home.index().exists(), "a request that drives the peer loads everything");
     assert_eq!(counted(&mut opened).await, 2);
     drop(opened);

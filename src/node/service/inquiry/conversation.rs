@@ -20,53 +20,27 @@ use knackmesh_protocol::{
 
 use crate::{
     api::{
-        Code, Error, Exit, InquiryOrder, InquiryReply, InquiryReport, InquiryRow, InquiryState, LetterRow,
-        Promises, Reply, RulesReport,
-        inquiry::{delivery::Delivery, details},
+        Code, Error, Exit, InquiryReport, InquiryRow, InquiryState, LetterRow, Promises, RulesReport,
+        inquiry::{ChangeRules, delivery::Delivery},
         publication::certified::title_among,
     },
     clock::now,
-    service::{Answer, OpenHome},
+    service::OpenHome,
     store::{Parcel, Progress, StoreError, Thread, records},
 };
 
 impl OpenHome {
-    /// Carries out an order about inquiries.
-    pub(crate) fn inquiries(&mut self, order: InquiryOrder) -> Answer {
-        let reply = match order {
-            InquiryOrder::Inquire(order) => {
-                InquiryReply::Rows(self.inquire(&order, &details::JobDetails::default(), &[])?)
-            }
-            InquiryOrder::List { sent } => InquiryReply::Rows(self.rows(sent)?),
-            InquiryOrder::Show { number, quietly } => {
-                InquiryReply::One(Box::new(self.show_inquiry(number, quietly)?))
-            }
-            InquiryOrder::Accept { number, share, bare, contact, text } => {
-                let reply =
-                    details::Acceptance { share, bare, contact, text, ..details::Acceptance::default() };
-                InquiryReply::One(Box::new(self.accept(number, &reply)?))
-            }
-            InquiryOrder::Decline { number, reason } => self.decline(number, reason)?,
-            InquiryOrder::Write { number, text } => self.write(number, Tidings::Wrote { text })?,
-            InquiryOrder::End { number } => self.write(number, Tidings::Ended)?,
-            InquiryOrder::Block { who, blocked } => self.block(&who, blocked)?,
-            InquiryOrder::Rules { from, a_day, hide_from, show_to } => {
-                let mut rules = self.store.rules()?;
-                rules
-                    .hidden_from
-                    .extend(hide_from.iter().map(|name| domain(name)).collect::<Result<Vec<_>, _>>()?);
-                rules
-                    .hidden_from
-                    .retain(|known| !show_to.iter().any(|name| name.eq_ignore_ascii_case(known)));
-                rules.from = from.unwrap_or(rules.from);
-                rules.a_day = a_day.map_or(rules.a_day, |most| Some(most).filter(|most| *most > 0));
-                if rules != self.store.rules()? {
-                    self.store.put(records::INQUIRY_RULES, &rules)?;
-                }
-                self.rules()?
-            }
-        };
-        Ok(Reply::Inquiries(reply))
+    pub(crate) fn change_rules(&mut self, change: ChangeRules) -> Result<RulesReport, Error> {
+        let ChangeRules { from, a_day, hide_from, show_to } = change;
+        let mut rules = self.store.rules()?;
+        rules.hidden_from.extend(hide_from.iter().map(|name| domain(name)).collect::<Result<Vec<_>, _>>()?);
+        rules.hidden_from.retain(|known| !show_to.iter().any(|name| name.eq_ignore_ascii_case(known)));
+        rules.from = from.unwrap_or(rules.from);
+        rules.a_day = a_day.map_or(rules.a_day, |most| Some(most).filter(|most| *most > 0));
+        if rules != self.store.rules()? {
+            self.store.put(records::INQUIRY_RULES, &rules)?;
+        }
+        self.rules()
     }
 
     pub(crate) fn post(&mut self, parcel: &Parcel) -> Result<(), StoreError> {
@@ -168,7 +142,7 @@ impl OpenHome {
     }
 
     /// Shows one, which its owner has seen then, unless it is shown quietly.
-    fn show_inquiry(&mut self, number: u64, quietly: bool) -> Result<InquiryReport, Error> {
+    pub(crate) fn show_inquiry(&mut self, number: u64, quietly: bool) -> Result<InquiryReport, Error> {
         let mut thread = self.thread(number)?;
         let mut report = self.inquiry_report(number, &thread)?;
         if !thread.sent {
@@ -220,7 +194,7 @@ impl OpenHome {
         })
     }
 
-    fn decline(&mut self, number: u64, reason: Option<String>) -> Result<InquiryReply, Error> {
+    pub(crate) fn decline(&mut self, number: u64, reason: Option<String>) -> Result<InquiryReport, Error> {
         let mut thread = self.received(number)?;
         thread.state = Progress::Declined;
         match reason {
@@ -238,7 +212,7 @@ impl OpenHome {
         Ok(thread)
     }
 
-    pub(super) fn write(&mut self, number: u64, tidings: Tidings) -> Result<InquiryReply, Error> {
+    pub(crate) fn write(&mut self, number: u64, tidings: Tidings) -> Result<InquiryReport, Error> {
         let mut thread = self.thread(number)?;
         let is_ending = tidings == Tidings::Ended;
         let may = match thread.state {
@@ -272,7 +246,7 @@ impl OpenHome {
     }
 
     /// Sends a letter, and stores the conversation.
-    fn send(&mut self, number: u64, mut thread: Thread, tidings: Tidings) -> Result<InquiryReply, Error> {
+    fn send(&mut self, number: u64, mut thread: Thread, tidings: Tidings) -> Result<InquiryReport, Error> {
         self.queue_letter(&mut thread, tidings, |letter| {
             PeerRequest::Letter { letter: Box::new(letter), disclosure: None }.encode()
         })?;
@@ -324,14 +298,14 @@ impl OpenHome {
         Ok(self.post(&Parcel { to, request, inquiry: thread.inquiry.id(), until })?)
     }
 
-    fn keep_inquiry(&mut self, number: u64, mut thread: Thread) -> Result<InquiryReply, Error> {
+    fn keep_inquiry(&mut self, number: u64, mut thread: Thread) -> Result<InquiryReport, Error> {
         thread.has_news = false;
         self.store.inquiries.put(number, &thread)?;
-        Ok(InquiryReply::One(Box::new(self.inquiry_report(number, &thread)?)))
+        self.inquiry_report(number, &thread)
     }
 
     /// Takes in nothing of a seeker from now on, and forgets what came, or lets them ask again.
-    fn block(&mut self, who: &str, blocked: bool) -> Result<InquiryReply, Error> {
+    pub(crate) fn block(&mut self, who: &str, blocked: bool) -> Result<RulesReport, Error> {
         let seeker: PublicKey = match who.parse::<u64>() {
             Ok(number) => self.received(number)?.inquiry.body().seeker(),
             Err(_) => who.parse::<Did>().ok().and_then(|did| did.public_key()).ok_or_else(|| {
@@ -352,11 +326,11 @@ impl OpenHome {
         self.rules()
     }
 
-    fn rules(&self) -> Result<InquiryReply, Error> {
+    fn rules(&self) -> Result<RulesReport, Error> {
         let rules = self.store.rules()?;
         let blocked = rules.blocked.iter().map(PublicKey::did).collect();
         let hidden_from = rules.hidden_from.into_iter().collect();
-        Ok(InquiryReply::Rules(RulesReport { from: rules.from, a_day: rules.a_day, blocked, hidden_from }))
+        Ok(RulesReport { from: rules.from, a_day: rules.a_day, blocked, hidden_from })
     }
 }
 

@@ -11,22 +11,20 @@ use knackmesh_protocol::{
 };
 
 use crate::{
-    api::{AttestOrder, Error, Exit, PromiseOrder, Reply},
+    api::{AttestOrder, Error, Exit, PromiseOrder},
     clock::now,
     home::HomeError,
-    service::{Answer, OpenHome},
+    service::OpenHome,
     store::records,
 };
 
 impl OpenHome {
     /// Issues a credential, and gives out nothing but the sealed promise of it.
-    pub(crate) fn promise(&mut self, order: &PromiseOrder) -> Answer {
+    pub(crate) fn promise(&mut self, order: &PromiseOrder) -> Result<String, Error> {
         if order.attest_by <= now() {
             return Err(Error::new(Exit::Usage, "that day has passed", "name a later one with --by"));
         }
-        let Reply::Issued(text) = self.issue(&order.issue)? else {
-            return Err(Error::new(Exit::Failed, "nothing was issued", "report this"));
-        };
+        let text = self.issue(&order.issue)?;
         let promised = Promised {
             text: &text,
             criteria: order.criteria.clone(),
@@ -36,11 +34,11 @@ impl OpenHome {
         let mut random = [0; 32];
         crate::system::random::fill(&mut random).map_err(HomeError::Random)?;
         let promise = Promise::make(promised, &self.identity.root, random).map_err(refusal)?;
-        Ok(Reply::Promised(wire::hex(&promise.encode())))
+        Ok(wire::hex(&promise.encode()))
     }
 
     /// Says, as the assessor, whether something promised was earned. What was said stands.
-    pub(crate) fn attest(&mut self, order: &AttestOrder) -> Answer {
+    pub(crate) fn attest(&mut self, order: &AttestOrder) -> Result<Option<String>, Error> {
         let hint = "ask its holder for the file again";
         let unreadable = || {
             Error::new(
@@ -93,7 +91,7 @@ impl OpenHome {
         }
         said.insert(promise.digest(), order.passed);
         self.store.put(records::ATTESTED, &said)?;
-        Ok(Reply::Attested(order.passed.then(|| wire::hex(&key))))
+        Ok(order.passed.then(|| wire::hex(&key)))
     }
 }
 

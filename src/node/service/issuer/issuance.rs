@@ -25,13 +25,13 @@ use serde_json::{Map, Value, json};
 use super::register::{PURPOSES, name_of};
 use crate::{
     api::{
-        Code, Error, Exit, IssueOrder, Issued, Reply, SignOrder,
+        Code, Error, Exit, IssueOrder, Issued, SignOrder,
         issuer::{batch::Rejection, token_purpose},
         share::{REFERENCE_TYPE, WorkEvidence},
     },
     clock::now,
     home::{HomeError, IssuerSettings},
-    service::{Answer, OpenHome, random_id},
+    service::{OpenHome, random_id},
     settings,
     store::{IssuedRecord, Page, Place, Registered, pickups::PickupRecord},
 };
@@ -90,15 +90,11 @@ pub(super) fn credential_title(name: &str) -> Option<&str> {
 }
 
 impl OpenHome {
-    pub(crate) fn issue(&mut self, order: &IssueOrder) -> Answer {
+    pub(crate) fn issue(&mut self, order: &IssueOrder) -> Result<String, Error> {
         self.require_trusted_clock()?;
         let issued = self.issue_one(order, false)?;
         self.store.flush()?;
-        Ok(Reply::Issued(issued.text))
-    }
-
-    pub(crate) fn issue_many(&mut self, orders: &[IssueOrder], dry: bool) -> Answer {
-        Ok(Reply::IssuedMany(self.issue_each(orders, dry)?))
+        Ok(issued.text)
     }
 
     pub(crate) fn check_badges(
@@ -119,7 +115,11 @@ impl OpenHome {
             .collect())
     }
 
-    fn issue_each(&mut self, orders: &[IssueOrder], dry: bool) -> Result<Vec<Result<Issued, Error>>, Error> {
+    pub(crate) fn issue_each(
+        &mut self,
+        orders: &[IssueOrder],
+        dry: bool,
+    ) -> Result<Vec<Result<Issued, Error>>, Error> {
         self.require_trusted_clock()?;
         if orders.len() > ISSUE_AT_ONCE_MAX {
             let message = format!("more than {ISSUE_AT_ONCE_MAX} credentials at once");
@@ -338,8 +338,8 @@ impl OpenHome {
     }
 
     /// Signs any document. One that names another issuer is refused.
-    pub(crate) fn sign(&mut self, order: SignOrder) -> Answer {
-        self.sign_document(order, false).map(Reply::Issued)
+    pub(crate) fn sign(&mut self, order: SignOrder) -> Result<String, Error> {
+        self.sign_document(order, false)
     }
 
     /// The same; `with_text`, the register keeps the credential too.

@@ -29,12 +29,12 @@ use serde_json::Value;
 use super::issuance::{is_p256_key, random_number, refusal};
 use crate::{
     api::{
-        Code, Error, Exit, IssuedPage, IssuedRow, PublishedList, Reply, Standing, StatusListRow, StatusOrder,
+        Code, Error, Exit, IssuedPage, IssuedRow, PublishedList, Standing, StatusListRow, StatusOrder,
         StatusRow,
-        issuer::{copy_purpose, pickup::ListIssuedDirectly, token_purpose},
+        issuer::{copy_purpose, pickup::ListIssuedDirectly, report::StatusChange, token_purpose},
     },
     clock::now,
-    service::{Answer, OpenHome},
+    service::OpenHome,
     store::{
         IssuedRecord, Mark, Page, Place,
         events::{EventData, EventKind},
@@ -47,12 +47,12 @@ use crate::{
 pub(crate) const PURPOSES: [Purpose; 2] = [Purpose::Revocation, Purpose::Suspension];
 
 impl OpenHome {
-    pub(crate) fn issued(&self, from: u64) -> Answer {
+    pub(crate) fn issued(&self, from: u64) -> Result<IssuedPage, Error> {
         let records = self.store.issued.records(from, ISSUED_ROWS_MAX)?;
         let full = records.len() == ISSUED_ROWS_MAX;
         let next = records.last().filter(|_| full).map(|(number, _)| number + 1);
         let rows = records.into_iter().map(|(_, record)| self.row(record)).collect::<Result<_, _>>()?;
-        Ok(Reply::IssuedList(IssuedPage { rows, next }))
+        Ok(IssuedPage { rows, next })
     }
 
     /// Reads no more of the register than the page needs.
@@ -82,7 +82,7 @@ impl OpenHome {
     }
 
     /// Revokes, suspends or reinstates. What is revoked stays so.
-    pub(crate) fn set_status(&mut self, order: StatusOrder) -> Answer {
+    pub(crate) fn set_status(&mut self, order: StatusOrder) -> Result<StatusChange, Error> {
         let issued = &self.store.issued;
         let Some(record) = issued.get(&order.id)? else {
             let message = format!("this home has issued no credential with the id {}", order.id);
@@ -135,7 +135,7 @@ impl OpenHome {
         let row = self.row(record)?;
         let list = row.status.iter().find(|status| status.purpose == order.purpose);
         let list = list.map(|status| status.list.clone()).unwrap_or_default();
-        Ok(Reply::StatusSet { changed, row: Box::new(row), list })
+        Ok(StatusChange { changed, row, list })
     }
 
     fn record_revocation_event(&self, id: &str) -> Result<(), Error> {
@@ -153,7 +153,7 @@ impl OpenHome {
         Ok(row.and_then(|row| row.status.into_iter().next()).map(|status| status.list))
     }
 
-    pub(crate) fn status_list(&mut self, name: &str, format: Format) -> Answer {
+    pub(crate) fn status_list(&mut self, name: &str, format: Format) -> Result<String, Error> {
         for (number, page, purpose) in self.lists_of_every_kind(|_, _| true)? {
             if name_of(&purpose, number, &page) == name {
                 let list = self.sign_list(number, &page, &purpose, format)?;
@@ -165,7 +165,7 @@ impl OpenHome {
                         ),
                         "read the published one first: `knack issuer status-list export --out DIR --from DIR|URL`",
                     ).with_code(Code::STATUS_OUTDATED)),
-                    false => Ok(Reply::StatusList(list.text)),
+                    false => Ok(list.text),
                 };
             }
         }
@@ -178,11 +178,15 @@ impl OpenHome {
     }
 
     /// Every bitstring list. What is published now is read before.
-    pub(crate) fn all_status_lists(&mut self, format: Format, published: &[PublishedList]) -> Answer {
+    pub(crate) fn all_status_lists(
+        &mut self,
+        format: Format,
+        published: &[PublishedList],
+    ) -> Result<Vec<StatusListRow>, Error> {
         self.catch_up(published)?;
         let lists = self.status_lists()?.into_iter();
         let rows = lists.map(|(number, page, purpose)| self.sign_list(number, &page, &purpose, format));
-        Ok(Reply::StatusLists(rows.collect::<Result<_, _>>()?))
+        rows.collect()
     }
 
     pub(crate) fn token_status_lists(&mut self) -> Result<Vec<StatusListRow>, Error> {

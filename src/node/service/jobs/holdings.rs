@@ -5,15 +5,12 @@ use knackmesh_protocol::{
     skill::{Level, Tier},
 };
 
-use crate::{
-    api::Reply,
-    service::{Answer, OpenHome},
-};
+use crate::{api::Error, service::OpenHome};
 
 impl OpenHome {
     /// Every claim of the home. A skill may stand there twice: at the level that an issuer proved, and at a higher one that is
     /// the holder's word.
-    pub(crate) async fn holdings(&mut self) -> Answer {
+    pub(crate) async fn holdings(&mut self) -> Result<(Vec<Holding>, Vec<String>), Error> {
         let (mut own, badges) = (self.claimed()?, self.held_badges().await?);
         own.extend(badges.iter().map(|badge| (badge.claim.clone(), Level::MIN)));
         let (mut found, mut left_out) = (Vec::new(), self.unproven(&badges)?);
@@ -35,6 +32,6 @@ impl OpenHome {
         found.extend(own.into_iter().map(|(skill, level)| Holding { skill, level, tier: Tier::Claimed }));
         found.sort();
         found.dedup();
-        Ok(Reply::Holdings { holdings: found, left_out })
+        Ok((found, left_out))
     }
 }

@@ -22,7 +22,7 @@ use knackmesh_protocol::{
 };
 
 use self::queries::Postings;
-pub(crate) use self::stored::StoredPostings;
+pub(crate) use self::stored::{PostingSource, StoredPostings};
 
 /// The postings of a home, by ascending key.
 #[derive(Default)]

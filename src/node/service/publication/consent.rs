@@ -26,11 +26,12 @@ use super::consent_record::record;
 pub(crate) use crate::api::inquiry::details::NO_CREDENTIAL;
 use crate::{
     api::{
-        Code, ConsentOrder, ConsentReply, ConsentRow, ConsentState, DeletionRow, DeletionsReport, Error,
-        Exit, Reply, inquiry::delivery::GetRecordGap, publication::AMONG_MEMBERS,
+        Code, ConsentRow, ConsentState, DeletionRow, DeletionsReport, Error, Exit,
+        inquiry::delivery::GetRecordGap,
+        publication::{AMONG_MEMBERS, report::ErasureReport},
     },
     clock::now,
-    service::{Answer, OpenHome, inquiry::delivery::TIMED_OUT},
+    service::{OpenHome, inquiry::delivery::TIMED_OUT},
     store::{Act, Consent, Deletion, NETWORK, Parcel, Progress, Recipient, StoreError},
 };
 
@@ -206,26 +207,16 @@ impl OpenHome {
         self.store.flush()
     }
 
-    /// Carries out an order about consent.
-    pub(crate) fn consent(&mut self, order: ConsentOrder) -> Answer {
-        let reply = match order {
-            ConsentOrder::List { most, shown } => {
-                let mut rows = self.consent_rows()?;
-                rows.retain(|(row, _)| !shown || (row.to != NETWORK && row.act != Act::Withdrawn));
-                ConsentReply::Rows(
-                    rows.into_iter().map(|(row, _)| row).take(most.min(DISCLOSED_ROWS_MAX)).collect(),
-                )
-            }
-            ConsentOrder::Show { number } => {
-                let found = self.consent_rows()?.into_iter().find(|(row, _)| row.number == number);
-                let (row, consent) = found.ok_or_else(|| missing(&number.to_string()))?;
-                let record = serde_json::from_str(&consent.record).ok();
-                ConsentReply::One(Box::new(ConsentRow { record, ..row }))
-            }
-            ConsentOrder::Recall { from } => self.recall_shown(from.as_deref())?,
-            ConsentOrder::Deletions => ConsentReply::Deletions(self.deletions()?),
-        };
-        Ok(Reply::Consent(reply))
+    pub(crate) fn consents(&self, most: usize, shown: bool) -> Result<Vec<ConsentRow>, Error> {
+        let mut rows = self.consent_rows()?;
+        rows.retain(|(row, _)| !shown || (row.to != NETWORK && row.act != Act::Withdrawn));
+        Ok(rows.into_iter().map(|(row, _)| row).take(most.min(DISCLOSED_ROWS_MAX)).collect())
+    }
+
+    pub(crate) fn consent(&self, number: u64) -> Result<ConsentRow, Error> {
+        let found = self.consent_rows()?.into_iter().find(|(row, _)| row.number == number);
+        let (row, consent) = found.ok_or_else(|| missing(&number.to_string()))?;
+        Ok(ConsentRow { record: serde_json::from_str(&consent.record).ok(), ..row })
     }
 
     /// All entries, newest first, each with how it stands.
@@ -283,7 +274,7 @@ impl OpenHome {
     }
 
     /// Ends the consent to what was presented, and asks those who have it to delete it.
-    fn recall_shown(&mut self, from: Option<&str>) -> Result<ConsentReply, Error> {
+    pub(crate) fn recall_shown(&mut self, from: Option<&str>) -> Result<ErasureReport, Error> {
         let is_meant =
             |row: &ConsentRow| from.is_none_or(|from| row.to == from || row.number.to_string() == from);
         let mut given = self.consent_rows()?;
@@ -341,7 +332,10 @@ impl OpenHome {
         }
         match from {
             Some(from) if asked.is_empty() && not_reached.is_empty() => Err(missing(from)),
-            _ => Ok(ConsentReply::Recalled { asked, not_reached }),
+            _ => {
+                let unrecorded_since = self.record_gap(GetRecordGap)?.filter(|_| from.is_none());
+                Ok(ErasureReport { asked, not_reached, unrecorded_since })
+            }
         }
     }
 
@@ -385,7 +379,7 @@ impl OpenHome {
         self.post(&Parcel { to: node.clone(), request, inquiry, until })
     }
 
-    fn deletions(&self) -> Result<DeletionsReport, StoreError> {
+    pub(crate) fn deletions(&self) -> Result<DeletionsReport, StoreError> {
         let mut rows = Vec::from_iter(self.unrecorded_deletion()?);
         let hubs: BTreeSet<NodeId> = self.memberships()?.into_iter().map(|one| one.hub.node).collect();
         for (node, deletion) in self.store.consents.deletions()? {

@@ -18,14 +18,14 @@ use serde::{Deserialize, Serialize};
 use super::{exposure::not_discreet, proofs::Attached, words};
 use crate::{
     api::{
-        ClaimsOrder, Error, Exit, PreviewReport, ProfileOrder, ProfileReport, ProofsOrder, Reply, SkillRow,
+        ClaimsOrder, Error, Exit, PreviewReport, ProfileOrder, ProfileReport, ProofsOrder, SkillRow,
         hub::series::publishing_hubs,
         publication::proofs::{Issuers, OfferedPreview},
-        search::candidate::SearchReport,
+        search::{candidate::SearchReport, explanation::WhyReport},
     },
     clock::now,
     service::{
-        Answer, OpenHome, names,
+        OpenHome, names,
         wallet::digests::{Contenders, Unusable},
     },
     store::{
@@ -380,17 +380,6 @@ impl OpenHome {
         Ok((Draft { content, all, openings, left_out, unusable, attached, over_limit }, chosen))
     }
 
-    pub(crate) async fn preview(
-        &mut self,
-        present: Option<Present>,
-        proofs: ProofsOrder,
-        claims: &ClaimsOrder,
-    ) -> Answer {
-        Ok(Reply::Preview(Box::new(
-            self.offered_preview(present, proofs, claims, &Issuers::Remembered).await?.preview,
-        )))
-    }
-
     pub(crate) async fn claims_over_limit(&mut self) -> Result<Vec<SkillId>, Error> {
         match self.draft(ProofsOrder::default(), &ClaimsOrder::default(), &Issuers::Proposed).await {
             Err(error) if error.exit == Exit::NoConsent => Ok(Vec::new()),
@@ -431,12 +420,12 @@ impl OpenHome {
         self.corrected_query()?.ok_or_else(none)
     }
 
-    pub(crate) fn why(&self, rank: usize) -> Answer {
+    pub(crate) fn why(&self, rank: usize) -> Result<WhyReport, Error> {
         let report = self.queried()?;
         let found = report.results.len();
         let query = report.wording();
         match report.results.into_iter().find(|r| r.rank == rank) {
-            Some(result) => Ok(Reply::Why { query, result: Box::new(result) }),
+            Some(result) => Ok(WhyReport { query, result }),
             None => Err(Error::new(
                 Exit::Usage,
                 format!("the last query found {found}; there is no rank {rank}"),
@@ -456,7 +445,7 @@ impl OpenHome {
         Ok(claims)
     }
 
-    pub(crate) fn profile(&self, order: &ProfileOrder) -> Answer {
+    pub(crate) fn profile(&self, order: &ProfileOrder) -> Result<ProfileReport, Error> {
         let mut profile = self.kept_profile()?;
         let mut changed = false;
         if let Some(terms) = &order.terms {
@@ -497,7 +486,7 @@ impl OpenHome {
             level: Some(level),
             evidence: false,
         };
-        Ok(Reply::Profile(ProfileReport { terms: profile.terms, claims: claims.map(row).collect() }))
+        Ok(ProfileReport { terms: profile.terms, claims: claims.map(row).collect() })
     }
 
     /// A skill, licence or occupation by its URI or name.

@@ -13,9 +13,9 @@ use knackmesh_protocol::{
 };
 
 use crate::{
-    api::{Error, Exit, Reply, publication::proofs::ProofOffer},
+    api::{Error, Exit, publication::proofs::ProofOffer},
     clock::now,
-    service::{Answer, OpenHome},
+    service::OpenHome,
     store::{KeptCopy, KeptCredential, records},
 };
 
@@ -41,7 +41,7 @@ pub(crate) struct Attached {
 
 impl OpenHome {
     /// New keys, by their DIDs. What was given out is never given out again.
-    pub(crate) fn single_use_keys(&mut self, count: u32) -> Answer {
+    pub(crate) fn single_use_keys(&mut self, count: u32) -> Result<Vec<Did>, Error> {
         let before = self.single_use_count()?;
         let after = before.saturating_add(count);
         if after > SINGLE_USE_KEYS_MAX {
@@ -52,7 +52,7 @@ impl OpenHome {
         self.store.put(records::SINGLE_USE_KEYS, &after)?;
         self.store.flush()?;
         let (root, first) = (&self.identity.root, self.first_single_use_key());
-        Ok(Reply::SingleUseKeys((before..after).map(|n| root.single_use(first + n).did()).collect()))
+        Ok((before..after).map(|n| root.single_use(first + n).did()).collect())
     }
 
     /// Which of the keys that were given out is the key of `subject`.

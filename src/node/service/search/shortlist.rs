@@ -5,11 +5,11 @@ use knackmesh_protocol::{application, signed::Signed, skill::Tier, summary::Summ
 use super::verdicts::Grounds;
 use crate::{
     api::{
-        Code, Error, Exit, FoundRow, InquiryState, PresentedReport, Reply, ScoreFile, ShortlistOrder,
-        SkillRow, search::candidate::Candidate,
+        Code, Error, Exit, FoundRow, InquiryState, PresentedReport, ScoreFile, SkillRow,
+        search::candidate::Candidate,
     },
     clock::now,
-    service::{Answer, OpenHome},
+    service::OpenHome,
     store::{Listed, StoreError, Thread},
 };
 
@@ -43,33 +43,22 @@ impl OpenHome {
         self.found_again(listed, found, current)
     }
 
-    pub(crate) fn shortlist(&self, order: ShortlistOrder) -> Result<(), Error> {
-        match order {
-            ShortlistOrder::Add { ranks, note } => {
-                ranks.into_iter().try_for_each(|rank| self.list_found(rank, &note))
-            }
-            ShortlistOrder::AddAccepted { inquiry, note } => self.list_accepted(inquiry, given(&note)),
-            ShortlistOrder::List => Ok(()),
-            ShortlistOrder::Remove { number } => {
-                let listed = self
-                    .store
-                    .shortlist
-                    .all(Timestamp::EPOCH)?
-                    .into_iter()
-                    .find(|(entry, _)| *entry == number);
-                let Some(view) = listed.map(|(_, listed)| listed.view.to_string()) else {
-                    let message = format!("there is no number {number} on the shortlist");
-                    return Err(Error::new(Exit::Usage, message, "see `knack shortlist list`")
-                        .with_code(Code::NOT_SHORTLISTED));
-                };
-                for (job, _) in self.store.saved_jobs().applications_of(&view)? {
-                    self.store
-                        .saved_jobs()
-                        .change_application(job, &view, |one| one.is_shortlisted = false)?;
-                }
-                Ok(self.store.shortlist.remove(number).map(drop)?)
-            }
+    pub(crate) fn shortlist_accepted(&self, inquiry: u64, note: &str) -> Result<(), Error> {
+        self.list_accepted(inquiry, given(note))
+    }
+
+    pub(crate) fn remove_from_shortlist(&self, number: u64) -> Result<(), Error> {
+        let listed =
+            self.store.shortlist.all(Timestamp::EPOCH)?.into_iter().find(|(entry, _)| *entry == number);
+        let Some(view) = listed.map(|(_, listed)| listed.view.to_string()) else {
+            let message = format!("there is no number {number} on the shortlist");
+            return Err(Error::new(Exit::Usage, message, "see `knack shortlist list`")
+                .with_code(Code::NOT_SHORTLISTED));
+        };
+        for (job, _) in self.store.saved_jobs().applications_of(&view)? {
+            self.store.saved_jobs().change_application(job, &view, |one| one.is_shortlisted = false)?;
         }
+        Ok(self.store.shortlist.remove(number).map(drop)?)
     }
 
     /// Takes somebody off a job's shortlist, and off the whole one unless another job has them.
@@ -100,7 +89,7 @@ impl OpenHome {
         Ok(false)
     }
 
-    fn list_found(&self, rank: usize, note: &str) -> Result<(), Error> {
+    pub(crate) fn list_found(&self, rank: usize, note: &str) -> Result<(), Error> {
         let (report, summary) = self.found_at(rank)?;
         let sought = report.wording();
         let until = self.query_retention_end(&report)?;
@@ -216,13 +205,13 @@ impl OpenHome {
     }
 
     /// All that the score of a result was made from.
-    pub(crate) fn score_file(&self, rank: usize) -> Answer {
+    pub(crate) fn score_file(&self, rank: usize) -> Result<ScoreFile, Error> {
         let (report, summary) = self.found_at(rank)?;
         let found = report.results.into_iter().find(|row| row.rank == rank).ok_or_else(|| {
             let message = format!("number {rank} has no score: nothing was proven");
             Error::new(Exit::Usage, message, "name a rank of the results")
         })?;
-        Ok(Reply::Score(ScoreFile { statement: found.statement, summary: wire::hex(&summary.encode()) }))
+        Ok(ScoreFile { statement: found.statement, summary: wire::hex(&summary.encode()) })
     }
 }
 

@@ -22,47 +22,60 @@ use knackmesh_protocol::{
 };
 
 use crate::{
-    api::{Code, ContractOrder, ContractReply, Error, Exit, Invitation, Proposal, Reply},
+    api::{Code, ContractReport, Error, Exit, Invitation, Proposal},
     clock::now,
     home::HomeError,
-    service::{Answer, OpenHome, publication::consent::Given},
+    service::{OpenHome, publication::consent::Given},
     store::{Act, Disclosed, Recipient, StoreError, Team},
 };
 
 impl OpenHome {
-    /// Carries out an order about contracts.
-    pub(crate) async fn contract(&mut self, order: ContractOrder) -> Answer {
-        let contract = match order {
-            ContractOrder::New(proposal) => self.propose(proposal)?,
-            ContractOrder::Follow(invitation) => {
-                self.follow_contract(&invitation)?;
-                return Ok(Reply::Contract(ContractReply::Awaited));
-            }
-            ContractOrder::List => return Ok(Reply::Contract(ContractReply::Rows(self.contract_rows()?))),
-            ContractOrder::Show { contract } => self.contract_named(&contract)?,
-            ContractOrder::Shown { contract } => {
-                let shown = self.shown_for(self.contract_named(&contract)?)?;
-                let texts = shown.iter().map(|credential| credential.text().to_owned()).collect();
-                return Ok(Reply::Contract(ContractReply::Shown(texts)));
-            }
-            ContractOrder::Join { contract, seat } => self.join_team(&contract, &seat).await?,
-            ContractOrder::Assign { contract, seats } => self.assign(&contract, seats).await?,
-            ContractOrder::Finish { contract } => self.finish_team(&contract).await?,
-            ContractOrder::Agree { contract } => self.agree(&contract, None).await?,
-            ContractOrder::Forget { contract } => {
-                self.forget_contract(self.contract_named(&contract)?)?;
-                return Ok(Reply::Contract(ContractReply::Forgotten));
-            }
-        };
-        let Some(held) = self.hold(contract).await? else {
-            return Ok(Reply::Contract(ContractReply::Awaited));
-        };
+    pub(crate) async fn propose_contract(
+        &mut self,
+        proposal: Proposal,
+    ) -> Result<Option<ContractReport>, Error> {
+        let contract = self.propose(proposal)?;
+        self.current_report(contract).await
+    }
+
+    pub(crate) async fn get_contract(&mut self, name: &str) -> Result<Option<ContractReport>, Error> {
+        let contract = self.contract_named(name)?;
+        self.current_report(contract).await
+    }
+
+    pub(crate) fn contract_credentials(&self, name: &str) -> Result<Vec<String>, Error> {
+        let shown = self.shown_for(self.contract_named(name)?)?;
+        Ok(shown.iter().map(|credential| credential.text().to_owned()).collect())
+    }
+
+    pub(crate) async fn assign_seats(
+        &mut self,
+        name: &str,
+        seats: Vec<(String, Option<Did>)>,
+    ) -> Result<Option<ContractReport>, Error> {
+        let contract = self.assign(name, seats).await?;
+        self.current_report(contract).await
+    }
+
+    pub(crate) async fn agree_to_finish(&mut self, name: &str) -> Result<Option<ContractReport>, Error> {
+        let contract = self.agree(name, None).await?;
+        self.current_report(contract).await
+    }
+
+    pub(crate) fn forget_named_contract(&mut self, name: &str) -> Result<(), Error> {
+        self.forget_contract(self.contract_named(name)?)?;
+        Ok(())
+    }
+
+    /// `None` until the contract has arrived.
+    async fn current_report(&mut self, contract: Id) -> Result<Option<ContractReport>, Error> {
+        let Some(held) = self.hold(contract).await? else { return Ok(None) };
         // The report says which requirements the owner meets, by status lists that may have just been fetched.
         let accepted = held.contract().body().issuers();
         let mut own = Vec::from_iter(self.own()?.into_iter().map(|(_, credential)| credential));
         own.retain(|one| one.issuer_did().is_some_and(|did| accepted.contains(did)));
         self.recall(&own).await?;
-        Ok(Reply::Contract(ContractReply::One(Box::new(self.contract_report(&held)?))))
+        Ok(Some(self.contract_report(&held)?))
     }
 
     /// The contract of that id, or of an id that begins so.
@@ -225,7 +238,7 @@ impl OpenHome {
         Ok(contract.id())
     }
 
-    fn follow_contract(&mut self, invitation: &Invitation) -> Result<(), Error> {
+    pub(crate) fn follow_contract(&mut self, invitation: &Invitation) -> Result<(), Error> {
         let mut team =
             self.store.teams.get(invitation.contract)?.unwrap_or(Team { since: now(), ..Team::default() });
         if invitation.node != self.identity.node_id && !team.nodes.contains(&invitation.node) {
@@ -249,7 +262,11 @@ impl OpenHome {
     }
 
     /// Signs for a seat, and shows what it needs and no more.
-    async fn join_team(&mut self, name: &str, seat: &str) -> Result<Id, Error> {
+    pub(crate) async fn join_team(
+        &mut self,
+        name: &str,
+        seat: &str,
+    ) -> Result<Option<ContractReport>, Error> {
         let (contract, held) = self.having(name).await?;
         let terms = held.contract().body();
         let seat = Self::seat(terms, seat)?;
@@ -320,7 +337,7 @@ impl OpenHome {
         self.say(contract, &[Part::Join(join), Part::Presentation(presented)])?;
         let lists: Vec<Part> = lists.into_iter().map(Part::StatusList).collect();
         self.take_parts(contract, &lists)?;
-        Ok(contract)
+        self.current_report(contract).await
     }
 
     /// For each need of a seat the own credential that proves it, and by which skill. One that proves several is taken for all.

@@ -23,11 +23,11 @@ use knackmesh_protocol::{
 };
 
 use crate::{
-    api::{Error, Exit, LogOrder, LogReply, LogState, OpeningRow, Reply},
+    api::{Error, Exit, LogState, OpeningRow, tlog::outcome::StartReport},
     backup,
     clock::now,
     home::{HomeError, private_dir, write_new},
-    service::{Answer, OpenHome},
+    service::OpenHome,
     store::{Opening, OwnLog, Placed},
 };
 
@@ -38,61 +38,23 @@ const HEAD: &str = "head";
 type Logged<T> = Result<T, Error>;
 
 impl OpenHome {
-    pub(crate) fn log(&mut self, order: LogOrder) -> Answer {
-        let reply = match order {
-            LogOrder::Start { name, policy, after } => self.start_log(&name, &policy, after),
-            LogOrder::State => self.log_state(),
-            LogOrder::Entries { from } => {
-                let entries = self.store.log.entries(self.own_log()?.number, from, LOG_PAGE)?;
-                Ok(LogReply::Entries(Hashes(entries.iter().map(|placed| placed.entry).collect())))
-            }
-            LogOrder::Grow => self.grow(),
-            LogOrder::Cosigned { lines } => self.take_cosignatures(&lines),
-            LogOrder::Openings { from } => self.openings(from),
-            LogOrder::Proven { size } => {
-                let own = self.own_log()?;
-                self.store.log.set_own(&OwnLog { proven: size.min(own.size), ..own })?;
-                self.log_state()
-            }
-            LogOrder::Find { credential } => self.find(credential),
-            LogOrder::Keep { credential, proof } => {
-                self.store.log.put_proof(&credential, &proof)?;
-                Ok(LogReply::Kept)
-            }
-            LogOrder::Proofs { credentials } => {
-                let proofs = credentials.iter().map(|credential| self.store.log.proof(credential));
-                Ok(LogReply::Proofs(proofs.filter_map(Result::transpose).collect::<Result<_, _>>()?))
-            }
-            LogOrder::Seen { log, state } => Ok(LogReply::Seen { forked: self.seen(&log, &state)? }),
-            LogOrder::Enter { credential, file } => {
-                self.append(credential, Some(&file), false)?;
-                Ok(LogReply::Kept)
-            }
-            LogOrder::Check => self.check_log(),
-            LogOrder::Erase { credential, id } => {
-                let erased = self.store.log.erase(&credential)? | self.store.issued.forget(&id)?;
-                self.store.log.erase(&log::revocation(&id))?;
-                self.store.remove(&crate::service::issuer::copies::slots_setting(&id))?;
-                self.store.flush_erased()?;
-                Ok(LogReply::Erased(erased))
-            }
-            LogOrder::Cosign { log, name, copy } => {
-                self.cosign_from_now(log.as_deref(), name.as_deref(), copy)
-            }
-            LogOrder::Answer(call) => self.answer_call(call).map(LogReply::Answered),
-            // A node that runs has taken this order for itself.
-            LogOrder::Ask { .. } => {
-                Err(Error::new(Exit::Network, "no node runs for this home", "start one: `knack up`"))
-            }
-            LogOrder::Copied { log } => {
-                Ok(LogReply::Checkpoint(self.store.log.copied(&log)?.and_then(|copy| copy.state)))
-            }
-            LogOrder::Recover { state, piece } => self.recover(&state, &piece),
-            LogOrder::CosignedBefore(at) => self.cosigned_before(at).map(LogReply::Checkpoint),
-            LogOrder::Disavow(disavowal) => self.disavow(&disavowal),
-            LogOrder::Disavowals(states) => Ok(LogReply::Disavowals(self.disavowals_of(&states)?)),
-        };
-        reply.map(Reply::Log)
+    pub(crate) fn log_entries(&self, from: u64) -> Logged<Hashes<LOG_PAGE>> {
+        let entries = self.store.log.entries(self.own_log()?.number, from, LOG_PAGE)?;
+        Ok(Hashes(entries.iter().map(|placed| placed.entry).collect()))
+    }
+
+    pub(crate) fn note_proven(&mut self, size: u64) -> Logged<LogState> {
+        let own = self.own_log()?;
+        self.store.log.set_own(&OwnLog { proven: size.min(own.size), ..own })?;
+        self.log_state()
+    }
+
+    pub(crate) fn erase_entry(&mut self, credential: &Id, id: &str) -> Logged<bool> {
+        let erased = self.store.log.erase(credential)? | self.store.issued.forget(id)?;
+        self.store.log.erase(&log::revocation(id))?;
+        self.store.remove(&crate::service::issuer::copies::slots_setting(id))?;
+        self.store.flush_erased()?;
+        Ok(erased)
     }
 
     fn own_log(&self) -> Logged<OwnLog> {
@@ -127,7 +89,7 @@ impl OpenHome {
     }
 
     /// A log that was disavowed takes nothing, and keeps nobody from revoking.
-    fn append(&self, credential: Id, file: Option<&str>, is_revocation: bool) -> Logged<()> {
+    pub(crate) fn append(&self, credential: Id, file: Option<&str>, is_revocation: bool) -> Logged<()> {
         if let Some(own) = self.store.log.own()?.filter(|own| !own.is_disavowed) {
             let opening =
                 Opening { salt: random()?, credential, file: file.map(str::to_owned), is_revocation };
@@ -136,7 +98,7 @@ impl OpenHome {
         Ok(())
     }
 
-    fn start_log(&mut self, name: &str, policy: &str, after: bool) -> Logged<LogReply> {
+    pub(crate) fn start_log(&mut self, name: &str, policy: &str, after: bool) -> Logged<StartReport> {
         let former = self.store.log.own()?;
         match &former {
             Some(own) if !after => {
@@ -184,19 +146,19 @@ impl OpenHome {
         private_dir(&self.home.log())?;
         self.home.write_secret(&self.home.log().join(KEY), wire::hex(&secret.seed()).as_bytes())?;
         write_new(&self.home.log().join(HEAD), self.last_state(&own)?.to_string().as_bytes())?;
-        Ok(LogReply::Started { key: own.key, recovery_words: backup::words(&recovery) })
+        Ok(StartReport { log: own.key, recovery_words: backup::words(&recovery) })
     }
 
-    fn log_state(&self) -> Logged<LogReply> {
+    pub(crate) fn log_state(&self) -> Logged<LogState> {
         let own = self.own_log()?;
         let (pending, checkpoint) =
             (self.store.log.pending_count(own.number)?, self.last_state(&own)?.to_string());
         let OwnLog { key, policy, size, proven, .. } = own;
-        Ok(LogReply::State(Box::new(LogState { key, policy, size, pending, checkpoint, proven })))
+        Ok(LogState { key, policy, size, pending, checkpoint, proven })
     }
 
     /// Gives what is pending its places, with as much padding as hides how much it is, and signs the new state.
-    fn grow(&mut self) -> Logged<LogReply> {
+    pub(crate) fn grow(&mut self) -> Logged<LogState> {
         let mut own = self.own_log()?;
         goes_on(&own)?;
         let signer = self.log_signer(&own)?;
@@ -304,7 +266,7 @@ impl OpenHome {
     }
 
     /// Keeps what each cosigner said first, by which the state is dated, and what those said who answered now, by which the log goes on.
-    fn take_cosignatures(&mut self, lines: &str) -> Logged<LogReply> {
+    pub(crate) fn take_cosignatures(&mut self, lines: &str) -> Logged<LogState> {
         let own = self.own_log()?;
         let mut last = self.last_state(&own)?;
         let log: VerifierKey = own.key.parse().map_err(damaged)?;
@@ -325,22 +287,21 @@ impl OpenHome {
         self.log_state()
     }
 
-    fn find(&self, credential: Id) -> Logged<LogReply> {
+    pub(crate) fn find_entry(&self, credential: Id) -> Logged<Option<(OpeningRow, Option<String>)>> {
         let own = self.own_log()?;
         let Some((_, entry, salt)) = self.store.log.find(&credential)?.filter(|(log, ..)| *log == own.number)
         else {
-            return Ok(LogReply::Found { opening: None, checkpoint: None });
+            return Ok(None);
         };
         let policy = policy_of(&own)?;
         let is_enough = |state: &String| {
             SignedCheckpoint::parse(state).is_ok_and(|state| policy.judge(&state.note, now()).is_enough)
         };
         let checkpoint = self.store.log.states_with(own.number, entry)?.into_iter().find(is_enough);
-        let opening = Some(Box::new(OpeningRow { entry, salt: Id(salt), credential, file: None }));
-        Ok(LogReply::Found { opening, checkpoint })
+        Ok(Some((OpeningRow { entry, salt: Id(salt), credential, file: None }, checkpoint)))
     }
 
-    fn openings(&self, from: u64) -> Logged<LogReply> {
+    pub(crate) fn openings(&self, from: u64) -> Logged<(Vec<OpeningRow>, Option<u64>)> {
         let page = self.store.log.entries(self.own_log()?.number, from, LOG_PAGE)?;
         let next = (page.len() == LOG_PAGE).then_some(from + LOG_PAGE as u64);
         let row = |(entry, placed): (u64, Placed)| {
@@ -348,7 +309,7 @@ impl OpenHome {
                 placed.opening.filter(|opening| !opening.is_revocation)?;
             Some(OpeningRow { entry, salt: Id(salt), credential, file: file.map(Into::into) })
         };
-        Ok(LogReply::Openings { openings: (from..).zip(page).filter_map(row).collect(), next })
+        Ok(((from..).zip(page).filter_map(row).collect(), next))
     }
 
     fn log_signer(&self, own: &OwnLog) -> Logged<Signer> {

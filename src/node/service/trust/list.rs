@@ -21,11 +21,12 @@ use serde_json::json;
 
 use crate::{
     api::{
-        Change, ChangeRow, Error, Exit, FollowOrder, FollowReport, FollowedRow, Reply, TrustOrder,
-        TrustReport, TrustRow, format_of,
+        Change, ChangeRow, Error, Exit, FollowOrder, FollowReport, FollowedRow, TrustReport, TrustRow,
+        format_of,
+        trust::{AddTrusted, ExportTrusted},
     },
     clock::now,
-    service::{Answer, OpenHome, issuer::issuance::refusal, random_id},
+    service::{OpenHome, issuer::issuance::refusal, random_id},
     store::StoreError,
     verify::{voucher, why_unverified},
 };
@@ -82,71 +83,75 @@ impl Recognised {
 }
 
 impl OpenHome {
-    pub(crate) async fn trust(&mut self, order: TrustOrder) -> Answer {
+    pub(crate) fn list_trusted(&mut self) -> Result<TrustReport, Error> {
         self.trust.refresh();
+        Ok(self.trust_report())
+    }
+
+    pub(crate) fn add_trusted(&mut self, added: AddTrusted) -> Result<TrustReport, Error> {
+        let AddTrusted { issuer, name, distrusted, skills } = added;
         let mut trusted = self.trust.from.clone();
-        match order {
-            TrustOrder::List => return Ok(Reply::Trust(self.trust_report())),
-            TrustOrder::Export { name, format, valid_for_ms } => {
-                let settings = self.home.config()?.issuer;
-                let signer = self.signer(&settings, None, Algorithm::EdDsa)?;
-                if trusted.own().iter().next().is_none() {
-                    let message = "there is no entry of your own to export";
-                    let hint =
-                        "make one: `knack trust add DID`; followed lists are distributed by their signers";
-                    return Err(Error::new(Exit::Failed, message, hint));
-                }
-                let (at, id) = (now(), open_badge::uuid(4, random_id()?));
-                let until = Some(at.plus_ms(valid_for_ms));
-                let mut document =
-                    trust_document::document(trusted.own(), signer.controller(), &id, at, until);
-                if let Some(name) = name {
-                    document.insert("name".into(), json!(checked_name(name)?));
-                }
-                let signed = issuing::sign(document, format, &signer, at).map_err(refusal)?;
-                if signed.text().len() > CREDENTIAL_BYTES_MAX {
-                    let message =
-                        format!("the list is over {CREDENTIAL_BYTES_MAX} bytes, more than others accept");
-                    return Err(Error::new(Exit::Refused, message, "remove entries that others do not need"));
-                }
-                return Ok(Reply::Issued(signed.text().to_owned()));
-            }
-            TrustOrder::Follow(order) => return self.follow(order).await,
-            TrustOrder::Add { issuer, name, distrusted, skills } => {
-                let name = name.map(checked_name).transpose()?;
-                let skills =
-                    skills.iter().map(|name| self.skill(name)).collect::<Result<BTreeSet<SkillId>, _>>()?;
-                let before = trusted.own().get(&issuer).cloned().unwrap_or_default();
-                // What is not named stays. Distrust has no scope.
-                let skills = match skills.is_empty() && !distrusted {
-                    true => before.skills,
-                    false => skills.into_iter().collect(),
-                };
-                let entry = TrustEntry { name: name.or(before.name), distrusted, skills };
-                trusted.state(issuer, entry).map_err(|e| {
-                    Error::new(Exit::Refused, e.to_string(), "remove issuers that you no longer need")
-                })?;
-            }
-            TrustOrder::Remove { issuer } => {
-                trusted.retract(&issuer).ok_or_else(|| not_own(&trusted, &issuer))?;
-            }
-            TrustOrder::Unfollow { keeper } => {
-                trusted.unfollow(&keeper).ok_or_else(|| {
-                    let message = format!("you follow no list of {keeper}");
-                    Error::new(Exit::Failed, message, "see `knack trust list`")
-                })?;
-                self.keep_trust(trusted)?;
-                self.stop_following_keeper(&keeper)?;
-                return Ok(Reply::Trust(self.trust_report()));
-            }
-        }
+        let name = name.map(checked_name).transpose()?;
+        let skills = skills.iter().map(|name| self.skill(name)).collect::<Result<BTreeSet<SkillId>, _>>()?;
+        let before = trusted.own().get(&issuer).cloned().unwrap_or_default();
+        // What is not named stays. Distrust has no scope.
+        let skills = match skills.is_empty() && !distrusted {
+            true => before.skills,
+            false => skills.into_iter().collect(),
+        };
+        let entry = TrustEntry { name: name.or(before.name), distrusted, skills };
+        trusted.state(issuer, entry).map_err(|e| {
+            Error::new(Exit::Refused, e.to_string(), "remove issuers that you no longer need")
+        })?;
         self.keep_trust(trusted)?;
-        Ok(Reply::Trust(self.trust_report()))
+        Ok(self.trust_report())
+    }
+
+    pub(crate) fn remove_trusted(&mut self, issuer: &Did) -> Result<TrustReport, Error> {
+        let mut trusted = self.trust.from.clone();
+        trusted.retract(issuer).ok_or_else(|| not_own(&trusted, issuer))?;
+        self.keep_trust(trusted)?;
+        Ok(self.trust_report())
+    }
+
+    pub(crate) fn unfollow_list(&mut self, keeper: &Did) -> Result<TrustReport, Error> {
+        let mut trusted = self.trust.from.clone();
+        trusted.unfollow(keeper).ok_or_else(|| {
+            Error::new(Exit::Failed, format!("you follow no list of {keeper}"), "see `knack trust list`")
+        })?;
+        self.keep_trust(trusted)?;
+        self.stop_following_keeper(keeper)?;
+        Ok(self.trust_report())
+    }
+
+    pub(crate) fn export_trusted(&mut self, export: ExportTrusted) -> Result<String, Error> {
+        let ExportTrusted { name, format, valid_for_ms } = export;
+        let trusted = self.trust.from.clone();
+        let settings = self.home.config()?.issuer;
+        let signer = self.signer(&settings, None, Algorithm::EdDsa)?;
+        if trusted.own().iter().next().is_none() {
+            let message = "there is no entry of your own to export";
+            let hint = "make one: `knack trust add DID`; followed lists are distributed by their signers";
+            return Err(Error::new(Exit::Failed, message, hint));
+        }
+        let (at, id) = (now(), open_badge::uuid(4, random_id()?));
+        let until = Some(at.plus_ms(valid_for_ms));
+        let mut document = trust_document::document(trusted.own(), signer.controller(), &id, at, until);
+        if let Some(name) = name {
+            document.insert("name".into(), json!(checked_name(name)?));
+        }
+        let signed = issuing::sign(document, format, &signer, at).map_err(refusal)?;
+        if signed.text().len() > CREDENTIAL_BYTES_MAX {
+            let message = format!("the list is over {CREDENTIAL_BYTES_MAX} bytes, more than others accept");
+            return Err(Error::new(Exit::Refused, message, "remove entries that others do not need"));
+        }
+        Ok(signed.text().to_owned())
     }
 
     /// Follows a list that its keeper signed, if its keeper was named or is followed already.
-    async fn follow(&mut self, order: FollowOrder) -> Answer {
+    pub(crate) async fn follow_list(&mut self, order: FollowOrder) -> Result<FollowReport, Error> {
         const HINT: &str = "name a list signed by `knack trust export`";
+        self.trust.refresh();
         let credential = match import::form(&order.text) {
             Ok(Form::Credential(credential)) => *credential,
             Ok(_) => return Err(Error::new(Exit::NotVerified, "it is not a signed trust list", HINT)),
@@ -202,7 +207,7 @@ impl OpenHome {
         if followed {
             self.keep_trust(trusted)?;
         }
-        Ok(Reply::TrustFollowed(Box::new(report)))
+        Ok(report)
     }
 
     /// Follows `lists` in place of those of the `earlier` signers.

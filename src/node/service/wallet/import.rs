@@ -21,14 +21,14 @@ use knackmesh_protocol::{
 use serde_json::Value;
 
 use crate::{
-    api::hub::confirmations::BadgeIssuer,
     api::{
-        ChecksRow, Code, CredentialRow, DisclosedCredential, Error, Exit, ImportOrder, ImportedRow, Reply,
-        SkillRow, SuggestionRow, hub::confirmations::HeldBadge,
+        ChecksRow, Code, CredentialRow, DisclosedCredential, Error, Exit, ImportOrder, ImportedRow, SkillRow,
+        SuggestionRow,
+        hub::confirmations::{BadgeIssuer, HeldBadge},
     },
     clock::now,
     fetch::{FetchConfig, Fetcher},
-    service::{Answer, OpenHome, short},
+    service::{OpenHome, short},
     store::{KeptBadge, KeptCopy, KeptCredential, address_of},
     verify::{Asker, Badge, gather, needs_of},
 };
@@ -40,7 +40,7 @@ impl OpenHome {
     /// Keeps what is authentic, not revoked, and about this home's DID, or else about an address that the holder gives. What
     /// has expired, whose status cannot be checked, or that carries its key itself, as badges of some platforms do, is kept and
     /// reported as such, and backs no claim.
-    pub(crate) async fn import(&mut self, order: &ImportOrder) -> Answer {
+    pub(crate) async fn import(&mut self, order: &ImportOrder) -> Result<ImportedRow, Error> {
         let name = &order.name;
         let form = import::form(&order.text).map_err(|e| {
             let hint = "ask its issuer for a W3C Verifiable Credential or an Open Badge 3.0";
@@ -60,7 +60,7 @@ impl OpenHome {
             }
         };
         self.store.flush()?;
-        Ok(Reply::Imported(Box::new(imported)))
+        Ok(imported)
     }
 
     async fn import_credential(
@@ -136,7 +136,12 @@ impl OpenHome {
     }
 
     /// Credentials and badges kept, with their checks as of now: those named, or else all but the first `skip`, at most `most`.
-    pub(crate) async fn credentials(&mut self, names: &[String], skip: usize, most: Option<usize>) -> Answer {
+    pub(crate) async fn credentials(
+        &mut self,
+        names: &[String],
+        skip: usize,
+        most: Option<usize>,
+    ) -> Result<Vec<CredentialRow>, Error> {
         let chosen = match names {
             [] => self.store.credentials_from(skip, most.unwrap_or(CREDENTIALS_MAX))?,
             names => names.iter().map(|name| self.named(name)).collect::<Result<_, _>>()?,
@@ -166,7 +171,7 @@ impl OpenHome {
                 Err(e) => unread_row(id, &about, &e),
             });
         }
-        Ok(Reply::Credentials(rows))
+        Ok(rows)
     }
 
     /// The one whose id begins with `name`, or whose own `id` property, a URL, is `name`.
@@ -194,7 +199,7 @@ impl OpenHome {
     }
 
     /// Keeps credentials no longer, each named by its id or the beginning of it. All of them, or none where one is not there.
-    pub(crate) fn forget(&mut self, names: &[String]) -> Answer {
+    pub(crate) fn forget(&mut self, names: &[String]) -> Result<Vec<DisclosedCredential>, Error> {
         let mut chosen: BTreeMap<Id, String> = BTreeMap::new();
         for name in names {
             let (id, kept) = self.named(name)?;
@@ -208,13 +213,13 @@ impl OpenHome {
         }
         self.store.flush()?;
         let row = |(id, name): (Id, String)| DisclosedCredential { id: id.to_string(), name: Some(name) };
-        Ok(Reply::Forgotten(chosen.into_iter().map(row).collect()))
+        Ok(chosen.into_iter().map(row).collect())
     }
 
     /// The texts of what is kept, but for the first `skip` of them; at most `most`.
-    pub(crate) fn texts(&self, skip: usize, most: Option<usize>) -> Answer {
+    pub(crate) fn texts(&self, skip: usize, most: Option<usize>) -> Result<Vec<String>, Error> {
         let kept = self.store.credentials_from(skip, most.unwrap_or(CREDENTIALS_MAX))?.into_iter();
-        Ok(Reply::Texts(kept.map(|(_, kept)| kept.text).collect()))
+        Ok(kept.map(|(_, kept)| kept.text).collect())
     }
 
     /// The verifiable credentials about the holder, as they are kept.

@@ -17,9 +17,9 @@ use knackmesh_protocol::{
 };
 
 use crate::{
-    api::{DisclosedCredential, DisclosedRow, Error, Exit, Occasion, Reply, ShowOrder, ShownRow},
+    api::{DisclosedCredential, DisclosedRow, Error, Exit, Occasion, ShowOrder, ShownRow},
     clock::now,
-    service::{Answer, OpenHome, publication::consent::Given},
+    service::{OpenHome, publication::consent::Given},
     store::{Act, Disclosed, StoreError},
 };
 
@@ -29,7 +29,7 @@ type Showing = Vec<(ShownRow, Vec<Id>)>;
 impl OpenHome {
     /// Presents credentials of this home to the verifier called `domain`: what a DCQL query asks for, or what states the
     /// skills named. That is recorded before it is given.
-    pub(crate) async fn show(&mut self, order: &ShowOrder) -> Answer {
+    pub(crate) async fn show(&mut self, order: &ShowOrder) -> Result<(Vec<ShownRow>, Vec<String>), Error> {
         // What is about another could not be shown as one's own.
         let own: Vec<Credential> = self.own()?.into_iter().map(|(_, credential)| credential).collect();
         let (held, left_out) = self.presentable(&own).await?;
@@ -46,7 +46,7 @@ impl OpenHome {
         })?;
         if order.preview {
             let rows = showing.into_iter().map(|(row, _)| ShownRow { presentation: String::new(), ..row });
-            return Ok(Reply::Shown { rows: rows.collect(), left_out });
+            return Ok((rows.collect(), left_out));
         }
         let shown: BTreeSet<Id> = showing.iter().flat_map(|(_, ids)| ids.iter().copied()).collect();
         let known = &self.knowledge.own().status_lists;
@@ -59,7 +59,7 @@ impl OpenHome {
         });
         let rows = rows.collect::<Result<_, StoreError>>()?;
         self.record_shown(Some(order.domain.clone()), shown.into_iter().collect())?;
-        Ok(Reply::Shown { rows, left_out })
+        Ok((rows, left_out))
     }
 
     /// Those that a verifier could accept, and the others with the reason.
@@ -100,7 +100,7 @@ impl OpenHome {
     }
 
     /// To whom credentials were shown, newest first.
-    pub(crate) fn disclosures(&self, newest: usize) -> Answer {
+    pub(crate) fn disclosures(&self, newest: usize) -> Result<Vec<DisclosedRow>, Error> {
         let disclosed = self.store.disclosures.newest(newest.min(DISCLOSED_ROWS_MAX))?;
         let mut names: BTreeMap<Id, Option<String>> = BTreeMap::new();
         for id in disclosed.iter().flat_map(|disclosed| &disclosed.credentials) {
@@ -119,7 +119,7 @@ impl OpenHome {
             contact: disclosed.contact,
             credentials: disclosed.credentials.into_iter().map(credential).collect(),
         };
-        Ok(Reply::Disclosures(disclosed.into_iter().map(row).collect()))
+        Ok(disclosed.into_iter().map(row).collect())
     }
 
     fn answer_query(&self, query: &str, held: &[&Credential], order: &ShowOrder) -> Result<Showing, Error> {

@@ -12,15 +12,15 @@ use knackmesh_protocol::{
 use serde_json::{Value, json};
 
 use crate::{
-    api::{Error, Exit, PresentOrder, Reply},
+    api::{Error, Exit, PresentOrder},
     clock::now,
-    service::{Answer, OpenHome},
+    service::OpenHome,
 };
 
 impl OpenHome {
     /// Signs any presentation with the key that is the subject of this home's credentials. One that names another holder, or
     /// is signed already, is refused. It is recorded before it is given.
-    pub(crate) fn present(&mut self, order: PresentOrder) -> Answer {
+    pub(crate) fn present(&mut self, order: PresentOrder) -> Result<String, Error> {
         let PresentOrder { mut document, format, challenge, domain } = order;
         if document.contains_key("proof") {
             let hint = "omit its `proof`";
@@ -39,7 +39,7 @@ impl OpenHome {
         })?;
         let shown = shown_in(&text);
         self.record_shown(domain, shown)?;
-        Ok(Reply::Presented(text))
+        Ok(text)
     }
 }
 

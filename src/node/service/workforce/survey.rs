@@ -11,44 +11,29 @@ use knackmesh_protocol::{
     skill::SkillId,
     time::Timestamp,
     vocabulary::licence,
-    wire::hex,
     workforce::{Claim, Map, NotAMap, Survey, pseudonym},
 };
 
 use super::counters::Counters;
 use crate::{
-    api::{Error, Exit, JoinedReport, Reply, SurveyCode, SurveyOrder, SurveyReply, SurveyReport},
+    api::{Error, Exit, JoinedReport, SurveyCode, SurveyReport},
     clock::now,
     service::{
-        Answer, OpenHome,
+        OpenHome,
         publication::consent::{Given, WORKFORCE},
     },
     store::{Act, Joined, OwnSurvey, Parcel, StoreError, records},
 };
 
 impl OpenHome {
-    /// Carries out an order about surveys.
-    pub(crate) async fn surveys(&mut self, order: SurveyOrder) -> Answer {
-        Ok(Reply::Survey(match order {
-            SurveyOrder::Open { organisation, k } => SurveyReply::Open(self.open_survey(organisation, k)?),
-            SurveyOrder::Join { survey, lease_ms, leave_out, dry } => {
-                SurveyReply::Joined(self.join_survey(&survey, lease_ms, &leave_out, dry).await?)
-            }
-            SurveyOrder::Leave { organisation } => {
-                SurveyReply::Joined(self.leave_survey(organisation.as_ref())?)
-            }
-            SurveyOrder::Build { organisation } => SurveyReply::Map(self.build_map(organisation.as_ref())?),
-            SurveyOrder::Map { organisation } => {
-                let (own, at) = self.own_survey(organisation.as_ref())?;
-                let map = own[at].map.as_ref().ok_or_else(|| {
-                    Error::new(Exit::Failed, "nothing was counted yet", "count: `knack workforce build`")
-                })?;
-                SurveyReply::Map(hex(&map.encode()))
-            }
-        }))
+    pub(crate) fn last_map(&self, organisation: Option<&Did>) -> Result<Signed<Map>, Error> {
+        let (mut own, at) = self.own_survey(organisation)?;
+        own.swap_remove(at).map.ok_or_else(|| {
+            Error::new(Exit::Failed, "nothing was counted yet", "count: `knack workforce build`")
+        })
     }
 
-    fn open_survey(&mut self, organisation: Did, k: Option<u32>) -> Result<SurveyReport, Error> {
+    pub(crate) fn open_survey(&mut self, organisation: Did, k: Option<u32>) -> Result<SurveyReport, Error> {
         if k.is_some_and(|k| !(MAP_K_MIN..=MAP_K_MAX).contains(&k)) {
             return Err(Error::new(Exit::Usage, NotAMap::Group.to_string(), "choose another k"));
         }
@@ -120,7 +105,7 @@ impl OpenHome {
         Ok((own, at))
     }
 
-    fn build_map(&mut self, organisation: Option<&Did>) -> Result<String, Error> {
+    pub(crate) fn build_map(&mut self, organisation: Option<&Did>) -> Result<Signed<Map>, Error> {
         self.store.teams.tidy(self.trusted_time()?.get())?;
         let (mut own, at) = self.own_survey(organisation)?;
         let one = &mut own[at];
@@ -158,15 +143,14 @@ impl OpenHome {
                 e => Error::new(Exit::Failed, e.to_string(), "report this"),
             })?;
         let map = Signed::sign(map, &self.identity.root);
-        let text = hex(&map.encode());
         self.store.put(&setting, &counters)?;
         self.store.teams.set_changed(&one.organisation, &[])?;
-        (one.map, one.counted) = (Some(map), people.into_iter().collect());
+        (one.map, one.counted) = (Some(map.clone()), people.into_iter().collect());
         self.store.put(records::SURVEYS, &own)?;
-        Ok(text)
+        Ok(map)
     }
 
-    async fn join_survey(
+    pub(crate) async fn join_survey(
         &mut self,
         code: &SurveyCode,
         lease_ms: u64,
@@ -188,9 +172,7 @@ impl OpenHome {
     pub(super) async fn survey_claims(&mut self, leave_out: &[String]) -> Result<Vec<Claim>, Error> {
         let left_out =
             leave_out.iter().map(|name| self.skill(name)).collect::<Result<BTreeSet<SkillId>, _>>()?;
-        let Reply::Holdings { holdings, .. } = self.holdings().await? else {
-            return Err(Error::new(Exit::Failed, "unexpected response from the home", "report this"));
-        };
+        let (holdings, _) = self.holdings().await?;
         let mut claims: Vec<Claim> = holdings
             .into_iter()
             .filter(|holding| {
@@ -237,7 +219,7 @@ impl OpenHome {
     }
 
     /// Has the surveyor delete what it holds of the owner.
-    fn leave_survey(&mut self, organisation: Option<&Did>) -> Result<JoinedReport, Error> {
+    pub(crate) fn leave_survey(&mut self, organisation: Option<&Did>) -> Result<JoinedReport, Error> {
         let mut joined = self.store.joined_surveys()?;
         let counted: Vec<usize> = (0..joined.len())
             .filter(|at| !joined[*at].survey.body().is_leave())

@@ -17,7 +17,7 @@ use serde_json::{Value, json};
 
 use super::{OpenHome, Terms, id_of, refusal, signer, status_base};
 use crate::{
-    api::{Code, Error, IssuedRow, Reply},
+    api::{Code, Error, IssuedRow},
     clock::now,
     home::IssuerSettings,
     service::profiles::require_main,
@@ -47,7 +47,7 @@ impl OpenHome {
         let mut texts = Vec::new();
         for name in names {
             match self.status_list(name, Format::Jcs) {
-                Ok(Reply::StatusList(text)) => texts.push(text),
+                Ok(text) => texts.push(text),
                 Err(error) if error.code != Code::STATUS_OUTDATED => return Err(error),
                 _ => {}
             }

@@ -10,7 +10,7 @@ use tempfile::TempDir;
 
 use super::*;
 use crate::{
-    api::{Registered, Request, StatusOrder},
+    api::{Registered, StatusOrder},
     home::Home,
 };
 
@@ -37,18 +37,16 @@ impl Office {
         std::fs::write(self.home.dir().join("config.toml"), settings).unwrap();
     }
 
-    async fn ask(&mut self, request: Request) -> Result<Reply, Error> {
-        self.own.answer(request).await.unwrap_or_else(|_| panic!("the home answers an issuer"))
+    fn commit<T>(&mut self, operation: impl FnOnce(&mut OpenHome) -> Result<T, Error>) -> Result<T, Error> {
+        let result = operation(&mut self.own);
+        self.own.commit(result)
     }
 
-    async fn issue(&mut self, order: IssueOrder) -> Result<Credential, Error> {
-        match self.ask(Request::Issue(Box::new(order))).await? {
-            Reply::Issued(text) => Ok(Credential::parse(&text).unwrap()),
-            other => panic!("{other:?}"),
-        }
+    fn issue(&mut self, order: IssueOrder) -> Result<Credential, Error> {
+        Ok(Credential::parse(&self.commit(|home| home.issue(&order))?).unwrap())
     }
 
-    async fn sign(&mut self, document: Value, status: bool) -> Result<Credential, Error> {
+    fn sign(&mut self, document: Value, status: bool) -> Result<Credential, Error> {
         let Value::Object(document) = document else { panic!("an object") };
         let order = SignOrder {
             document,
@@ -58,27 +56,17 @@ impl Office {
             status_url: None,
             registered: Registered::default(),
         };
-        match self.ask(Request::Sign(order)).await? {
-            Reply::Issued(text) => Ok(Credential::parse(&text).unwrap()),
-            other => panic!("{other:?}"),
-        }
+        Ok(Credential::parse(&self.commit(|home| home.sign(order))?).unwrap())
     }
 
-    async fn set_status(&mut self, id: &str, purpose: Purpose, set: bool) -> Result<bool, Error> {
+    fn set_status(&mut self, id: &str, purpose: Purpose, set: bool) -> Result<bool, Error> {
         let order = StatusOrder { id: id.into(), purpose, set, reason: Some("asked to".into()) };
-        match self.ask(Request::SetStatus(order)).await? {
-            Reply::StatusSet { changed, .. } => Ok(changed),
-            other => panic!("{other:?}"),
-        }
+        Ok(self.commit(|home| home.set_status(order))?.changed)
     }
 
     /// What a verifier who has every list finds.
-    async fn unrevoked(&mut self, credential: &Credential) -> Check {
-        let Reply::StatusLists(rows) =
-            self.ask(Request::StatusLists { format: Format::Jcs, published: Vec::new() }).await.unwrap()
-        else {
-            panic!("lists")
-        };
+    fn unrevoked(&mut self, credential: &Credential) -> Check {
+        let rows = self.commit(|home| home.all_status_lists(Format::Jcs, &[])).unwrap();
         let mut known = Known::default();
         for row in rows {
             let list = StatusList::verify(&row.text, None, &Documents::new()).unwrap();
@@ -112,8 +100,8 @@ fn document() -> Value {
     })
 }
 
-#[tokio::test]
-async fn a_status_is_seen_by_whoever_reads_the_lists() {
+#[test]
+fn a_status_is_seen_by_whoever_reads_the_lists() {
     let mut office = with_status();
     for (format, algorithm) in [
         (Format::Jcs, Algorithm::EdDsa),
@@ -122,27 +110,25 @@ async fn a_status_is_seen_by_whoever_reads_the_lists() {
         (Format::SdJwt, Algorithm::Es256),
     ] {
         let order = IssueOrder { format, algorithm: Some(algorithm), ..order(None) };
-        let credential = office.issue(order).await.unwrap();
+        let credential = office.issue(order).unwrap();
         let id = id_of(&credential);
-        assert_eq!(office.unrevoked(&credential).await, Check::Pass, "{format} {algorithm:?}");
-        assert!(office.set_status(&id, Purpose::Suspension, true).await.unwrap());
-        assert!(!office.set_status(&id, Purpose::Suspension, true).await.unwrap(), "nothing changed");
-        assert_eq!(office.unrevoked(&credential).await, Check::Fail);
-        assert!(office.set_status(&id, Purpose::Suspension, false).await.unwrap());
-        assert_eq!(office.unrevoked(&credential).await, Check::Pass);
-        assert!(office.set_status(&id, Purpose::Revocation, true).await.unwrap());
-        assert_eq!(office.unrevoked(&credential).await, Check::Fail);
+        assert_eq!(office.unrevoked(&credential), Check::Pass, "{format} {algorithm:?}");
+        assert!(office.set_status(&id, Purpose::Suspension, true).unwrap());
+        assert!(!office.set_status(&id, Purpose::Suspension, true).unwrap(), "nothing changed");
+        assert_eq!(office.unrevoked(&credential), Check::Fail);
+        assert!(office.set_status(&id, Purpose::Suspension, false).unwrap());
+        assert_eq!(office.unrevoked(&credential), Check::Pass);
+        assert!(office.set_status(&id, Purpose::Revocation, true).unwrap());
+        assert_eq!(office.unrevoked(&credential), Check::Fail);
         for (purpose, set) in
             [(Purpose::Revocation, false), (Purpose::Suspension, false), (Purpose::Suspension, true)]
         {
-            let refusal = office.set_status(&id, purpose, set).await.unwrap_err();
+            let refusal = office.set_status(&id, purpose, set).unwrap_err();
             assert_eq!(refusal.exit, Exit::Refused, "{refusal}");
         }
-        assert!(!office.set_status(&id, Purpose::Revocation, true).await.unwrap());
+        assert!(!office.set_status(&id, Purpose::Revocation, true).unwrap());
     }
-    let Reply::IssuedList(page) = office.ask(Request::Issued { from: 0 }).await.unwrap() else {
-        panic!("a page")
-    };
+    let page = office.own.issued(0).unwrap();
     assert_eq!((page.rows.len(), page.next), (4, None));
     assert!(page.rows.iter().all(|row| row.status[0].reason.as_deref() == Some("asked to")));
     // The lists of the two keys are of two issuers.
@@ -151,89 +137,88 @@ async fn a_status_is_seen_by_whoever_reads_the_lists() {
     assert_eq!(name(1).strip_suffix("-2"), name(0).strip_suffix("-1"));
 }
 
-#[tokio::test]
-async fn a_list_holds_for_a_time_and_is_found_by_its_name() {
+#[test]
+fn a_list_holds_for_a_time_and_is_found_by_its_name() {
     let mut office = with_status();
-    let issued = office.issue(order(None)).await.unwrap();
+    let issued = office.issue(order(None)).unwrap();
     let url = issued.document()["credentialStatus"][1]["statusListCredential"].as_str().unwrap();
-    let list = |name: &str| Request::StatusList { name: name.into(), format: Format::Jcs };
+    let mut list = |name: &str| office.commit(|home| home.status_list(name, Format::Jcs));
     let name = url.strip_prefix(URL).unwrap().trim_start_matches('/');
-    let Reply::StatusList(text) = office.ask(list(name)).await.unwrap() else { panic!("a list") };
+    let text = list(name).unwrap();
     let credential = Credential::parse(&text).unwrap();
     assert_eq!(credential.document()["id"], url);
     assert!(credential.document()["credentialSubject"]["ttl"].is_u64());
     assert!(credential.valid_until() > credential.valid_from());
     for name in ["suspension-2", "message-1", "revocation-01", ""] {
-        assert_eq!(office.ask(list(name)).await.unwrap_err().exit, Exit::Failed, "{name}");
+        assert_eq!(list(name).unwrap_err().exit, Exit::Failed, "{name}");
     }
 }
 
-#[tokio::test]
-async fn under_one_name_nothing_is_issued_twice() {
+#[test]
+fn under_one_name_nothing_is_issued_twice() {
     let mut office = with_status();
     let orders = || vec![order(Some("a")), order(Some("b"))];
-    let many = |orders, dry| Request::IssueMany { orders, dry };
-    let issued = async |office: &mut Office, request| match office.ask(request).await.unwrap() {
-        Reply::IssuedMany(all) => all.into_iter().map(Result::unwrap).collect::<Vec<_>>(),
-        other => panic!("{other:?}"),
+    let issued = |office: &mut Office, dry| {
+        let all = office.commit(|home| home.issue_each(&orders(), dry)).unwrap();
+        all.into_iter().map(Result::unwrap).collect::<Vec<_>>()
     };
-    let dry = issued(&mut office, many(orders(), true)).await;
+    let dry = issued(&mut office, true);
     assert!(dry.iter().all(|one| one.text.is_empty() && !one.before));
-    let first = issued(&mut office, many(orders(), false)).await;
+    let first = issued(&mut office, false);
     assert_eq!(first[0].id, dry[0].id);
     let Office { home, own, _dir } = office;
     drop(own);
     let mut office = Office { own: OpenHome::open(&home).unwrap(), home, _dir };
-    let second = issued(&mut office, many(orders(), false)).await;
+    let second = issued(&mut office, false);
     for (first, second) in first.iter().zip(&second) {
         assert!(!first.before && second.before);
         assert_eq!(first.text, second.text);
     }
 }
 
-#[tokio::test]
-async fn any_document_is_signed_and_its_id_is_its_own() {
+#[test]
+fn any_document_is_signed_and_its_id_is_its_own() {
     let mut office = with_status();
-    let credential = office.sign(document(), true).await.unwrap();
+    let credential = office.sign(document(), true).unwrap();
     assert_eq!(credential.issuer_did(), Some(&office.own.identity.root.did()));
     assert_eq!(credential.document()["credentialStatus"].as_array().map(Vec::len), Some(2));
-    assert_eq!(office.unrevoked(&credential).await, Check::Pass);
-    assert_eq!(office.sign(document(), true).await.unwrap_err().exit, Exit::Refused);
+    assert_eq!(office.unrevoked(&credential), Check::Pass);
+    assert_eq!(office.sign(document(), true).unwrap_err().exit, Exit::Refused);
 
     let key = SigningKey::p256_beside(&office.own.identity.root).did();
     let mut other = document();
     other["id"] = json!("urn:uuid:b");
     other["issuer"] = json!({"id": key});
-    let credential = office.sign(other.clone(), false).await.unwrap();
+    let credential = office.sign(other.clone(), false).unwrap();
     assert_eq!(credential.document()["proof"]["cryptosuite"], "ecdsa-jcs-2019");
-    assert!(office.sign(other.clone(), false).await.is_ok(), "without a status it may be signed anew");
+    assert!(office.sign(other.clone(), false).is_ok(), "without a status it may be signed anew");
     other["issuer"] = json!("did:web:another.example");
-    assert_eq!(office.sign(other, false).await.unwrap_err().exit, Exit::Usage);
+    assert_eq!(office.sign(other, false).unwrap_err().exit, Exit::Usage);
 }
 
-#[tokio::test]
-async fn settings_decide_who_signs_and_where_lists_are() {
+#[test]
+fn settings_decide_who_signs_and_where_lists_are() {
     let mut office = Office::new("");
-    let refusal = office.issue(order(None)).await.unwrap_err();
+    let refusal = office.issue(order(None)).unwrap_err();
     assert!(refusal.hint.contains("status_url"), "{refusal:?}");
     for url in ["http://school.example", "https:", "ftp://a", "https://a/?q", "https://a/ b"] {
         office.set(&format!("[issuer]\nstatus_url = \"{url}\"\n"));
-        assert!(office.issue(order(None)).await.is_err(), "{url}");
+        assert!(office.issue(order(None)).is_err(), "{url}");
     }
     office.set(&format!(
         "[issuer]\nstatus_url = \"{URL}/\"\ndid = \"did:web:school.example\"\nkey = \"key-1\"\n"
     ));
-    let credential = office.issue(order(None)).await.unwrap();
+    let credential = office.issue(order(None)).unwrap();
     assert_eq!(credential.issuer(), "did:web:school.example");
     assert_eq!(credential.document()["proof"]["verificationMethod"], "did:web:school.example#key-1");
     let list = credential.document()["credentialStatus"][0]["statusListCredential"].as_str().unwrap();
     assert!(list.starts_with(&format!("{URL}/revocation-")), "{list}");
     office.set("[issuer]\ndid = \"did:example:other\"\n");
-    assert!(office.issue(IssueOrder { status: false, ..order(None) }).await.is_err());
+    assert!(office.issue(IssueOrder { status: false, ..order(None) }).is_err());
 }
 
-#[tokio::test]
-async fn only_the_subject_of_a_genuine_credential_gets_copies_and_only_so_many() {
+#[test]
+fn only_the_subject_of_a_genuine_credential_gets_copies_and_only_so_many() {
     use knackmesh_protocol::{
         copies::{Copies, GetCopies, Original},
         limits::COPY_KEYS_MAX,
@@ -244,7 +229,7 @@ async fn only_the_subject_of_a_genuine_credential_gets_copies_and_only_so_many()
     let holder = key(99).did();
     let order =
         IssueOrder { status: true, ..IssueOrder::new(holder.clone(), vec!["rust".into()], Level::MIN) };
-    let original = office.issue(order).await.unwrap();
+    let original = office.issue(order).unwrap();
     let ask = |office: &mut Office, text: &str, n, holder: &Did| {
         office
             .own

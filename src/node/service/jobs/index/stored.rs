@@ -16,13 +16,41 @@ use super::{PostingIndex, Postings};
 use crate::{
     api::{
         Error,
-        jobs::selection::{CountDemand, Seeker, SelectPostings},
-        method::{Call, Erased},
+        jobs::selection::{DemandCounts, Seeker, SelectPostings, Selected},
     },
     clock::now,
     service::OpenHome,
     store::{KeptPosting, StoreError},
 };
+
+/// Where a query finds the postings.
+pub(crate) enum PostingSource<'a> {
+    Node(&'a OpenHome, Postings<'a>),
+    /// They are read at the first query.
+    Store(&'a OpenHome, &'a mut Option<StoredPostings>),
+}
+
+impl<'a> PostingSource<'a> {
+    pub fn select(self, asked: &SelectPostings) -> Result<Option<Selected>, Error> {
+        let (home, postings) = self.open(asked.selection.seeker())?;
+        postings.select(home, asked)
+    }
+
+    pub fn demand(self, seeker: &Seeker) -> Result<Option<[DemandCounts; 2]>, Error> {
+        let (home, postings) = self.open(Some(seeker))?;
+        postings.demand(home, seeker)
+    }
+
+    fn open(self, seeker: Option<&Seeker>) -> Result<(&'a OpenHome, Postings<'a>), StoreError> {
+        match self {
+            PostingSource::Node(home, postings) => Ok((home, postings)),
+            PostingSource::Store(home, stored) => {
+                let read = stored.take().map_or_else(|| StoredPostings::read_for(home, seeker), Ok)?;
+                Ok((home, stored.insert(read).postings()))
+            }
+        }
+    }
+}
 
 /// The postings of a home without a node.
 pub(crate) struct StoredPostings {
@@ -32,34 +60,16 @@ pub(crate) struct StoredPostings {
 }
 
 impl StoredPostings {
-    /// Answers a query of postings, and reads them into `stored` for the first. `None` for any other call, and when the store
-    /// needs a repair, which is the node's work.
-    pub fn answer(stored: &mut Option<Self>, home: &OpenHome, call: &Call) -> Option<Result<Erased, Error>> {
-        if let Ok(asked) = call.params.get::<SelectPostings>() {
-            let postings = Self::once(stored, home, asked.selection.seeker())?;
-            return Some(postings.select(home, asked).map(Erased::of));
-        }
-        let CountDemand { seeker } = call.params.get::<CountDemand>().ok()?;
-        Some(Self::once(stored, home, Some(seeker))?.demand(home, seeker).map(Erased::of))
-    }
-
-    fn once<'s>(
-        stored: &'s mut Option<Self>,
-        home: &OpenHome,
-        seeker: Option<&Seeker>,
-    ) -> Option<Postings<'s>> {
-        if stored.is_none() {
-            let vocabulary = &*home.vocabulary;
-            let read = thread::scope(|scope| {
-                // This loads the taxonomy and the related skills meanwhile.
-                if let Some(seeker) = seeker {
-                    scope.spawn(move || drop(Coverage::new(&seeker.holdings, vocabulary)));
-                }
-                Self::read(home, now())
-            });
-            *stored = read.inspect_err(|error| debug!(%error, "postings were not read from the store")).ok();
-        }
-        stored.as_ref().map(Self::postings)
+    fn read_for(home: &OpenHome, seeker: Option<&Seeker>) -> Result<Self, StoreError> {
+        let vocabulary = &*home.vocabulary;
+        thread::scope(|scope| {
+            // This loads the taxonomy and the related skills meanwhile.
+            if let Some(seeker) = seeker {
+                scope.spawn(move || drop(Coverage::new(&seeker.holdings, vocabulary)));
+            }
+            Self::read(home, now())
+                .inspect_err(|error| debug!(%error, "postings were not read from the store"))
+        })
     }
 
     /// The postings that a node of this home would hold if it started now.

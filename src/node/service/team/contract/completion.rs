@@ -21,13 +21,13 @@ fn refused(message: impl Into<String>, hint: &str) -> Error {
 
 impl OpenHome {
     /// A result that was stated stays.
-    pub(super) async fn finish_team(&mut self, name: &str) -> Result<Id, Error> {
+    pub(crate) async fn finish_team(&mut self, name: &str) -> Result<Option<ContractReport>, Error> {
         let (contract, held) = self.having(name).await?;
         self.check_sponsor(&held)?;
         if held.result().is_none() {
             self.declare(&held, ResultOrder::default())?;
         }
-        Ok(contract)
+        self.current_report(contract).await
     }
 
     /// Replaces an earlier result, until the members have agreed to one.

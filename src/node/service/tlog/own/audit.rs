@@ -10,11 +10,11 @@ use knackmesh_protocol::{
 };
 
 use super::{Logged, OpenHome, frontier_of, padding, signer_seed};
-use crate::{api::LogReply, store::Placed};
+use crate::store::Placed;
 
 impl OpenHome {
     /// Whether the entries are those that were signed, and of what is kept with them.
-    pub(crate) fn check_log(&self) -> Logged<LogReply> {
+    pub(crate) fn check_log(&self) -> Logged<(Vec<String>, usize)> {
         let own = self.own_log()?;
         let signer = self.log_signer(&own)?;
         let mut wrong = Vec::new();
@@ -58,7 +58,7 @@ impl OpenHome {
             }
         }
         wrong.extend(self.revocations_taken_back()?);
-        Ok(LogReply::Checked { wrong, unrecorded: unrecorded.len() })
+        Ok((wrong, unrecorded.len()))
     }
 
     /// Credentials whose revocation has an entry, and that the status lists would call good; in words.

@@ -11,7 +11,7 @@ use knackmesh_protocol::{
 
 use super::{HEAD, Logged, OpenHome, damaged, frontier_of, goes_on, now, policy_of, usage};
 use crate::{
-    api::{Error, Exit, LogReply},
+    api::{Error, Exit},
     home::write_new,
     service::tlog::split_view::Source,
     store::{OwnLog, Placed},
@@ -19,7 +19,7 @@ use crate::{
 
 impl OpenHome {
     /// Takes over the next entries of a state that the log signed. What was pending here and is among them has its place again.
-    pub(crate) fn recover(&mut self, state: &str, piece: &Piece) -> Logged<LogReply> {
+    pub(crate) fn recover(&mut self, state: &str, piece: &Piece) -> Logged<()> {
         let own = self.own_log()?;
         goes_on(&own)?;
         let key: VerifierKey = own.key.parse().map_err(damaged)?;
@@ -53,7 +53,7 @@ impl OpenHome {
         }
         let (size, frontier) = (frontier.size(), frontier.hashes().iter().copied().map(Id).collect());
         self.store.log.set_own(&OwnLog { size, frontier, heard: None, ..own })?;
-        Ok(LogReply::Kept)
+        Ok(())
     }
 
     /// The last state that enough cosigners had signed at an instant.
@@ -72,11 +72,11 @@ impl OpenHome {
     }
 
     /// Ends the log, and has its disavowal told to other nodes.
-    pub(crate) fn disavow(&mut self, disavowal: &str) -> Logged<LogReply> {
+    pub(crate) fn disavow(&mut self, disavowal: &str) -> Logged<()> {
         let own = self.own_log()?;
         let rumour = Rumour::read(&format!("{}\n{disavowal}", own.key)).map_err(|e| usage(&e))?;
         self.store.log.set_own(&OwnLog { is_disavowed: true, ..own })?;
         self.compare(&rumour, Source::Checked)?;
-        Ok(LogReply::Kept)
+        Ok(())
     }
 }

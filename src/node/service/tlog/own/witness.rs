@@ -1,7 +1,7 @@
 //! A home that cosigns the logs of others, and keeps copies of them.
 
 use knackmesh_protocol::{
-    id::Id,
+    id::{Id, NodeId},
     key::SecretKey,
     limits::{LOG_COPY_ENTRIES_MAX, LOGS_TOLD_MAX},
     log::{
@@ -17,7 +17,7 @@ use knackmesh_protocol::{
 
 use super::{Logged, OpenHome, damaged, now, random, usage};
 use crate::{
-    api::{Error, Exit, LogReply},
+    api::{Error, Exit},
     home::{HomeError, private_dir},
     service::tlog::split_view::Source,
     store::Cosigned,
@@ -33,10 +33,10 @@ impl OpenHome {
         log: Option<&str>,
         name: Option<&str>,
         copy: bool,
-    ) -> Logged<LogReply> {
+    ) -> Logged<(String, NodeId)> {
         let cosigner = self.cosigner(name)?.key().to_string();
         log.map_or(Ok(()), |log| self.take_on(log, copy))?;
-        Ok(LogReply::Cosigns { cosigner, node: self.identity.node_id.clone() })
+        Ok((cosigner, self.identity.node_id.clone()))
     }
 
     fn take_on(&mut self, log: &str, copy: bool) -> Logged<()> {
