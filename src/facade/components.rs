@@ -117,8 +117,8 @@ pub mod verify {
 pub mod node {
     pub use super::verify as verifying;
     pub use knackmesh_node::node::{
-        Node, NodeError, Opened, Running, ShelfError, Witness, id_of, now, random_id, random_number,
-        read_query, signer, skill_named,
+        Node, NodeError, Running, ShelfError, Witness, id_of, now, random_id, random_number, read_query,
+        signer, skill_named,
     };
 }
 

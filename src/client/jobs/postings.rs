@@ -94,8 +94,8 @@ pub struct Application {
 }
 
 impl Board {
-    pub(super) fn new(notices: Vec<NoticeRow>, trust: TrustReport) -> Self {
-        let mut board = Board { notices, ..Board::default() };
+    pub(super) fn new(trust: TrustReport) -> Self {
+        let mut board = Board::default();
         board.set_trust(trust);
         board
     }

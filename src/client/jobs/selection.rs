@@ -88,7 +88,7 @@ impl Jobs<'_> {
         if self.is_home_missing() {
             return Ok(Board::default());
         }
-        Ok(Board::new(Vec::new(), self.client.trust().list().await?))
+        Ok(Board::new(self.client.trust().list().await?))
     }
 
     /// Adds a part of a selection to `board`, and returns the size of the whole selection. `None` says that the home cannot

@@ -1,4 +1,4 @@
-//! Requests that an open home answers by itself: one request, one transaction, no network and no index.
+//! The methods that an open home answers by itself: one call, one transaction, no network and no index.
 //!
 //! Each feature has a module of its noun, with methods on `OpenHome`.
 
