@@ -120,7 +120,7 @@ impl Dated {
 
 /// Reports how the worst of these postings stands at the home's hub, if it has one.
 async fn hosting(knack: &Client, posted: &Posted, screen: &Screen) -> Result<Option<PostingAtHub>, Error> {
-    let mut own = knack.jobs().own_listings().await.unwrap_or_default();
+    let mut own = screen.part("the state at the hub", knack.jobs().own_listings().await).unwrap_or_default();
     own.retain(|own| posted.notices.iter().any(|row| row.id == own.row.id));
     let at_hub: Vec<PostingAtHub> = own.into_iter().filter_map(|own| own.hub).collect();
     let worst = at_hub.iter().min_by_key(|hub| (hub.error().is_none(), hub.state == HostingState::Hosted));
@@ -169,7 +169,10 @@ pub(super) async fn confirm_withdrawals(knack: &Client) -> Result<(), Error> {
 
 /// Says so if a list may lack postings.
 pub(super) async fn warn_if_partial(knack: &Client, screen: &Screen) {
-    if knack.hub().are_postings_partial().await.unwrap_or_default() {
+    if screen
+        .part("the state of the hub's postings", knack.hub().are_postings_partial().await)
+        .unwrap_or_default()
+    {
         screen.say(
             "your hub's postings were not read to the end, so this list may be incomplete or out of date",
         );
@@ -197,8 +200,7 @@ pub(super) async fn withdraw(home: &Home, names: Vec<String>, of_roles: bool, sc
 pub(super) async fn list(home: &Home, are_roles: bool, own: bool, screen: &Screen) -> Outcome {
     let knack = client(home);
     let board = knack.jobs().postings_of_kind(are_roles, own).await?;
-    // Without a home there are neither postings nor names.
-    let names = Names::read(&knack).await.unwrap_or_default();
+    let names = Names::read(&knack).await?;
     let facts = |row: &NoticeRow| (names.poster(row, &board, screen), board.details(row).closes);
     let with_party = |row: &NoticeRow| {
         let mut value = serde_json::json!(row);
@@ -213,7 +215,7 @@ pub(super) async fn list(home: &Home, are_roles: bool, own: bool, screen: &Scree
         warn_if_partial(&knack, screen).await;
         return Ok(ExitCode::SUCCESS);
     }
-    for own in knack.jobs().own_listings().await.unwrap_or_default() {
+    for own in screen.part("the state at the hub", knack.jobs().own_listings().await).unwrap_or_default() {
         let Some(hub) = own.hub.filter(|_| own.row.content.is_role() == are_roles) else { continue };
         let board =
             hub.board_url.as_ref().map(|url| format!(", and on its job board: {url}")).unwrap_or_default();
@@ -223,7 +225,9 @@ pub(super) async fn list(home: &Home, are_roles: bool, own: bool, screen: &Scree
             hosting_text(&hub)
         ));
     }
-    for title in knack.jobs().unconfirmed_withdrawals().await.unwrap_or_default() {
+    for title in
+        screen.part("the withdrawals", knack.jobs().unconfirmed_withdrawals().await).unwrap_or_default()
+    {
         screen.say(&format!("{title}: withdrawn, but your hub has not confirmed it"));
     }
     Ok(ExitCode::SUCCESS)

@@ -3,6 +3,7 @@
 use std::{collections::BTreeSet, time::Duration};
 
 use super::{Screen, client, screen::counted};
+use crate::client::partial::Partial;
 use crate::home::Home;
 
 /// How often the node looks at what is new.
@@ -14,7 +15,8 @@ pub(super) async fn tell(home: &Home, screen: &Screen) {
     loop {
         let is_first = seen.is_empty();
         // What cannot be answered now is asked again.
-        let titles = client(home).jobs().new_matches(&mut seen).await.unwrap_or_default();
+        let titles =
+            client(home).jobs().new_matches(&mut seen).await.or_log("new matches").unwrap_or_default();
         match titles.as_slice() {
             [] => {}
             [title] => screen.say(&format!("a job fits you: {title}; `knack job matches` shows why")),

@@ -44,7 +44,7 @@ impl Args {
         let knack = client(home);
         let matches = knack.jobs().matches(self.region.as_ref(), &holdings, self.top, &vocabulary).await?;
         announced::warn_if_partial(&knack, screen).await;
-        let names = Names::read(&knack).await.unwrap_or_default();
+        let names = Names::read(&knack).await?;
         let (all, fits) = (matches.compared, matches.fits());
         let roles = Vec::from_iter(matches.board.jobs(None).into_iter().map(|job| job.role));
         let unanswered = knack.jobs().unanswered(&roles, &self.having.assumed(), &vocabulary).await?;

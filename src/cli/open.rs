@@ -11,6 +11,7 @@ use super::{Outcome, Screen, client};
 use crate::{
     api::{Error, Exit},
     client::PATIENCE,
+    client::partial::Partial,
     home::{Home, HomeError},
     http::page::Door,
     system,
@@ -110,7 +111,7 @@ async fn start(home: &Home, screen: &Screen) -> Result<u32, Error> {
     let bar = screen.progress("starting a node");
     let end = Instant::now() + PATIENCE;
     let outcome = loop {
-        if is_up(home).await.unwrap_or(false) && Door::of(home).is_some() {
+        if is_up(home).await.or_log("the node's state").unwrap_or(false) && Door::of(home).is_some() {
             break Ok(node.id());
         }
         let ended = node.try_wait().map_err(failed)?;

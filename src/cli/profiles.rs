@@ -129,7 +129,9 @@ impl Action {
             Action::Remove { name, options } => {
                 if let Ok(profile) = session.profiles().open(&name) {
                     erase::warn_of(
-                        &profile.privacy().affected_by_erasure(None).await.unwrap_or_default(),
+                        &screen
+                            .part("what this affects", profile.privacy().affected_by_erasure(None).await)
+                            .unwrap_or_default(),
                         screen,
                     );
                     screen.say("this deletes the profile with its conversations, and the credentials that only it has");

@@ -159,8 +159,10 @@ impl Args {
         }
         screen.show(&report, || screen::print_compared(&report, &profiles, screen));
         advert.iter().for_each(|job| super::hiring::say_uncompared(job, screen));
-        let is_connected =
-            !is_reached && client(home).admin().status().await.is_ok_and(|status| status.peers > 0);
+        let is_connected = !is_reached
+            && screen
+                .part("the node's state", client(home).admin().status().await)
+                .is_some_and(|status| status.peers > 0);
         if let Some(why) = limit(&report, home, is_connected)? {
             screen.say(&format!("people may be missing: {why}"));
         }

@@ -105,7 +105,11 @@ impl Args {
         };
         let is_hub = HubSettings::path(home).exists();
         // The restore has succeeded, even if this count fails.
-        let hosted = if is_hub && !screen.json { hosted(&client).await.ok() } else { None };
+        let hosted = if is_hub && !screen.json {
+            screen.part("what the hub hosts", hosted(&client).await)
+        } else {
+            None
+        };
         screen.show(&report, || {
             data!("{}", report.did);
             hosted.iter().for_each(|hosted| screen.say(&format!("{} has {hosted}", report.home)));

@@ -93,6 +93,11 @@ impl Screen {
         }
     }
 
+    /// What a command adds to its result. If that cannot be read, it says so and the command goes on.
+    pub fn part<T>(&self, name: &str, part: Result<T, Error>) -> Option<T> {
+        part.inspect_err(|error| self.say(&format!("{name} could not be read: {}", error.message))).ok()
+    }
+
     /// As [`Screen::say`], but only with `--verbose`.
     pub fn detail(&self, line: &str) {
         if self.verbose {

@@ -217,7 +217,12 @@ fn due(record: &ExportRecord) -> String {
 
 /// Names the exports that must be deleted now.
 pub(super) async fn remind(home: &Home, screen: &Screen) {
-    for one in client(home).hiring().exports().await.unwrap_or_default().iter().filter(|one| one.is_due) {
+    for one in screen
+        .part("the exports", client(home).hiring().exports().await)
+        .unwrap_or_default()
+        .iter()
+        .filter(|one| one.is_due)
+    {
         let ExportRecord { file, number, .. } = one;
         screen.say(&format!(
             "delete {file} and its copies {}; then `knack shortlist exports --deleted {number}`",

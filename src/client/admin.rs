@@ -28,6 +28,7 @@ use crate::{
     home::Home,
     hub::diagnosis::Diagnosis,
     node::Node,
+    partial::Partial,
     store::{Store, StoreError},
     taxonomies::german_pack,
 };
@@ -102,7 +103,9 @@ impl Admin<'_> {
     /// Only when the checks cannot run. Faults are in the report.
     pub async fn doctor(&self) -> Result<DoctorReport, Error> {
         let mut checks = self.checks(&mut Diagnosis::default()).await?;
-        if checks[0].state != State::Wrong && self.client.hub().is_member().await.unwrap_or(false) {
+        if checks[0].state != State::Wrong
+            && self.client.hub().is_member().await.or_log("memberships").unwrap_or(false)
+        {
             // A member's node listens nowhere by design.
             checks.retain(|row| {
                 !["addresses", "listening", "gossip", "reachability"].contains(&row.check.as_str())
@@ -123,7 +126,13 @@ impl Admin<'_> {
         if checks[0].state != State::Wrong {
             checks.extend(diagnosis::of_node(&self.condition().await.map_err(Into::into)));
             checks.extend(diagnosis::of_trust(
-                &self.client.associations().overrides().await.unwrap_or_default(),
+                &self
+                    .client
+                    .associations()
+                    .overrides()
+                    .await
+                    .or_log("overrides of trust")
+                    .unwrap_or_default(),
             ));
             Box::pin(self.client.hub().diagnose(&mut checks, state)).await?;
         }

@@ -5,7 +5,6 @@ mod lists;
 use std::{collections::BTreeMap, time::Duration};
 
 use knackmesh_protocol::{
-    credential::Credential,
     hub::{
         HubAddress,
         cases::{Decision, Decisions, Ground, LicenceCheck, Outcome, Report, Submission},
@@ -44,6 +43,7 @@ use crate::{
     files::picture,
     hub::{gateway::Gateway, transport::unexpected},
     mismatch,
+    partial::Partial,
     service::issuer::collections::find_code,
 };
 
@@ -349,7 +349,14 @@ impl Associations<'_> {
 
     /// The association that confirms licences, if the owner is a member of one.
     pub async fn office(&self) -> Result<Option<String>, Error> {
-        let first = self.first().await.ok().filter(|(own, known)| own.is_member && known.office.is_some());
+        if self.client.hub().gateways().await?.is_empty() {
+            return Ok(None);
+        }
+        let first = self
+            .first()
+            .await
+            .or_log("the association")
+            .filter(|(own, known)| own.is_member && known.office.is_some());
         Ok(first.map(|(_, known)| known.name))
     }
 
@@ -446,8 +453,8 @@ impl Associations<'_> {
 
     /// Only for a title that is published, and unless the owner has turned off the association's proofs.
     async fn add_confirmation(&self, title: &SkillId, id: &str) -> Result<(), Error> {
-        let (publication, text) = (self.client.publication(), self.client.wallet().export(id).await.ok());
-        let Some(credential) = text.and_then(|text| Credential::parse(&text).ok()) else { return Ok(()) };
+        let publication = self.client.publication();
+        let Some(credential) = self.client.wallet().kept(id).await? else { return Ok(()) };
         let draft = publication.review_with(None, Vec::new(), Issuers::Proposed).await?;
         let is_refused = draft
             .iter()

@@ -194,7 +194,7 @@ impl Inquiries<'_> {
 
     /// A discreet profile, and one whose owner the sender knows from another, shows only credentials that were chosen.
     async fn check_default(&self, number: u64, is_default: bool) -> Result<(), Error> {
-        let report = if is_default { self.show(number, true).await.ok() } else { None };
+        let report = if is_default { Some(self.show(number, true).await?) } else { None };
         match report.filter(|report| report.showable.iter().any(|row| row.asked)) {
             Some(report) => self.client.privacy().require_choice(&report.row.with).await,
             None => Ok(()),

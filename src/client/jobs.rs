@@ -43,6 +43,7 @@ use crate::{
         Code, Error, Exit,
         jobs::{Announce, Unannounce, postings::ListPostings, selection::PAGE},
     },
+    partial::Partial,
     readers::{advert::Reading, job_file},
 };
 
@@ -82,7 +83,7 @@ impl Jobs<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn board(&self) -> Result<Board, Error> {
-        if self.is_home_missing() {
+        if self.client.is_home_missing() {
             return Ok(Board::default());
         }
         self.client.hub().catch_up_postings(None).await;
@@ -218,8 +219,8 @@ impl Jobs<'_> {
         mut on_note: impl FnMut(&str),
     ) -> Result<(Role, RoleFile), Error> {
         if matches!(read, Err(_) | Ok(Noted { is_guess: true, .. })) {
-            // A home that cannot be asked knows none.
-            let board = self.board_of_name(name).await.unwrap_or_default();
+            // The file's own error says more than that of a home that cannot be asked.
+            let board = self.board_of_name(name).await.or_log("postings").unwrap_or_default();
             if let Some(job) = board.job(name)? {
                 return Ok((job.role.clone(), RoleFile::announced(job, vocabulary)));
             }
@@ -227,10 +228,5 @@ impl Jobs<'_> {
         let Noted { role, notes, .. } = read?;
         notes.iter().for_each(|note| on_note(note));
         Ok((role.role(vocabulary)?, role))
-    }
-
-    /// Gaps and paths can be computed before a home is set up.
-    fn is_home_missing(&self) -> bool {
-        self.client.home().is_ok_and(|home| !home.dir().exists())
     }
 }

@@ -31,6 +31,7 @@ mod mail_layout;
 #[doc(hidden)]
 pub mod mail_sender;
 pub mod openid4vp;
+pub mod partial;
 pub mod privacy;
 pub mod profiles;
 pub mod publication;
@@ -253,6 +254,12 @@ impl Client {
     /// Workforce surveys and maps.
     pub fn workforce(&self) -> workforce::Workforce<'_> {
         workforce::Workforce { client: self }
+    }
+
+    /// Whether the home has yet to be set up. Commands that only read work without one.
+    #[doc(hidden)]
+    pub fn is_home_missing(&self) -> bool {
+        self.home.as_ref().is_some_and(|home| !home.dir().exists())
     }
 
     #[doc(hidden)]

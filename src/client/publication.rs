@@ -33,6 +33,7 @@ use crate::api::{
         state::{GetPublication, Obstacle, PublicationState},
     },
 };
+use crate::partial::Partial;
 
 /// How long nodes that keep the summary are waited for. It is published all the same, and placed while the node runs.
 const PLACING: Duration = Duration::from_secs(5);
@@ -271,7 +272,7 @@ impl Publication<'_> {
         match &state.published {
             None => return false,
             Some(published) if published.proofs().is_empty() => {}
-            Some(_) => return self.edits(state).await.is_ok_and(|edits| !edits.is_empty()),
+            Some(_) => return self.edits(state).await.or_log("edits").is_some_and(|edits| !edits.is_empty()),
         }
         match self.preview(Publish::default()).await {
             Ok(draft) => state.differs_from(&draft.content),

@@ -23,6 +23,7 @@ use crate::{
         },
     },
     clock::now,
+    partial::Partial,
     verify::{Asker, Examination, status_of_stub, status_urls},
     wallet_settings::STATUS_PATH,
 };
@@ -190,7 +191,7 @@ impl Shares<'_> {
     ) -> Result<ShareReport, Error> {
         let served = self.served_lists(text, origin, beside).await;
         let own = self.client.issuer().identifiers()?;
-        let names = self.client.inquiry().directory().await.unwrap_or_default();
+        let names = self.client.inquiry().directory().await.or_log("names").unwrap_or_default();
         // Issuers may be slow to answer.
         self.client.release().await;
         let asker = Asker::new(&source::fetcher(Some(self.client.home()?), false)?, &|_| {});
@@ -223,10 +224,12 @@ impl Shares<'_> {
 
     async fn served_list(&self, path: &str) -> Option<String> {
         match path.rsplit_once('/')? {
-            (STATUS_PATH, name) => self.client.issuer().status_list(name.to_owned(), Format::Rdfc).await.ok(),
+            (STATUS_PATH, name) => {
+                self.client.issuer().status_list(name.to_owned(), Format::Rdfc).await.or_log("a status list")
+            }
             (above, name) => {
                 let folder = above.strip_prefix(share::STATUS_PATH)?.strip_prefix('/')?;
-                self.hosted_status_list(folder, name).await.ok()?
+                self.hosted_status_list(folder, name).await.or_log("a status list")?
             }
         }
     }

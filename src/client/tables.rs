@@ -34,6 +34,6 @@ impl Client {
 
     /// The phone app keeps none, nor does a home that is not set up yet.
     fn remembers_layouts(&self) -> bool {
-        !crate::system::is_browser() && !self.home().is_ok_and(|home| !home.dir().exists())
+        !crate::system::is_browser() && !self.is_home_missing()
     }
 }

@@ -15,6 +15,7 @@ pub mod title;
 mod versions;
 
 use knackmesh_protocol::{
+    credential::Credential,
     key::Did,
     promise::{Promise, PromiseError},
     wire,
@@ -92,6 +93,15 @@ impl Wallet<'_> {
             Error::new(Exit::Failed, format!("{id}: it was removed meanwhile"), "import it again")
                 .with_code(Code::CREDENTIAL_NOT_IN_WALLET)
         })
+    }
+
+    /// A credential that a record names. `None` if the owner has removed it since, or it is no verifiable credential.
+    pub(crate) async fn kept(&self, id: &str) -> Result<Option<Credential>, Error> {
+        match self.export(id).await {
+            Ok(text) => Ok(Credential::parse(&text).ok()),
+            Err(error) if error.code == Code::CREDENTIAL_NOT_IN_WALLET => Ok(None),
+            Err(error) => Err(error),
+        }
     }
 
     /// Removes credentials, each named by its id or the beginning of it. What was published does not change.

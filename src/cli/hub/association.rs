@@ -108,7 +108,9 @@ fn label(id: &SkillId) -> String {
 }
 
 async fn warn_of_expiry(knack: &crate::client::Client, screen: &Screen) {
-    for (licence, until) in knack.associations().expiring().await.unwrap_or_default() {
+    for (licence, until) in
+        screen.part("the confirmations that end", knack.associations().expiring().await).unwrap_or_default()
+    {
         screen.say(&format!(
             "{}: confirmed until {}; renew it with `knack hub confirm-licence`",
             label(&licence),
@@ -120,7 +122,8 @@ async fn warn_of_expiry(knack: &crate::client::Client, screen: &Screen) {
 /// Points to unread decisions, and to a directory that the owner has not decided about.
 pub(crate) async fn remind(home: &Home, screen: &Screen) {
     warn_of_expiry(&client(home), screen).await;
-    for one in client(home).lifetimes().ending_soon().await.unwrap_or_default() {
+    for one in screen.part("what ends soon", client(home).lifetimes().ending_soon().await).unwrap_or_default()
+    {
         // Those two have reminders that name their commands.
         if !matches!(one.kind, lifetimes::Kind::Confirmation | lifetimes::Kind::Retention) {
             screen.say(&lifetimes::sentence(Language::English, &one));

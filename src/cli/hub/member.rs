@@ -7,6 +7,7 @@ use crate::{
     api::hub::membership::{HubChange, HubRole, HubRow, UseHub, caveat_text},
     client,
     client::Client,
+    client::partial::Partial,
     home::Home,
     language::Language,
     screen::instant,
@@ -210,7 +211,7 @@ async fn report(troubles: Result<Vec<String>, knackmesh_node::Error>, home: &Hom
     for trouble in troubles.unwrap_or_else(|error| vec![error.message]) {
         screen.say(&format!("{trouble}; `knack up` keeps trying"));
     }
-    let hubs = client(home).hub().list().await.unwrap_or_default();
+    let hubs = client(home).hub().list().await.or_log("hubs").unwrap_or_default();
     if let Some(notice) = hubs.used().find_map(HubRow::other_computer_notice) {
         screen.say(&format!("{notice}; {}", HubRow::OTHER_COMPUTER_HINT));
     }
@@ -246,7 +247,7 @@ pub(crate) fn dialled_by(command: &str) -> Option<&'static str> {
 /// Tells a member that a command connects to other nodes itself.
 pub(crate) async fn warn_of_direct(home: &Home, screen: &Screen, whom: &str) {
     // The command reports a home that cannot be read.
-    if client(home).hub().is_member().await.unwrap_or(false) {
+    if client(home).hub().is_member().await.or_log("memberships").unwrap_or(false) {
         screen.say(&format!(
             "not only through your hub: your node connects directly to {whom}, who can see its IP address"
         ));

@@ -515,6 +515,7 @@ impl Licences {
             .map(|(_, kind)| kind);
         let (name, own) = (shown(&file.check.name), shown(&file.check.number));
         let is_visitor = file.requester.as_ref().is_some_and(|one| one.is_visitor);
+        // A bundle is no badge to examine.
         let badge = if file.has_badge() { console.examine_badge(&file).await.ok() } else { None };
         let addresses = badge.iter().flat_map(|one| one.addresses.clone());
         let issued_to = Vec::from_iter(file.recipient().into_iter().chain(addresses));

@@ -133,8 +133,8 @@ impl Status {
         let Some(settings) = HubSettings::load(home)? else { return super::member::list(home, screen).await };
         let client = client(home);
         let status = client.hub().status().await?;
-        // A node of an earlier release may have no console.
-        let desk = if screen.json { None } else { client.console(BY).desk().await.ok() };
+        let desk =
+            if screen.json { None } else { screen.part("the open cases", client.console(BY).desk().await) };
         screen.show(&status, || {
             let line = |name: &str, value: &str| data!("{name:<12} {value}");
             line("hub", if status.running { "running" } else { "not running" });

@@ -49,13 +49,13 @@ pub(super) fn print(number: u64, is_employer: bool, retention: &Retention) {
 /// Tells an employer what is erased soon, and whom to write to outside Knack.
 pub(crate) async fn remind(home: &Home, screen: &Screen) {
     let client = client(home);
-    for one in client.inquiry().expiring().await.unwrap_or_default() {
+    for one in screen.part("what is erased soon", client.inquiry().expiring().await).unwrap_or_default() {
         let (number, until) = (one.inquiry, instant(one.until));
         screen.say(&format!(
             "inquiry {number} is erased {until}; to ask for longer: `knack inquiry extend {number}`"
         ));
     }
-    for one in client.inquiry().unreached().await.unwrap_or_default() {
+    for one in screen.part("who was not reached", client.inquiry().unreached().await).unwrap_or_default() {
         screen.say(&format!(
             "the applicant of inquiry {} may not see your message; write to {}",
             one.inquiry, one.contact

@@ -13,6 +13,9 @@ pub(crate) struct Names(Directory);
 
 impl Names {
     pub(crate) async fn read(client: &Client) -> Result<Names, Error> {
+        if client.is_home_missing() {
+            return Ok(Names::default());
+        }
         client.inquiry().directory().await.map(Names)
     }
 

@@ -25,6 +25,7 @@ use crate::{
         party::caveats::Override,
     },
     hub::transport::unexpected,
+    partial::Partial,
     system::is_browser,
 };
 
@@ -70,10 +71,11 @@ impl Associations<'_> {
             return false;
         }
         // The hub must not learn which postings a discreet profile looks at.
-        let all_posters = !shown.is_empty() && self.client.privacy().is_discreet().await.unwrap_or(true);
+        let all_posters = !shown.is_empty()
+            && self.client.privacy().is_discreet().await.or_log("discretion").unwrap_or(true);
         let missing = self.client.call(&ListMissingExcerpts { shown, all_posters }).await;
         let mut has_asked = false;
-        for (hub, prefixes) in missing.unwrap_or_default() {
+        for (hub, prefixes) in missing.or_log("missing excerpts").unwrap_or_default() {
             match self.fetch_excerpts(hub, prefixes).await {
                 Ok(()) => has_asked = true,
                 Err(error) => debug!(%error, "a hub is asked later what its partners say"),

@@ -31,6 +31,7 @@ use crate::{
     hub_settings::HubSettings,
     language::{Language, Translate},
     mail::Mail,
+    partial::Partial,
 };
 
 /// The first review waits until the hub and its workspaces have started.
@@ -161,7 +162,7 @@ impl Console<'_> {
     async fn review_one(&self, before: &Confirmation, is_renewed: bool) -> Result<(), Error> {
         let (mut one, pickup) = (before.clone(), before.pickup);
         if let Some(badge) = &before.badge {
-            let checks = self.verify_award(badge).await.ok().map(|(checks, _)| checks);
+            let checks = self.verify_award(badge).await.or_log("a badge's checks").map(|(checks, _)| checks);
             let is_verified = checks.as_ref().is_some_and(|checks| checks.verified);
             one.unverified_since = (!is_verified).then(|| before.unverified_since.unwrap_or_else(now));
             // A maintenance page fails `untampered`, so that counts as an outage.
@@ -199,7 +200,9 @@ impl Console<'_> {
         others.retain(|one| one.id != removed.id);
         for one in self.still_valid(self.client.call(&ListConfirmations { number: None }).await?).await? {
             let issuer = match (&one.issuer, &one.badge) {
-                (None, Some(badge)) => self.verify_award(badge).await.ok().map(|(checks, _)| checks.issuer),
+                (None, Some(badge)) => {
+                    self.verify_award(badge).await.or_log("a badge's checks").map(|(checks, _)| checks.issuer)
+                }
                 (issuer, _) => issuer.clone(),
             };
             if issuer.is_some_and(|id| removed.covers(&id) && !others.iter().any(|other| other.covers(&id))) {

@@ -31,6 +31,7 @@ use crate::{
     issuer::Certificate,
     language::{Language, Translate},
     mismatch,
+    partial::Partial,
     trust::{Verify, VerifyReport},
     wallet::File,
 };
@@ -199,7 +200,7 @@ impl Console<'_> {
         let (office, mut found) = (self.office().await?, Vec::new());
         if let number @ Some(_) = self.number_digest(&file.check.number)? {
             for one in self.client.call(&ListConfirmations { number }).await? {
-                let row = office.issuer().pickup_row(one.pickup).await.ok();
+                let row = office.issuer().pickup_row(one.pickup).await.or_log("an earlier confirmation");
                 found.extend(row.filter(|row| row.batch == one.batch).map(|row| (row, true)));
             }
         }
@@ -289,6 +290,7 @@ impl Console<'_> {
             return Err(error.with_code(Code::LICENCE_SENDER_UNKNOWN));
         }
         let badge = if matches!(method, Method::Badge | Method::Person) && file.has_badge() {
+            // A bundle, or a credential without an achievement, is no badge to examine.
             self.examine_badge(&file).await.ok()
         } else {
             None

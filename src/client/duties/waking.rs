@@ -16,6 +16,7 @@ use crate::{
         hub::exchange::{AwaitSignals, Signals},
     },
     hub_settings::HubSettings,
+    partial::Partial,
     workspace::Tenancy,
 };
 
@@ -170,7 +171,9 @@ async fn watch_host(tenancy: &Tenancy, events: &watch::Sender<Events>) {
     let mut seen = Signals::default();
     loop {
         // The default differs from the signals of a hub with peers, so that one answers at once.
-        let new = signals_after(hub, if seen.has_peers { Signals::default() } else { seen }).await.ok();
+        let new = signals_after(hub, if seen.has_peers { Signals::default() } else { seen })
+            .await
+            .or_log("the hub's signals");
         let asks_peers = new.is_some_and(|new| new.has_peers) && !tenancy.holds_everybody().await;
         let has_news = std::mem::replace(&mut asked_peers, asks_peers)
             || new.is_none_or(|new| {

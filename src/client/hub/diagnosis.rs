@@ -25,6 +25,7 @@ use crate::{
     fetch::{FetchConfig, FetchError, Fetcher, Freshness, Kind},
     home::{Config, Home},
     hub_settings::{Audience, HttpsSettings, HubSettings},
+    partial::Partial,
     store::{
         Items,
         replica::{Replica, Target, damaged_homes, find_gap},
@@ -129,7 +130,9 @@ impl Hubs<'_> {
         let home = self.client.home()?;
         let has_replica = Target::of(home).is_some();
         // Only the process that has the stores open can suspend their checkpoints.
-        if diagnosis.is_duty || !self.status().await.is_ok_and(|status| status.running) {
+        if diagnosis.is_duty
+            || !self.status().await.or_log("the hub's state").is_some_and(|status| status.running)
+        {
             // A daily backup checks them too.
             let reads_all =
                 diagnosis.stores_checked.is_none_or(|at| !has_replica && at.elapsed() >= STORES_CHECK_EVERY);
@@ -209,7 +212,13 @@ impl Hubs<'_> {
         let found = match HubSettings::load(home) {
             Ok(None) => {
                 // The check `store` says why a home does not answer.
-                let counts = self.client.call(&GetTurnedAway {}).await.unwrap_or_default().0;
+                let counts = self
+                    .client
+                    .call(&GetTurnedAway {})
+                    .await
+                    .or_log("refused requests")
+                    .unwrap_or_default()
+                    .0;
                 checks.extend((!counts.is_empty()).then(|| refusals(&BTreeMap::new(), &counts)));
                 self.allow_https_alone(checks).await;
                 return Ok(());
@@ -284,7 +293,13 @@ impl Hubs<'_> {
     async fn allow_https_alone(&self, checks: &mut [CheckRow]) {
         let is_failed = |row: &CheckRow, name: &str| row.check == name && row.state == State::Wrong;
         if !checks.iter().any(|row| is_failed(row, "peers"))
-            || !self.client.admin().status().await.is_ok_and(|status| status.peers > 0)
+            || !self
+                .client
+                .admin()
+                .status()
+                .await
+                .or_log("the node's state")
+                .is_some_and(|status| status.peers > 0)
         {
             return;
         }

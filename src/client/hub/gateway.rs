@@ -28,6 +28,7 @@ use crate::{
     },
     clock::now,
     home::Keys,
+    partial::Partial,
     read_extension,
 };
 
@@ -79,7 +80,10 @@ impl Hubs<'_> {
     /// The peer ids to which a running node has a libp2p connection.
     pub(super) async fn connected(&self) -> Vec<String> {
         let Some(node) = self.running_node() else { return Vec::new() };
-        let peers = node.admin().peers().await.unwrap_or_default();
+        let peers = match node.admin().peers().await {
+            Err(error) if error.code == crate::api::Code::NODE_STOPPED => Vec::new(),
+            peers => peers.or_log("peers").unwrap_or_default(),
+        };
         peers.into_iter().map(|peer| peer.peer_id).collect()
     }
 

@@ -31,6 +31,7 @@ use crate::{
     hub_settings::HubSettings,
     invitation::InvitationKind,
     node::Running,
+    partial::Partial,
     service::{hub::membership::check_room, profiles::needs_hub},
 };
 
@@ -502,7 +503,14 @@ impl Hubs<'_> {
     /// Asks the hubs where a node is, and tells the network.
     async fn locate_node(&self, node: NodeId) {
         let mut addresses = Vec::new();
-        for one in self.memberships().await.unwrap_or_default().into_iter().filter(Membership::is_used) {
+        for one in self
+            .memberships()
+            .await
+            .or_log("memberships")
+            .unwrap_or_default()
+            .into_iter()
+            .filter(Membership::is_used)
+        {
             match self.order_as_member(&one.hub, Action::Locate(node.clone())).await {
                 Ok(Response::Addresses(found)) if !found.is_empty() => {
                     addresses = found;

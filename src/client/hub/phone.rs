@@ -11,6 +11,7 @@ use crate::api::{
     Error,
     hub::membership::{Change, Membership},
 };
+use crate::partial::Partial;
 
 #[doc(hidden)]
 #[knackmesh_macros::boxed]
@@ -58,7 +59,7 @@ impl Hubs<'_> {
 
     /// Has the home's hubs connect to a node that may be in another network.
     pub(crate) async fn introduce(&self, node: &HubAddress) {
-        for one in self.memberships().await.unwrap_or_default() {
+        for one in self.memberships().await.or_log("memberships").unwrap_or_default() {
             if one.is_used()
                 && one.hub.node != node.node
                 && let Err(error) = self.order_as_member(&one.hub, Action::Dial(node.clone())).await

@@ -42,7 +42,9 @@ use crate::{
     },
     clock::now,
     duties::Pass,
-    mismatch, random,
+    mismatch,
+    partial::Partial,
+    random,
     system::is_browser,
 };
 
@@ -180,7 +182,7 @@ impl Hubs<'_> {
     /// Whether the home depends on a hub's list for postings, and has not read it to its end at the last attempt.
     #[doc(hidden)]
     pub async fn are_postings_partial(&self) -> Result<bool, Error> {
-        let hubs = self.listing_hubs().await?;
+        let hubs = if self.client.is_home_missing() { Vec::new() } else { self.listing_hubs().await? };
         if hubs.is_empty() {
             return Ok(false);
         }
@@ -202,7 +204,7 @@ impl Hubs<'_> {
 
     /// An advert from one of the home's hubs.
     pub(crate) async fn advert_at_own_hubs(&self, request: GetAdvert) -> Option<String> {
-        for hub in self.reading_hubs().await.ok()? {
+        for hub in self.reading_hubs().await.or_log("hubs")? {
             if let Some(text) = self.advert_at(&hub.address, &hub.key, request).await {
                 return Some(text);
             }
@@ -272,8 +274,8 @@ impl Hubs<'_> {
     /// A phone reads only the jobs of its owner's country, unless she asks for another.
     async fn own_region(&self) -> Option<Region> {
         let wallet = self.client.wallet();
-        let stated = wallet.profile(Default::default()).await.ok()?.terms.region;
-        wallet.place().await.ok()?.country().or(stated)
+        let stated = wallet.profile(Default::default()).await.or_log("the profile")?.terms.region;
+        wallet.place().await.or_log("the place")?.country().or(stated)
     }
 
     /// Reads the list of the first hub that answers, unless that was done in the last `fresh_ms`.

@@ -32,6 +32,7 @@ use crate::{
     },
     backoff::Backoff,
     duties::Pass,
+    partial::Partial,
     read_extension, unsupported,
 };
 
@@ -103,7 +104,7 @@ impl Hubs<'_> {
     /// or no node runs.
     #[doc(hidden)]
     pub async fn is_contract_at_hub(&self, contract: Id) -> Option<bool> {
-        let unanswered = self.client.call(&ListUnanswered {}).await.ok()?;
+        let unanswered = self.client.call(&ListUnanswered {}).await.or_log("unanswered requests")?;
         let own =
             unanswered.iter().filter(|one| matches!(one.subject, Subject::Team(id, _) if id == contract));
         own.map(|one| one.is_at_hub).reduce(|all, one| all && one)
@@ -172,7 +173,7 @@ impl Hubs<'_> {
         request: &NodeRequest,
         waits: bool,
     ) -> Option<E::Response> {
-        let (slot, polled) = self.find_slot(request, None).await.ok()?;
+        let (slot, polled) = self.find_slot(request, None).await.or_log("a request's answer")?;
         match polled {
             Polled::Answered(bytes) => read_extension::<E>(&bytes).ok(),
             _ if waits => read_extension::<E>(&self.poll_briefly(&slot, request).await?).ok(),
@@ -223,7 +224,7 @@ impl Hubs<'_> {
         {
             tracing::debug!(%error, "a change of hubs is announced later");
         }
-        if !crate::system::is_browser() || self.client.team().has_any().await.unwrap_or(false) {
+        if !crate::system::is_browser() || self.client.team().has_any().await? {
             is_active |= self.client.team().collect_awaited(pass).await;
         }
         // What follows a failure must not overtake it.

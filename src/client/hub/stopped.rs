@@ -5,6 +5,7 @@ use std::{io::ErrorKind, time::Duration};
 use knackmesh_protocol::hub::HubAddress;
 
 use super::Hubs;
+use crate::partial::Partial;
 use crate::system;
 
 /// A hub that answers within this time gets no further connection.
@@ -18,7 +19,7 @@ impl Hubs<'_> {
             return false;
         }
         tokio::time::sleep(HEAD_START).await;
-        let own = self.gateways().await.unwrap_or_default();
+        let own = self.gateways().await.or_log("hubs").unwrap_or_default();
         let Some(own) = own.into_iter().find(|own| own.hub.node == hub.node) else { return false };
         let is_stored = hub.addresses.iter().all(|address| own.hub.addresses.contains(address));
         is_stored

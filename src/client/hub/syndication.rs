@@ -19,6 +19,7 @@ use crate::{
     },
     clock::now,
     duties::Pass,
+    partial::Partial,
 };
 
 #[knackmesh_macros::boxed]
@@ -49,7 +50,8 @@ impl Hubs<'_> {
         let mut jobs: Vec<PublicKey> = Vec::new();
         loop {
             let action = Action::Jobs(JobRequest::Board { after: jobs.last().copied() });
-            let Response::Board(page) = self.client.console("").ask_partner(partner, action).await.ok()?
+            let Response::Board(page) =
+                self.client.console("").ask_partner(partner, action).await.or_log("a partner's board")?
             else {
                 return None;
             };

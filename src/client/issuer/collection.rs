@@ -404,8 +404,7 @@ impl Wallet<'_> {
         let collected =
             Vec::from_iter(self.collections().await?.into_iter().filter_map(|one| one.credential));
         for id in &collected {
-            if let Some(credential) =
-                self.export(id).await.ok().and_then(|text| Credential::parse(&text).ok())
+            if let Some(credential) = self.kept(id).await?
                 && let Err(error) = self.fetch_status(&credential).await
             {
                 debug!(%error, "the status of a certificate was not fetched");

@@ -90,7 +90,7 @@ impl Answered {
 impl Jobs<'_> {
     #[doc(hidden)]
     pub async fn answered(&self) -> Result<Answered, Error> {
-        if self.is_home_missing() {
+        if self.client.is_home_missing() {
             return Ok(Answered::default());
         }
         Ok(Answered(self.client.call(&ListAnswered {}).await?))
@@ -109,7 +109,7 @@ impl Jobs<'_> {
         assumed: &Assumed,
         vocabulary: &Vocabulary,
     ) -> Result<Vec<Vec<Need>>, Error> {
-        if assumed.occupation.is_some() || self.is_home_missing() {
+        if assumed.occupation.is_some() || self.client.is_home_missing() {
             return Ok(vec![Vec::new(); roles.len()]);
         }
         let (holdings, answered) =

@@ -3,7 +3,6 @@
 use std::time::Duration;
 
 use knackmesh_protocol::{
-    credential::Credential,
     enrolment::{Enrol, Progress},
     extension,
     id::Id,
@@ -101,9 +100,7 @@ impl Jobs<'_> {
             };
             let collection = collections.iter().find(|known| Some(&known.id) == one.collection.as_ref());
             let Some(id) = collection.and_then(|known| known.credential.as_ref()) else { continue };
-            let Some(certificate) =
-                wallet.export(id).await.ok().and_then(|text| Credential::parse(&text).ok())
-            else {
+            let Some(certificate) = wallet.kept(id).await? else {
                 continue;
             };
             let skills =
@@ -240,7 +237,7 @@ impl Jobs<'_> {
         let Some(id) = collection.and_then(|known| known.credential) else {
             return Ok(Some(EnrolmentState::Closed));
         };
-        let credential = wallet.export(&id).await.ok().and_then(|text| Credential::parse(&text).ok());
+        let credential = wallet.kept(&id).await?;
         let is_published = match credential.filter(|_| one.publishes) {
             Some(credential) => self.client.publication().add_certificate(&credential).await?,
             None => false,

@@ -89,7 +89,7 @@ impl Jobs<'_> {
                 note.iter().for_each(|note| on_note(note));
                 holdings_of(&meant.label, vocabulary)?
             }
-            None if self.is_home_missing() => Vec::new(),
+            None if self.client.is_home_missing() => Vec::new(),
             None => {
                 let (holdings, left_out) = self.holdings().await?;
                 left_out.iter().for_each(|line| on_note(&format!("left out: {line}")));
@@ -176,7 +176,7 @@ impl Jobs<'_> {
         vocabulary: &Vocabulary,
     ) -> Result<DemandReport, Error> {
         let asked = CountDemand { seeker: self.empty_board().await?.seeker(region, holdings, vocabulary) };
-        let counts = if self.is_home_missing() { None } else { self.client.call(&asked).await? };
+        let counts = if self.client.is_home_missing() { None } else { self.client.call(&asked).await? };
         let Some(counts) = counts else {
             return Ok(self.board().await?.demand(region, holdings, vocabulary));
         };

@@ -140,6 +140,9 @@ impl Jobs<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn unconfirmed_withdrawals(&self) -> Result<Vec<String>, Error> {
+        if self.client.is_home_missing() {
+            return Ok(Vec::new());
+        }
         let duties = self.client.call(&ListHostingDuties {}).await?;
         Ok(duties.withdrawn.into_iter().filter(|one| !one.is_confirmed).map(|one| one.title).collect())
     }
@@ -163,6 +166,9 @@ impl Jobs<'_> {
 
     #[doc(hidden)]
     pub async fn own_listings(&self) -> Result<Vec<Listing>, Error> {
+        if self.client.is_home_missing() {
+            return Ok(Vec::new());
+        }
         self.client.call(&ListOwnPostings).await
     }
 

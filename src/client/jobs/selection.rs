@@ -26,7 +26,7 @@ impl Jobs<'_> {
     #[doc(hidden)]
     pub async fn postings_of_kind(&self, are_jobs: bool, only_own: bool) -> Result<Board, Error> {
         // A hub may have renewed them while no node ran.
-        if only_own && self.own_listings().await.unwrap_or_default().iter().any(|own| own.hub.is_some()) {
+        if only_own && self.own_listings().await?.iter().any(|own| own.hub.is_some()) {
             self.client.call(&RenewPostings).await?;
         }
         let mut board = self.board_of_kind(are_jobs, only_own).await?;
@@ -85,7 +85,7 @@ impl Jobs<'_> {
 
     /// A board with the trust list alone.
     pub(super) async fn empty_board(&self) -> Result<Board, Error> {
-        if self.is_home_missing() {
+        if self.client.is_home_missing() {
             return Ok(Board::default());
         }
         Ok(Board::new(self.client.trust().list().await?))
@@ -100,11 +100,11 @@ impl Jobs<'_> {
         skip: usize,
         most: usize,
     ) -> Result<Option<usize>, Error> {
-        if !self.is_home_missing() && !matches!(selection, Selection::Kind { only_own: true, .. }) {
+        if !self.client.is_home_missing() && !matches!(selection, Selection::Kind { only_own: true, .. }) {
             self.client.hub().fetch_postings_for(&selection).await?;
         }
         let mut asked = SelectPostings { selection, skip, most };
-        while !self.is_home_missing() {
+        while !self.client.is_home_missing() {
             let Some(page) = self.client.call(&asked).await? else { break };
             board.add(page.listings);
             (asked.skip, asked.most) = (asked.skip.saturating_add(PAGE), asked.most.saturating_sub(PAGE));

@@ -24,6 +24,7 @@ use crate::{
     },
     duties::Pass,
     mismatch,
+    partial::Partial,
     wallet_settings::WalletSettings,
 };
 
@@ -145,7 +146,7 @@ impl<'a> Shares<'a> {
 
     /// Uploads what is due at one hub. What fails is left to the next pass, which reports it.
     pub(crate) async fn deliver_at(self, node: &NodeId) {
-        for hub in self.client.call(&ListFolderHubs {}).await.unwrap_or_default() {
+        for hub in self.client.call(&ListFolderHubs {}).await.or_log("hubs").unwrap_or_default() {
             if hub.hub.node == *node {
                 let _ = self.upload(&hub).await;
             }

@@ -2,8 +2,6 @@
 
 use std::time::Duration;
 
-use knackmesh_protocol::credential::Credential;
-
 use super::Team;
 use crate::api::{
     Code, Error, Exit,
@@ -20,8 +18,7 @@ impl Team<'_> {
     pub async fn publish_awards(&self, contract: &str) -> Result<bool, Error> {
         let (report, wallet, mut awards) = (self.status(contract).await?, self.client.wallet(), Vec::new());
         for id in &report.awarded {
-            let text = wallet.export(&id.to_string()).await.ok();
-            awards.extend(text.and_then(|text| Credential::parse(&text).ok()));
+            awards.extend(wallet.kept(&id.to_string()).await?);
         }
         if awards.is_empty() || self.client.privacy().is_discreet().await? {
             return Ok(false);

@@ -35,7 +35,8 @@ impl Team<'_> {
     /// Returns whether a contract has arrived. One that no hub has still comes from the node that invited.
     pub(crate) async fn collect_awaited(self, pass: &mut Pass<'_>) -> bool {
         let mut has_arrived = false;
-        for (contract, hubs) in self.client.call(&ListAwaited {}).await.unwrap_or_default() {
+        let awaited = self.client.call(&ListAwaited {}).await;
+        for (contract, hubs) in pass.or_retry(awaited) {
             for hub in &hubs {
                 pass.again();
                 match self.collect_at(hub, contract).await {

@@ -20,6 +20,7 @@ use crate::{
     backoff::Backoff,
     duties::{Pass, Retries},
     hub::outbox::{DIRECT_WAIT, Dial, NodeRequest},
+    partial::Partial,
 };
 
 const RETRY: Backoff = Backoff::seconds(5, 3600);
@@ -126,7 +127,11 @@ impl Wallet<'_> {
         let joined = self.client.home()?.config()?.bootstrap.into_iter().rev();
         let joined =
             joined.filter_map(|address| Some((address.rsplit_once("/p2p/")?.1.parse().ok()?, Some(address))));
-        let peers = if dials { self.client.admin().peers().await.unwrap_or_default() } else { Vec::new() };
+        let peers = if dials {
+            self.client.admin().peers().await.or_log("peers").unwrap_or_default()
+        } else {
+            Vec::new()
+        };
         let connected = peers.into_iter().filter_map(|peer| Some((peer.peer_id.parse().ok()?, None)));
         for (node, address) in joined.chain(connected).collect::<Vec<(NodeId, Option<String>)>>() {
             match nodes.iter().position(|known| known.node == node) {

@@ -23,6 +23,7 @@ use crate::{
     language::{Language, Translate},
     mail::Mail,
     mail_sender::{hub_mailer, without_links},
+    partial::Partial,
     system::control,
 };
 
@@ -148,7 +149,9 @@ impl Workspace<'_> {
             if let Err(error) = self.withdraw_jobs().await {
                 debug!(%error, "a closing workspace's jobs end only with it");
             }
-            while !(self.tell_applicants().await.unwrap_or(false) && start.elapsed() >= FETCHED_AFTER) {
+            while !(self.tell_applicants().await.or_log("applicants").unwrap_or(false)
+                && start.elapsed() >= FETCHED_AFTER)
+            {
                 sleep((start.elapsed() / 10).max(Duration::from_secs(1))).await;
             }
         };

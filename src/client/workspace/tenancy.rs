@@ -35,6 +35,7 @@ use crate::{
     home::Home,
     mismatch,
     node::{Node, Running},
+    partial::Partial,
 };
 
 /// What the workspaces of a hub share.
@@ -113,7 +114,7 @@ impl Host {
     /// Resolves when a workspace must restart, since the operator has replaced its keys.
     pub async fn keys_replaced(&self, id: &str) {
         let mut register = self.register.subscribe();
-        while self.hub.hosting().pending_keys(id).await.unwrap_or_default().is_empty() {
+        while self.hub.hosting().pending_keys(id).await.or_log("new keys").unwrap_or_default().is_empty() {
             // The sender lives as long as this host.
             let _ = register.changed().await;
         }
@@ -122,7 +123,14 @@ impl Host {
     /// Resolves when a workspace's deletion is confirmed.
     pub async fn closing(&self, id: &str) {
         let mut register = self.register.subscribe();
-        while !self.hub.hosting().registered(id).await.is_ok_and(|hosted| hosted.is_closing) {
+        while !self
+            .hub
+            .hosting()
+            .registered(id)
+            .await
+            .or_log("the register")
+            .is_some_and(|hosted| hosted.is_closing)
+        {
             // The sender lives as long as this host.
             let _ = register.changed().await;
         }
@@ -245,7 +253,7 @@ impl Tenancy {
     }
 
     pub async fn holds_everybody(&self) -> bool {
-        self.host.hub.call(&HoldsEverybody {}).await.unwrap_or(false)
+        self.host.hub.call(&HoldsEverybody {}).await.or_log("the hub's coverage").unwrap_or(false)
     }
 
     /// Runs a background search after those of the other workspaces.

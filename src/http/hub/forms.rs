@@ -28,6 +28,7 @@ use crate::{
     },
     batch::people::is_email,
     client::console::{Visit, decision_text, named},
+    client::partial::Partial,
     page::sent::Sent,
     public::ClientAddress,
     words::{Language, Translate},
@@ -216,7 +217,9 @@ async fn outcome(
     Path(token): Path<String>,
 ) -> Response {
     let case = match token.parse() {
-        Ok(token) => state.client.console("").visit_outcome(token).await.ok().flatten(),
+        Ok(token) => {
+            state.client.console("").visit_outcome(token).await.or_log("a report's outcome").flatten()
+        }
         Err(_) => None,
     };
     let Some(case) = case else {

@@ -20,6 +20,7 @@ use super::{
 };
 use crate::{
     api::hub::site::JOBS_PATH,
+    client::partial::Partial,
     page::sent::Sent,
     words::{Language, Translate},
 };
@@ -69,8 +70,11 @@ fn cards(language: Language, jobs: &[&Entry]) -> Markup {
 }
 
 async fn front(extract::State(state): extract::State<State>, Accepted(language): Accepted) -> Response {
-    let (all, look, is_open) =
-        (all(&state).await.unwrap_or_default(), state.looks.get(), board::is_open(&state.settings));
+    let (all, look, is_open) = (
+        all(&state).await.or_log("jobs").unwrap_or_default(),
+        state.looks.get(),
+        board::is_open(&state.settings),
+    );
     let jobs: Vec<&Entry> = all.iter().take(FIRST).collect();
     let title = Some(look.appearance.headline.clone())
         .filter(|own| !own.is_empty())

@@ -17,6 +17,7 @@ use super::{
 };
 use crate::{
     api::Error,
+    client::partial::Partial,
     client::{
         association::{Association, CheckState, Choice, Complaint},
         console::decision_text,
@@ -61,9 +62,18 @@ pub(super) async fn removal(site: &Site, language: Language) -> Result<Option<(S
 
 /// Unread decisions, and the one question to those who joined before there were directories.
 pub(super) async fn banner(site: &Site, language: Language, here: &str) -> Markup {
-    let all = site.client().associations().list().await.map(|(all, _)| all).unwrap_or_default();
+    let all = site
+        .client()
+        .associations()
+        .list()
+        .await
+        .or_log("associations")
+        .map(|(all, _)| all)
+        .unwrap_or_default();
     let school_request = match !crate::system::is_browser() && here.starts_with("/certificates") {
-        true => site.client().workspace().school_request().await.unwrap_or_default(),
+        true => {
+            site.client().workspace().school_request().await.or_log("a school's request").unwrap_or_default()
+        }
         false => None,
     };
     html! {

@@ -12,6 +12,7 @@ use super::{
 use crate::{
     api::Error,
     client::lifetimes::{Ending, Kind, PAGE, Warning, last_day, sentence},
+    client::partial::Partial,
     system::is_browser,
 };
 
@@ -74,7 +75,7 @@ pub(super) async fn banner(site: &Site, language: Language, here: &str) -> Marku
     if is_browser() || !["/hire", "/certificates", "/console", "/console/members"].contains(&here) {
         return Markup::default();
     }
-    let all = endings(site, language).await.unwrap_or_default();
+    let all = endings(site, language).await.or_log("what ends soon").unwrap_or_default();
     html! {
         @if let Some(first) = all.iter().find(|one| !matches!(one.kind, Kind::Retention | Kind::Roll)) {
             p.note.care { (sentence(language, first)) " " a href=(PAGE) { (language.say("ending-all")) } }

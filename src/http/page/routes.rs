@@ -24,6 +24,7 @@ use super::{
 };
 use crate::{
     api::{Code, Error, Exit},
+    client::partial::Partial,
     openid::link::digest,
     system::is_browser,
 };
@@ -243,22 +244,29 @@ pub(super) async fn framed(
     if let Some(seat) = site.seat() {
         let (here, recruits) = (here.as_deref().unwrap_or("/"), site.allows(Access::Recruiter));
         let (state, exports) = match recruits {
-            true => {
-                (site.status().await.ok(), super::hiring::shortlist::reminder(site, language, here).await)
-            }
+            true => (
+                site.status().await.or_log("the node's state"),
+                super::hiring::shortlist::reminder(site, language, here).await,
+            ),
             false => Default::default(),
         };
         let frame = Frame {
             seat: Some(seat),
             state: state.as_ref(),
-            name: site.client().inquiry().organisation_name().await.ok().flatten(),
+            name: site
+                .client()
+                .inquiry()
+                .organisation_name()
+                .await
+                .or_log("the organisation's name")
+                .flatten(),
             banner: maud::html! { (super::workspace::gate::banner(seat, language)) (super::association::banner(site, language, here).await) (super::lifetimes::banner(site, language, here).await) (exports) },
             ..Frame::of_workspace(language, here)
         };
         return (status, frame.around(&screen)).into_response();
     }
     // A screen without the node's state says so itself.
-    let state = site.status().await.ok();
+    let state = site.status().await.or_log("the node's state");
     let role = Role::of_screen(Preferences::read(site.home()).role, screen.place);
     let here = here.as_deref().unwrap_or(screen.place);
     let of_profile = state.as_ref().filter(|_| role == Role::Work && screen.place != Screen::NO_MENU);
@@ -279,7 +287,7 @@ pub(super) async fn framed(
         state: state.as_ref(),
         role,
         here,
-        name: site.client().inquiry().organisation_name().await.ok().flatten(),
+        name: site.client().inquiry().organisation_name().await.or_log("the organisation's name").flatten(),
         banner: maud::html! { (site.0.sample.banner(language)) (replaced) (super::association::banner(site, language, here).await) (unpublished) (direct) (super::lifetimes::banner(site, language, here).await) (exports) },
     };
     (status, frame.around(&screen)).into_response()

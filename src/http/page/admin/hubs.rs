@@ -22,6 +22,7 @@ use crate::{
             membership::{HubList, HubRole, HubRow, caveat_text},
         },
     },
+    client::partial::Partial,
     client::{hub::UseHub, invitation::InvitationKind},
     system::is_browser,
 };
@@ -237,7 +238,7 @@ pub(in crate::page) async fn direct_notice(site: &Site, language: Language, here
     let contacts = here.starts_with("/hire/") && here.contains("/contact");
     let found = DIRECT.iter().find(|(path, _)| here.starts_with(path)).map(|(_, name)| *name);
     let Some(name) = found.or(contacts.then_some("hubs-direct-people")) else { return Markup::default() };
-    let is_member = site.client().hub().is_member().await.unwrap_or(false);
+    let is_member = site.client().hub().is_member().await.or_log("memberships").unwrap_or(false);
     html! { @if is_member && !is_browser() { p.note { (language.say(name)) } } }
 }
 

@@ -8,6 +8,7 @@ use super::{Answer, Form, Outcome, Page, Screen, Translate, concluded, organisat
 use crate::{
     api::Error,
     client::key_replacement::{KEY_PATH, KeyRequest},
+    client::partial::Partial,
     page::frame,
 };
 
@@ -42,7 +43,8 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
     };
     let hosted = page.hub.hosting().workspace_of(&known.did).await?.map(|(hosted, _)| hosted);
     let request = hosted.as_ref().and_then(|one| one.key_request.as_ref());
-    let (owners, exposed) = page.hub.hosting().owners_of(&known.did).await.unwrap_or_default();
+    let (owners, exposed) =
+        page.hub.hosting().owners_of(&known.did).await.or_log("a workspace's owners").unwrap_or_default();
     let actions = &["key_stolen", "key_lost", "key_keep"][..2 + usize::from(request.is_some())];
     let fields = html! {
         input type="hidden" name="did" value=(known.did);

@@ -10,6 +10,7 @@ use super::{
 use crate::{
     api::Error,
     client::hiring::{Candidate, Milestone},
+    client::partial::Partial,
     files::picture,
     links::linked,
 };
@@ -33,7 +34,7 @@ pub(super) async fn render(
     }
     let message = Headers::read(&letter.text).1;
     let cv = if one.has_cv {
-        Some(site.client().hiring().read_cv(inquiry).await.unwrap_or_default())
+        Some(site.client().hiring().read_cv(inquiry).await.or_log("a CV").unwrap_or_default())
     } else {
         None
     };

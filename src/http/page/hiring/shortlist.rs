@@ -12,6 +12,7 @@ use super::{
 };
 use crate::{
     api::{Error, Exit, ListedRow},
+    client::partial::Partial,
     client::{
         hiring::{Export, ExportFormat, ExportRecord},
         workspace::Subject,
@@ -128,7 +129,7 @@ pub(crate) async fn reminder(site: &Site, language: Language, here: &str) -> Mar
     let files = if here.starts_with("/shortlist") {
         Vec::new()
     } else {
-        site.client().hiring().exports().await.unwrap_or_default()
+        site.client().hiring().exports().await.or_log("exports").unwrap_or_default()
     };
     let due: Vec<_> = files.iter().filter(|file| file.is_due).collect();
     let names: Vec<&str> =

@@ -38,6 +38,7 @@ pub(super) async fn issued(site: &Site, language: Language, asked: &Sent) -> Res
 
 /// The status lists and the transparency log, if the issuer has any.
 pub(super) async fn publication(site: &Site, language: Language, health: &[Health]) -> Result<Markup, Error> {
+    // Most issuers have no log, which is an error for a command.
     let log = site.client().issuer().log_state().await.ok();
     let check = html! {
         form.actions method="post" action="/awarded/look" { (check_button(language)) }

@@ -14,6 +14,7 @@ use super::{
 };
 use crate::{
     api::{Error, hub::membership::HubRow},
+    client::partial::Partial,
     system::is_browser,
 };
 
@@ -35,7 +36,7 @@ pub(super) async fn link(site: &Site, language: Language, words: &str) -> Result
 /// For Home: her alert, and its state or the offer of one. On a computer Home does not wait for the hub.
 pub(crate) async fn offer(site: &Site, language: Language) -> Result<(Option<Alert>, Markup), Error> {
     let asks = is_browser() && mailing_hub(site).await?.is_some_and(|hub| hub.mail_confirmed);
-    let answer = if asks { site.client().hub().job_alert().await.ok() } else { None };
+    let answer = if asks { site.client().hub().job_alert().await.or_log("the job alert") } else { None };
     let is_published = site.status().await?.published_until.is_some();
     let markup = match &answer {
         Some(Some(alert)) => html! {
@@ -103,7 +104,7 @@ pub(super) async fn save(site: &Site, mut form: Form) -> Outcome {
         }
     }
     // The form keeps her entries even if the hub is not reached.
-    draw(site, &form, current(site).await.unwrap_or_default()).await
+    draw(site, &form, current(site).await.or_log("the job alert").unwrap_or_default()).await
 }
 
 async fn current(site: &Site) -> Result<Option<Alert>, Error> {

@@ -14,6 +14,7 @@ use crate::{
         Code, DeletionRow, Error, ProfileOrder, StatusReport,
         publication::state::{Obstacle, PublicationState},
     },
+    client::partial::Partial,
     client::publication::WithdrawReport,
     clock::now,
     page::{admin::hubs, issuer::collecting, profiles, tools::projects},
@@ -118,7 +119,13 @@ pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
 pub(crate) async fn for_header(site: &Site, status: Option<StatusReport>) -> Option<StatusReport> {
     let mut status = status?;
     if status.published_until.is_some() {
-        let obstacle = site.client().publication().state().await.ok().and_then(|state| state.obstacle);
+        let obstacle = site
+            .client()
+            .publication()
+            .state()
+            .await
+            .or_log("the publication")
+            .and_then(|state| state.obstacle);
         status.published_until.take_if(|_| obstacle.is_some_and(|one| one != Obstacle::NoContact));
     }
     Some(status)

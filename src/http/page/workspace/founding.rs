@@ -20,6 +20,7 @@ use super::{
 };
 use crate::{
     api::{Code, Error, Exit},
+    client::partial::Partial,
     client::workspace::{self, AccountState, Founding},
     page::inquiry::conversation::limit,
     words::Translate,
@@ -70,7 +71,7 @@ async fn invitation(entry: &Entry) -> Result<(std::sync::Arc<Workspace>, String,
 /// Who can replace the expired invitation in the path. Only its secret reveals that.
 async fn inviter(entry: &Entry) -> Option<String> {
     let [id, secret] = [2, 3].map(|at| entry.path.split('/').nth(at).unwrap_or_default());
-    let team = entry.server.workspace(id)?.team().await.ok()?;
+    let team = entry.server.workspace(id)?.team().await.or_log("the team")?;
     let by = team.accounts.iter().find_map(|one| match &one.state {
         AccountState::Invited { digest, by, .. } if *digest == workspace::digest(secret) => Some(*by),
         _ => None,

@@ -19,6 +19,7 @@ use tracing::{info, warn};
 use super::{gate, notifications, server::Server};
 use crate::{
     api::{Error, Exit},
+    client::partial::Partial,
     client::{
         Client,
         supervisor::{Stop, Supervisor},
@@ -184,7 +185,12 @@ async fn keep(
     mut stop: Stop,
 ) {
     loop {
-        let all = server.client.hosting().all().await.unwrap_or_default();
+        let Some(all) = server.client.hosting().all().await.or_log("the register") else {
+            if stop.retries().await {
+                continue;
+            }
+            return;
+        };
         let Some(hosted) = all.into_iter().find(|one| one.id == id && !one.is_closed) else { return };
         let served = Box::pin(serve(
             &server,
