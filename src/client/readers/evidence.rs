@@ -273,7 +273,7 @@ fn check_person(selection: &Selection, findings: &Findings) -> Result<(), Error>
     Err(Error::new(Exit::Usage, message, hint).with_code(Code::EVIDENCE_PERSON))
 }
 
-/// The released [`EvidenceRow`] cannot gain a field, so its passages join it here.
+/// Each [`EvidenceRow`] is printed with its passages and results.
 impl Serialize for Scan {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         #[derive(Serialize)]

@@ -72,7 +72,6 @@ pub use self::{
     error::NodeError, opened::Opened, requests::read_query, running::Running, summary_store::ShelfError,
     witness::Witness,
 };
-// Released under these paths.
 use crate::{
     api::{
         self, Error, Exit, IndexReport,

@@ -188,7 +188,8 @@ impl Population {
 
 impl Default for Population {
     fn default() -> Self {
-        Population { employers: None, professionals: None, ..Population::of(super::Population::default()) }
+        let usual = Population::of(super::Population::default());
+        Population { employers: None, professionals: None, ..usual }
     }
 }
 
