@@ -30,7 +30,7 @@ use crate::{
         publication::report::{PublishReport, WithdrawReport},
     },
     clock::now,
-    node::{Node, requests::Wait},
+    node::{Node, methods::Sender, requests::Wait},
     service::publication::validity::Expiries,
     store::{Deletion, StoreError},
 };
@@ -508,7 +508,7 @@ impl Node {
         let keys = self.own.proof_keys(content)?;
         let content = signing::rebind(content, &keys, &self.peer.view(), now()).map_err(unsigned)?;
         let (sender, mut receiver) = oneshot::channel();
-        let wait = Wait::Publish { sender, linked: false, left_out: Vec::new() };
+        let wait = Wait::Publish { sender: Sender::new(sender), linked: false, left_out: Vec::new() };
         self.command(Command::Publish { content, openings, present, lease_ms }, wait);
         self.settle().await?;
         let unanswered =

@@ -9,7 +9,7 @@ use tokio::sync::oneshot;
 use crate::{
     api::{Error, hub::membership::Membership},
     clock::now,
-    node::{Node, requests::Wait},
+    node::{Node, methods::Sender, requests::Wait},
     service::publication::revision::{Pause, Revision, Scope},
 };
 
@@ -67,7 +67,7 @@ impl Node {
         if self.uses_hubs() {
             return self.withdraw_as_member().map(drop);
         }
-        self.command(Command::Withdraw, Wait::Withdraw(oneshot::channel().0));
+        self.command(Command::Withdraw, Wait::Withdraw(Sender::new(oneshot::channel().0)));
         Ok(self.settle().await?)
     }
 
