@@ -110,7 +110,7 @@ const STOP: &str = r#"{"method":"node.stop","params":null}"#;
 fn a_command_asks_to_restart_a_node_of_another_version_and_down_stops_it() {
     let home = Knack::new("home");
     listen_as_former_node(&home);
-    let refused = home.run(&["portfolio", "list"]);
+    let refused = home.run(&["credential", "portfolio", "list"]);
     assert!(refused.code == Some(1) && refused.stderr.contains("restart the node"), "{refused:?}");
     assert_eq!(home.json(&["down"]), json!({"stopped": true}));
 }

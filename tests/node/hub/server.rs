@@ -240,11 +240,11 @@ fn an_unsealed_inquiry_that_waited_in_a_mailbox_opens_and_is_answered_once_its_s
     let put = Action::Put { member: to.view.public(), message, until: None };
     assert_eq!(Caller::new(&hub, 1).order(&key(1), put), Response::Done);
 
-    sees(&member, &["inbox"], "/0/unsealed", true);
+    sees(&member, &["inquiry", "inbox"], "/0/unsealed", true);
     assert_eq!(member.json(&["inquiry", "accept", "1", "--bare"])["delivery"]["state"], "queued");
     fixture::start_employer(&mut employer, &hub);
     until("the answer arrives", || {
-        member.json(&["inbox"]);
+        member.json(&["inquiry", "inbox"]);
         (employer.json(&["inquiry", "list"])[0]["state"] == "accepted").then_some(())
     });
 }

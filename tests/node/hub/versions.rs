@@ -95,7 +95,7 @@ fn a_member_and_a_partner_see_that_a_hub_must_upgrade_until_it_has() {
     partner.json(&["hub", "partner", &address]);
     let member_sees = |version: Option<&str>| {
         until("the member has asked her hub", || {
-            member.run(&["inbox"]);
+            member.run(&["inquiry", "inbox"]);
             (member.json(&["hub", "list"])["hubs"][0]["other_version"] == json!(version)).then_some(())
         });
     };
