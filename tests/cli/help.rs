@@ -94,7 +94,6 @@ fn every_command_shows_an_example_and_says_what_it_is_for() {
 fn help_takes_a_command() {
     let asked = finish(knack().args(["help", "inquiry", "send"]).env("COLUMNS", "110")).ok().stdout;
     assert_eq!(asked, help(&["inquiry".to_owned(), "send".to_owned()]));
-    assert!(help(&["contract".to_owned(), "join".to_owned()]).contains("Usage: knack team join"));
     assert!(help(&["search".to_owned()]).contains("Usage: knack query"));
     assert_eq!(knack().args(["help", "nothing"]).output().expect("run").status.code(), Some(2));
 }

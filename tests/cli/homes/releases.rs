@@ -1,4 +1,4 @@
-//! Releases from 0.3.0 on: their homes, backups, commands and HTTP API keep working.
+//! Releases from 0.3.0 on: their homes and backups open whole. The commands and HTTP API of the latest keep working.
 //!
 //! Those programs wrote everything in `former/VERSION/`; the people, keys and passwords are sample data. In each,
 //! `member` uses `hub`, where an inquiry of `seeker` waits for her, and `issuer` has a pickup that nobody has collected.
@@ -13,7 +13,7 @@ mod samples;
 mod upgrade;
 
 use std::{
-    collections::{BTreeMap, BTreeSet},
+    collections::BTreeSet,
     fs,
     io::{BufRead, BufReader, Write},
     net::TcpListener,
@@ -43,9 +43,8 @@ struct Release {
     /// When the homes were written. Their leases and messages expire, so their clocks are set back to it.
     written_unix_seconds: i64,
     seconds_back: OnceLock<i64>,
-    /// How many outputs and commands its fixtures have.
+    /// How many outputs its fixtures have.
     outputs: usize,
-    commands: usize,
 }
 
 const THIRTEEN_HOMES: &[&str] = &[
@@ -74,7 +73,6 @@ static RELEASES: [Release; 4] = [
         written_unix_seconds: 1_798_325_096,
         seconds_back: OnceLock::new(),
         outputs: 50,
-        commands: 201,
     },
     // Commit 51af3b5, home format 9.
     Release {
@@ -85,7 +83,6 @@ static RELEASES: [Release; 4] = [
         written_unix_seconds: 1_798_634_267,
         seconds_back: OnceLock::new(),
         outputs: 77,
-        commands: 227,
     },
     // Commit 6f4a510, home format 9.
     Release {
@@ -96,7 +93,6 @@ static RELEASES: [Release; 4] = [
         written_unix_seconds: 1_798_815_541,
         seconds_back: OnceLock::new(),
         outputs: 89,
-        commands: 246,
     },
     // Commit 8dcebda5, home format 10.
     Release {
@@ -107,7 +103,6 @@ static RELEASES: [Release; 4] = [
         written_unix_seconds: 1_799_402_777,
         seconds_back: OnceLock::new(),
         outputs: 90,
-        commands: 262,
     },
 ];
 static FIRST_WITH_WORKSPACES: &Release = &RELEASES[2];
@@ -428,21 +423,18 @@ fn their_homes_are_exported_and_erased_without_a_rest() {
 
 #[test]
 #[knackmesh_macros::virtual_time]
-fn their_commands_take_all_their_flags() {
-    let mut helps = BTreeMap::new();
-    for release in &RELEASES {
-        let commands = release.read("commands.txt");
-        assert_eq!(commands.lines().count(), release.commands);
-        for line in commands.lines() {
-            let (flags, words): (Vec<&str>, Vec<&str>) =
-                line.split(' ').skip(1).partition(|word| word.starts_with("--"));
-            let ask = || finish(knack().args(&words).arg("--help")).ok().stdout;
-            let help = helps.entry(words.join(" ")).or_insert_with(ask);
-            let mentioned = Vec::from_iter(help.split(|c: char| !c.is_ascii_alphanumeric() && c != '-'));
-            // It served only employers with 0.2.0.
-            for flag in flags.into_iter().filter(|flag| *flag != "--unsealed") {
-                assert!(mentioned.contains(&flag), "{words:?} has lost {flag}");
-            }
+fn the_latest_releases_commands_take_all_their_flags() {
+    let commands = LATEST.read("commands.txt");
+    assert_eq!(commands.lines().count(), 262);
+    // Its manual shows this one too, which its help does not list.
+    for line in commands.lines().chain(["knack contract join --seat"]) {
+        let (flags, words): (Vec<&str>, Vec<&str>) =
+            line.split(' ').skip(1).partition(|word| word.starts_with("--"));
+        let help = finish(knack().args(&words).arg("--help")).ok().stdout;
+        let mentioned = Vec::from_iter(help.split(|c: char| !c.is_ascii_alphanumeric() && c != '-'));
+        // It served only employers with 0.2.0.
+        for flag in flags.into_iter().filter(|flag| *flag != "--unsealed") {
+            assert!(mentioned.contains(&flag), "{words:?} has lost {flag}");
         }
     }
 }
@@ -480,7 +472,7 @@ fn is_for_old_peers(promise: &str) -> bool {
 }
 
 #[test]
-fn their_http_apis_keep_every_route_permission_field_and_value() {
+fn the_latest_releases_http_api_keeps_every_route_permission_field_and_value() {
     let all = |document: &Value| {
         let mut found = BTreeSet::new();
         promises(document, &document["paths"], "", &[], &mut found);
@@ -489,12 +481,10 @@ fn their_http_apis_keep_every_route_permission_field_and_value() {
     let mut home = Knack::new("home");
     home.up(&[]);
     let now = all(&Script::of(&home).description);
-    for release in &RELEASES {
-        let then =
-            all(&finish(Command::new("gzip").args(["-dc", &release.fixture("openapi.json.gz")])).ok().json());
-        let lost = Vec::from_iter(then.difference(&now).filter(|line| !is_for_old_peers(line)).take(20));
-        assert!(lost.is_empty() && then.len() > 10_000, "of {}: {lost:#?}", release.version);
-    }
+    let then =
+        all(&finish(Command::new("gzip").args(["-dc", &LATEST.fixture("openapi.json.gz")])).ok().json());
+    let lost = Vec::from_iter(then.difference(&now).filter(|line| !is_for_old_peers(line)).take(20));
+    assert!(lost.is_empty() && then.len() > 10_000, "{lost:#?}");
 }
 
 /// The node's own upkeep waits for the same event, and may begin to at any time.

@@ -15,7 +15,6 @@ static SAMPLES: Release = Release {
     written_unix_seconds: 1_799_408_239,
     seconds_back: OnceLock::new(),
     outputs: 24,
-    commands: 0,
 };
 
 #[test]
