@@ -72,7 +72,7 @@ fn guides_for_the_browser_need_no_command() {
 }
 
 #[test]
-fn one_page_names_the_releases() {
+fn no_page_names_a_release() {
     let changelog = Page::read(root(), "CHANGELOG.md".into());
     let sections = changelog.prose().filter_map(|(_, line)| line.strip_prefix("## "));
     let releases: Vec<&str> = sections.filter(|name| *name != "Unreleased").collect();
@@ -81,5 +81,5 @@ fn one_page_names_the_releases() {
         numbers.map(|number| number.trim_matches('.')).any(|number| releases.contains(&number))
     };
     let naming: Vec<PathBuf> = book().filter(names_one).map(|page| page.file).collect();
-    assert_eq!(naming, [Path::new("docs/older-releases.md")]);
+    assert!(naming.is_empty(), "{naming:?}");
 }

@@ -83,11 +83,7 @@ impl Outcome {
 
 /// A command of the real program, with nothing of our environment that it heeds.
 pub fn knack() -> Command {
-    command_of(PROGRAM)
-}
-
-fn command_of(program: &str) -> Command {
-    let mut command = Command::new(program);
+    let mut command = Command::new(PROGRAM);
     command.stdin(Stdio::null());
     for variable in ["KNACK_HOME", "RUST_LOG", "NO_COLOR", "CLICOLOR", "CLICOLOR_FORCE"] {
         command.env_remove(variable);
@@ -114,7 +110,6 @@ pub struct Knack {
     pub name: String,
     /// Variables for its commands and its node.
     pub environment: Vec<(&'static str, String)>,
-    program: String,
     dir: TempDir,
     home: PathBuf,
     node: Option<Node>,
@@ -134,17 +129,11 @@ impl Knack {
 
     /// A new home, set up, in the folder `path` below a temporary one.
     pub fn within(name: &str, path: &str) -> Self {
-        Self::of_program(name, path, PROGRAM)
-    }
-
-    /// The same for another program, such as a released one.
-    pub fn of_program(name: &str, path: &str, program: &str) -> Self {
         let dir = world::folder();
         let home = dir.path().join(path);
         let knack = Knack {
             name: name.to_owned(),
             environment: Vec::new(),
-            program: program.to_owned(),
             dir,
             home,
             node: None,
@@ -170,7 +159,7 @@ impl Knack {
 
     /// A command with this home.
     pub fn command(&self, args: &[&str]) -> Command {
-        let mut command = command_of(&self.program);
+        let mut command = knack();
         command.arg("--home").arg(&self.home).args(args).envs(self.environment.clone());
         command
     }

@@ -24,7 +24,7 @@ pub fn age(at: Timestamp) -> String {
     }
 }
 
-/// The line without points that ends a result's explanation. Released programs parse it.
+/// The line without points that ends a result's explanation. Scripts parse it.
 pub(super) fn line(at: Timestamp) -> Term {
     Term { term: format!("{} ({})", age(at), at.to_rfc3339_seconds()), points: 0 }
 }
