@@ -46,6 +46,8 @@ struct Report {
     issued: Option<u64>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     lost_cvs: Vec<LostCvRow>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    earlier_backup: Option<String>,
     recovery_words: Option<String>,
 }
 
@@ -61,6 +63,7 @@ impl Args {
             credentials: None,
             issued: None,
             lost_cvs: Vec::new(),
+            earlier_backup: None,
             recovery_words,
         };
         let (mut is_replacing, mut log) = (false, None);
@@ -74,7 +77,7 @@ impl Args {
             log = client(home).hub().log_file().await?;
             report.bytes = Some(written.bytes);
             (report.credentials, report.issued) = (Some(written.credentials), Some(written.issued));
-            report.lost_cvs = written.lost_cvs;
+            (report.lost_cvs, report.earlier_backup) = (written.lost_cvs, written.earlier_backup);
             report.file = Some(file.display().to_string());
         }
         screen.show(&report, || {
@@ -82,6 +85,9 @@ impl Args {
                 data!("{file}: {}, {issued} issued, and the keys of {}", counted(credentials, "credential"), report.did);
                 for LostCvRow { inquiry, file, .. } in &report.lost_cvs {
                     data!("left out: the CV of inquiry {inquiry}, since {file} is damaged or missing");
+                }
+                if let Some(earlier) = &report.earlier_backup {
+                    data!("the earlier backup, which may have what is left out, is kept as {earlier}");
                 }
                 if HubSettings::path(home).exists() {
                     data!("it also holds the hub's settings and mailboxes");

@@ -83,8 +83,12 @@ fn a_backup_names_the_cv_that_it_leaves_out() {
     let ([backup, phrase], cv) =
         (["backup", "phrase"].map(|name| firm.file(name)), firm.home().join("cvs").join("1"));
     fs::write(&phrase, "insecure passphrase for tests").expect("written");
+    let back_up = || firm.run(&["node", "backup", &backup, "--passphrase-file", &phrase]).ok().stdout;
+    back_up();
+    let whole = fs::read(&backup).expect("a backup");
     fs::remove_file(&cv).expect("removed");
-    let said = firm.run(&["node", "backup", &backup, "--passphrase-file", &phrase]).ok().stdout;
+    let [_, said] = [back_up(), back_up()];
+    assert!(fs::read(format!("{backup}.before-cv-loss-1")).expect("kept") == whole);
     assert!(said.contains(&format!("left out: the CV of inquiry 1, since {} is", cv.display())), "{said}");
 }
 

@@ -49,16 +49,18 @@ impl Admin<'_> {
     /// When the passphrase is too short, or the file cannot be written or exists and is not a backup.
     pub async fn backup(&self, file: impl AsRef<Path>, passphrase: &str) -> Result<BackupReport, Error> {
         let file = file.as_ref().to_owned();
-        Self::check_backup_target(&file)?;
+        let is_replacing = Self::check_backup_target(&file)?;
         check_passphrase(passphrase)?;
         let home = self.client.home()?;
         if !system::is_browser() && is_hub(home) {
             return self.client.hub().write_backup(&file, passphrase).await;
         }
-        let (bytes, mut report) =
-            self.archive(passphrase, move |plain, phrase| seal(plain, &file, phrase)).await?;
-        report.bytes = bytes;
-        Ok(report)
+        let write = move |plain: &Path, phrase, lost_cvs: usize| {
+            let kept = (is_replacing && lost_cvs > 0).then(|| keep_earlier(&file, lost_cvs)).transpose()?;
+            Ok((seal(plain, &file, phrase)?, kept))
+        };
+        let ((bytes, earlier_backup), report) = self.archive(passphrase, write).await?;
+        Ok(BackupReport { bytes, earlier_backup, ..report })
     }
 
     /// Refuses to overwrite anything but an empty file or an age file. Returns whether `file` is an earlier backup.
@@ -95,7 +97,7 @@ impl Admin<'_> {
             ));
         }
         check_passphrase(passphrase)?;
-        let in_memory = |plain: &Path, phrase| {
+        let in_memory = |plain: &Path, phrase, _| {
             let mut sealed = NamedTempFile::new().map_err(no_room)?;
             backup::seal(plain, sealed.as_file_mut(), phrase).map_err(no_room)?;
             fs::read(sealed.path()).map_err(no_room)
@@ -105,11 +107,12 @@ impl Admin<'_> {
         Ok((bytes, report))
     }
 
-    /// Archives the home, has `seal` encrypt the archive, and records the time. The report lacks the size.
+    /// Archives the home, has `seal` encrypt the archive, and records the time. `seal` also gets the number of lost CVs.
+    /// The report lacks the size.
     async fn archive<T: Send + 'static>(
         &self,
         passphrase: &str,
-        seal: impl FnOnce(&Path, String) -> Result<T, Error> + Send + 'static,
+        seal: impl FnOnce(&Path, String, usize) -> Result<T, Error> + Send + 'static,
     ) -> Result<(T, BackupReport), Error> {
         let (homes, profiles) = (self.client.home()?.profiles()?, self.client.profiles());
         let main = profiles.switch_to(&homes[0]).await?;
@@ -123,11 +126,12 @@ impl Admin<'_> {
             let folder = home.dir().file_name().unwrap_or_default().to_string_lossy();
             add_to_archive(&path, &format!("{PROFILES}/{folder}"), &fs::read(part).map_err(no_room)?)?;
         }
-        let sealed = self.blocking(move |_| seal(&path, phrase)).await?;
+        let lost = lost_cvs.len();
+        let sealed = self.blocking(move |_| seal(&path, phrase, lost)).await?;
         for home in &homes {
             profiles.switch_to(home).await?.call(&NoteBackedUp {}).await?;
         }
-        Ok((sealed, BackupReport { bytes: 0, credentials, issued, lost_cvs }))
+        Ok((sealed, BackupReport { bytes: 0, credentials, issued, lost_cvs, earlier_backup: None }))
     }
 
     /// The archive of each further profile.
@@ -443,4 +447,15 @@ fn empty(home: &Home) -> Result<RestoreReport, Error> {
 
 pub(super) fn no_room(e: impl std::fmt::Display) -> Error {
     Error::new(Exit::Failed, e.to_string(), "free some space and try again")
+}
+
+/// Copies a backup that may have the only good copy of a lost CV. Later backups with as many losses keep the first copy.
+fn keep_earlier(file: &Path, lost_cvs: usize) -> Result<String, Error> {
+    let kept = format!("{}.before-cv-loss-{lost_cvs}", file.display());
+    if !Path::new(&kept).exists() {
+        let partial = format!("{kept}{PARTIAL}");
+        let copied = fs::copy(file, &partial).and_then(|_| system::sync(Path::new(&partial)));
+        copied.and_then(|()| fs::rename(&partial, &kept)).map_err(no_room)?;
+    }
+    Ok(kept)
 }

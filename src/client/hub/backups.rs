@@ -97,7 +97,7 @@ impl Hubs<'_> {
             move || sealed.as_file().sync_all().and_then(|()| Ok(sealed.persist(file)?.metadata()?.len()));
         let bytes = blocking(keep).await?;
         self.note_backup().await?;
-        Ok(BackupReport { bytes, credentials, issued, lost_cvs: Vec::new() })
+        Ok(BackupReport { bytes, credentials, issued, lost_cvs: Vec::new(), earlier_backup: None })
     }
 
     async fn await_backup(&self, file: PathBuf) -> Result<(), Error> {

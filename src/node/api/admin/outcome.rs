@@ -41,6 +41,8 @@ pub struct BackupReport {
     pub issued: u64,
     /// The received CVs that it lacks, since their files are damaged or missing.
     pub lost_cvs: Vec<LostCvRow>,
+    /// Where the backup that this one replaced is kept, since it may have those CVs.
+    pub earlier_backup: Option<String>,
 }
 
 /// A damaged or missing file of a received CV.
