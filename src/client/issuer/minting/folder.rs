@@ -8,11 +8,12 @@ use std::{
 
 use knackmesh_protocol::{
     credential::Credential,
+    key::Did,
     skill::{Level, Tier},
 };
 use serde::Serialize;
 
-use super::{Minted, Minting, attestor};
+use super::{Minted, Minting};
 use crate::{
     api::{
         Error,
@@ -20,6 +21,7 @@ use crate::{
     },
     issuer::Issuer,
     jobs::inputs,
+    mismatch,
     node::id_of,
     writing::{folder, vacant, write_new},
 };
@@ -62,8 +64,8 @@ impl Issuer<'_> {
             let minted = self.mint(minting).await?;
             return minted.into_iter().map(|one| write(&dir.join(&one.file), one, false)).collect();
         }
-        let mut client = self.client;
-        let (attestor, held) = (attestor(&mut client).await?, held(dir));
+        let attestor: Did = self.client.admin().status().await?.did.parse().map_err(|_| mismatch())?;
+        let held = held(dir);
         let mut written = Vec::new();
         for (row, level) in &minting.ticked {
             let mut names = minting.names(row, *level);
