@@ -162,8 +162,7 @@ impl Workforce<'_> {
     /// # Errors
     /// [`Code::INVALID_MAP`] when the input is no map, or was changed.
     pub fn read_map(&self, input: &Input) -> Result<Signed<Map>, Error> {
-        map_in(&input.bytes, &input.name.display().to_string())
-            .map_err(|e| Error::from(e).with_code(Code::INVALID_MAP))
+        map_in(&input.bytes, &input.name.display().to_string()).map_err(|e| e.with_code(Code::INVALID_MAP))
     }
 
     /// Compares two maps, and both together with the planned roles.

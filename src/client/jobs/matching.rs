@@ -221,7 +221,7 @@ impl Jobs<'_> {
         holdings: &[Holding],
         vocabulary: &Vocabulary,
     ) -> Result<Application, Error> {
-        job.application(holdings, vocabulary).map_err(|e| Error::from(e).with_code(Code::JOB_UNPROVEN))
+        job.application(holdings, vocabulary).map_err(|e| e.with_code(Code::JOB_UNPROVEN))
     }
 
     /// The names of the credentials that [`Jobs::apply`] would disclose.

@@ -346,7 +346,7 @@ pub(crate) fn parsed(text: &str, file: &Path, vocabulary: &Vocabulary) -> Result
         Error::new(Exit::Usage, message, "make one: `knack job new --from JOB_TEXT --out role.json`")
             .with_code(Code::INVALID_ROLE)
     })?;
-    Ok(role.by_uri(vocabulary)?)
+    role.by_uri(vocabulary)
 }
 
 /// The occupation that a job title most likely means; and, unless it is the only one of that name, a note that says so.

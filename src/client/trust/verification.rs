@@ -248,10 +248,7 @@ async fn examine(
                     let is_shown = report.own_words.is_some() || matches!(opened.form, Form::Credential(_));
                     (share, known) = (is_shown.then_some(report), learnt);
                 }
-                Examination { known: &known, ..examination }
-                    .examine(&opened, &asker)
-                    .await
-                    .map_err(Error::from)
+                Examination { known: &known, ..examination }.examine(&opened, &asker).await
             }
             Err(error) => Err(error),
         };

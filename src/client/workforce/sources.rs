@@ -124,8 +124,7 @@ impl StaffFile {
                     .with_code(Code::INVALID_MAP)
             });
         }
-        let signed =
-            super::maps::map_in(&input.bytes, &name).map_err(|e| Error::from(e).with_code(Code::INVALID_MAP));
+        let signed = super::maps::map_in(&input.bytes, &name).map_err(|e| e.with_code(Code::INVALID_MAP));
         match signed {
             Ok(map) => Ok(StaffFile::Consented(Box::new(map))),
             Err(error) if !is_table || input.name.extension().is_some_and(|end| end == "map") => Err(error),

@@ -226,7 +226,7 @@ async fn start_node(folder: &Path, name: &str, config: &Config) -> Result<Actor,
         ReplicaSetting::None => node.start(config).await?,
         _ => Client::run_node(&home, node, config).await?,
     };
-    Ok(Actor::of(name, home, node)?)
+    Actor::of(name, home, node)
 }
 
 fn persona(actor: &Actor) -> Persona {

@@ -144,8 +144,7 @@ pub(super) async fn change(site: &Site, language: Language, sent: Sent) -> Outco
 }
 
 async fn post(site: &Site, role: &RoleFile, options: PostingOptions) -> Result<(), Error> {
-    let role =
-        role.role(site.vocabulary()).map_err(|refusal| Error::from(refusal).with_code(Code::INVALID_ROLE))?;
+    let role = role.role(site.vocabulary()).map_err(|refusal| refusal.with_code(Code::INVALID_ROLE))?;
     site.client().jobs().post_with(vec![Announced::Role(Box::new(role))], options).await.map(drop)
 }
 

@@ -217,7 +217,7 @@ fn roles(site: &Site, form: &mut Form, notes: &mut Vec<String>) -> Option<Vec<(S
     for (field, name, noted) in read {
         let noted = checked(form, field, noted)?;
         notes.extend(noted.notes);
-        let role = checked(form, field, noted.role.role(vocabulary).map_err(Error::from))?;
+        let role = checked(form, field, noted.role.role(vocabulary))?;
         roles.push((noted.role.by.unwrap_or(name), role));
     }
     (!form.has_faults()).then_some(roles)

@@ -107,7 +107,7 @@ fn read(site: &Site, form: &mut Form, choices: &TableChoices) -> Option<(Rules, 
     }
     let rules = match form.sent.get("policy") {
         "" => Ok(Rules::default()),
-        text => Rules::parse(text, "the policy").map_err(|e| Error::from(e).with_code(Code::EVIDENCE_POLICY)),
+        text => Rules::parse(text, "the policy").map_err(|e| e.with_code(Code::EVIDENCE_POLICY)),
     };
     let rules = rules.map_err(|error| form.error("policy", &error)).ok()?;
     let selection = Selection {

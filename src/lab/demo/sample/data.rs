@@ -152,5 +152,5 @@ pub fn level(number: u8) -> Result<Level, Error> {
 }
 
 pub(super) fn invalid(reason: impl std::fmt::Display) -> Error {
-    broken("the sample data", &format!("is not valid: {reason}")).into()
+    broken("the sample data", &format!("is not valid: {reason}"))
 }

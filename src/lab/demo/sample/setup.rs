@@ -97,7 +97,7 @@ async fn collect(student: &Actor, code: &str) -> Result<(), Error> {
             CollectionState::Collected => return Ok(()),
             CollectionState::Waiting if Instant::now() < until => tokio::time::sleep(PAUSE).await,
             _ => {
-                let failed = || broken(&student.name, "could not collect a certificate").into();
+                let failed = || broken(&student.name, "could not collect a certificate");
                 return Err(collection.error.unwrap_or_else(failed));
             }
         }
@@ -137,7 +137,7 @@ pub(super) async fn profile(actor: &Actor, person: &Person, recruiter: &Actor) -
             return Ok(());
         }
     }
-    Err(broken(&person.name, "did not reach the recruiter").into())
+    Err(broken(&person.name, "did not reach the recruiter"))
 }
 
 /// Posts the jobs of an employer that the visitor does not act for, and returns their keys.

@@ -546,7 +546,7 @@ impl OpenHome {
         algorithm: Algorithm,
     ) -> Result<Signer, Error> {
         let former = issuer.or(settings.did.as_ref()).and_then(|did| self.former_root(did));
-        Ok(signer(former.unwrap_or(&self.identity.root), settings, issuer, algorithm)?)
+        signer(former.unwrap_or(&self.identity.root), settings, issuer, algorithm)
     }
 }
 

@@ -491,7 +491,7 @@ impl OpenHome {
 
     /// A skill, licence or occupation by its URI or name.
     pub(crate) fn skill(&self, name: &str) -> Result<SkillId, Error> {
-        Ok(names::concept(name, &self.vocabulary)?)
+        names::concept(name, &self.vocabulary)
     }
 
     /// The holder's claim that `name` means, by any name that it could have been claimed under; else the exact concept.

@@ -347,7 +347,7 @@ impl OpenHome {
         let mut badge = Badge::open(form, text, &asker).await.map_err(|refusal| match form {
             Form::HostedAt(_) => Error::new(refusal.exit, refusal.message, "add --fetch to fetch it")
                 .with_code(Code::FETCH_NEEDED),
-            _ => refusal.into(),
+            _ => refusal,
         })?;
         badge.gather(self.verifier().status_age_max_ms, &asker).await;
         Ok(badge)

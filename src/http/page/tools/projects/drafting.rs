@@ -237,7 +237,7 @@ fn read(site: &Site, form: &mut Form) -> Option<Proposal> {
     }
     let ends = ends.filter(|_| !form.has_faults())?;
     let proposal = proposal::of(title, seats, issuers, ends, site.vocabulary());
-    proposal.map_err(|refusal| form.error("", &refusal.into())).ok()
+    proposal.map_err(|refusal| form.error("", &refusal)).ok()
 }
 
 fn read_position(site: &Site, form: &mut Form, fields: &Fields) -> SeatDraft {
