@@ -28,12 +28,12 @@ use crate::{
     Client,
     api::{
         Code, Error, Exit,
+        carried::Bytes,
         hub::{
             directory::{
                 AssociationChange, ChangeAssociation, GetReported, HearAnybody, ListAssociations,
                 TakeDirectories,
             },
-            exchange::Encoded,
             membership::UseHub,
         },
         publication::proofs::Issuers,
@@ -244,7 +244,7 @@ impl Associations<'_> {
         let is_reinstated = last.is_some_and(|one| one.outcome == Outcome::Reinstated);
         let is_lost =
             |id: &Id| !answer.open.contains(id) && answer.decisions.iter().all(|one| one.case != Some(*id));
-        let lost: Vec<&Encoded> =
+        let lost: Vec<&Bytes> =
             known.reports.iter().filter(|(id, _)| is_lost(id)).map(|(_, one)| one).collect();
         self.client.call(&TakeDirectories { hub: hub.node.clone(), answer }).await?;
         if is_reinstated && own.is_member {
@@ -330,7 +330,7 @@ impl Associations<'_> {
         };
         let item = self.client.call(&GetReported { about }).await?;
         let item = item.ok_or_else(|| invalid("this home holds no such posting, request or profile"))?;
-        let report = Report::new(ground, note.trim().to_owned(), item.decode()?);
+        let report = Report::new(ground, note.trim().to_owned(), item.0);
         if !report.is_legal() {
             return Err(invalid("the note is too long"));
         }
@@ -339,7 +339,7 @@ impl Associations<'_> {
         let submission =
             if is_shared { Submission::SharedReport(report) } else { Submission::Report(report) };
         self.submit(&own, submission.clone()).await?;
-        let kept = AssociationChange::AddReport(submission.id(), Encoded::of(&submission));
+        let kept = AssociationChange::AddReport(submission.id(), Bytes(wire::encode(&submission)));
         // A hub does not tell a guest which of its reports are open.
         if own.is_member || own.members_only {
             self.change(&own.hub.node, kept).await?;

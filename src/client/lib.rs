@@ -62,7 +62,6 @@ use knackmesh_protocol::{
     extension::{self, Extension},
     id::NodeId,
     message::Refusal,
-    wire,
 };
 
 pub use self::connection::{Connection, PATIENCE};
@@ -70,6 +69,7 @@ use crate::{
     api::{
         Code, Error, Exit,
         admin::SendExtension,
+        carried::Bytes,
         method::{Call, Method},
     },
     home::{Config, Home},
@@ -281,9 +281,8 @@ impl Client {
         addresses: Vec<String>,
         body: &E,
     ) -> Result<E::Response, Error> {
-        let request_hex = wire::hex(&extension::request(body));
-        let response = self.call(&SendExtension { node, addresses, request_hex }).await?;
-        read_extension::<E>(&wire::unhex(&response).ok_or_else(mismatch)?)
+        let request = Bytes(extension::request(body));
+        read_extension::<E>(&self.call(&SendExtension { node, addresses, request }).await?.0)
     }
 }
 

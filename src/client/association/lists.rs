@@ -16,11 +16,9 @@ use super::Associations;
 use crate::{
     api::{
         Error,
-        hub::{
-            directory::{
-                ListFollowedSuccessions, ListMissingExcerpts, ListOverrides, TakeExcerpts, TakeLists,
-            },
-            exchange::Encoded,
+        carried::Cbor,
+        hub::directory::{
+            ListFollowedSuccessions, ListMissingExcerpts, ListOverrides, TakeExcerpts, TakeLists,
         },
         party::caveats::Override,
     },
@@ -49,7 +47,7 @@ impl Associations<'_> {
         if let Response::Federation(signed) =
             hubs.order(hub, key, Action::Federation { known: missing.known }).await?
         {
-            missing = self.client.call(&take(Some(Encoded::of(&signed)), None)).await?;
+            missing = self.client.call(&take(Some(Cbor(*signed)), None)).await?;
         }
         while missing.known.is_some() && missing.count() > 0 {
             let count = missing.count();
@@ -57,8 +55,9 @@ impl Associations<'_> {
             let Response::Update(update) = hubs.order(hub, key, action).await? else {
                 return Err(unexpected());
             };
-            missing = self.client.call(&take(None, Some(Encoded::of(&update)))).await?;
-            if !update.more || missing.count() >= count {
+            let more = update.more;
+            missing = self.client.call(&take(None, Some(Cbor(update)))).await?;
+            if !more || missing.count() >= count {
                 break;
             }
         }
@@ -94,7 +93,7 @@ impl Associations<'_> {
             let Response::Excerpts(found) = hubs.order(&own.hub, &key, action).await? else {
                 return Err(unexpected());
             };
-            excerpts.extend(found.iter().map(Encoded::of));
+            excerpts.extend(found.into_iter().map(Cbor));
         }
         self.client.call(&TakeExcerpts { hub, prefixes, excerpts }).await
     }

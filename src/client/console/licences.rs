@@ -4,7 +4,7 @@ use knackmesh_protocol::{
     hub::{
         cases::{LicenceCheck, Outcome},
         moderation::{Measure, Objection},
-        sealed::{Body, Sealed},
+        sealed::Body,
     },
     id::Id,
     limits::{MESSAGE_BYTES_MAX, REASON_BYTES_MAX},
@@ -21,11 +21,14 @@ use super::{
 };
 use crate::{
     Client,
-    api::hub::confirmations::{
-        Confirmation, ListConfirmations, Requester, SetConfirmation, origin, unchecked,
-    },
     api::issuer::pickup::{PickupFilter, PickupRow, PickupState},
     api::{Code, Error, Exit},
+    api::{
+        carried::Cbor,
+        hub::confirmations::{
+            Confirmation, ListConfirmations, Requester, SetConfirmation, origin, unchecked,
+        },
+    },
     clock::now,
     files::picture,
     issuer::Certificate,
@@ -160,7 +163,7 @@ impl Console<'_> {
     /// Opens the sealed check of a case.
     pub async fn licence(&self, number: u64) -> Result<LicenceFile, Error> {
         let case = self.case(number).await?;
-        let sealed: Sealed = case.sealed.ok_or(Objection::Unknown)?.decode()?;
+        let Cbor(sealed) = case.sealed.ok_or(Objection::Unknown)?;
         let (current, former) = self.office().await?.home()?.key_generations()?;
         let message = former.iter().chain([&current]).find_map(|keys| sealed.open(&keys.node).ok());
         let opened = message.and_then(|message| match message.body {

@@ -21,6 +21,7 @@ use super::Console;
 use crate::{
     api::{
         Error,
+        carried::Cbor,
         hub::mirror::{CountStatusChanges, GetMirroredTags, MirrorLists},
     },
     duties::Pass,
@@ -117,7 +118,7 @@ impl Console<'_> {
     /// Fetches what this hub lacks of the lists of `hub`'s issuers.
     async fn pull_lists(self, hub: PublicKey, source: &Partner, has_news: bool) -> Result<(), Error> {
         let mut held: Vec<Tag> = match self.client.call(&GetMirroredTags { hub }).await? {
-            Some(tags) => tags.decode()?,
+            Some(Cbor(tags)) => tags,
             None if has_news => Vec::new(),
             None => return Ok(()),
         };

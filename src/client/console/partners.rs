@@ -20,8 +20,8 @@ use super::Console;
 use crate::{
     api::{
         Code, Error, Exit,
+        carried::Cbor,
         hub::{
-            exchange::Encoded,
             partners::{
                 BeginGreetings, ChangePartner, GetGreeting, ListKnownHubs, NotePartnerAlarm,
                 NotePartnerVersion, PartnerChange, TakeUpdate,
@@ -243,7 +243,7 @@ impl Console<'_> {
         let update = answer
             .inspect_err(|error| debug!(%error, partner = partner.name, "a partner did not answer"))
             .ok();
-        self.client.call(&TakeUpdate { from, update: update.as_ref().map(Encoded::of) }).await
+        self.client.call(&TakeUpdate { from, update: update.map(Cbor) }).await
     }
 
     /// Greets until none is due. A partner that does not answer holds up no other.

@@ -21,9 +21,10 @@ use crate::{
     Client,
     api::{
         Code, Error, Exit,
+        carried::Cbor,
         hub::exchange::{
-            Channel, Encoded, FetchNow, ListChannels, NoteDenial, NoteFetched, NoteParcel, SealParcel,
-            Signals, TakeChannelChanges, TakeMessages,
+            Channel, FetchNow, ListChannels, NoteDenial, NoteFetched, NoteParcel, SealParcel, Signals,
+            TakeChannelChanges, TakeMessages,
         },
     },
     duties::{Pass, Place, Scheduler},
@@ -319,10 +320,9 @@ impl Hubs<'_> {
                 return Ok(round > 0);
             }
             let ids = messages.iter().map(|stored| stored.message.id()).collect();
-            let messages = messages.iter().map(Encoded::of).collect();
+            let messages = Cbor(messages);
             let take = TakeMessages { hub: hub.node.clone(), inquiry: channel.inquiry, messages };
-            for receipt in self.client.call(&take).await? {
-                let receipt: Action = receipt.decode()?;
+            for receipt in self.client.call(&take).await?.0 {
                 let is_optional = matches!(receipt, Action::Report { .. });
                 match self.order(hub, key, receipt).await {
                     // A full hub must still be emptied.
@@ -348,8 +348,8 @@ impl Hubs<'_> {
     ) -> Result<(), Error> {
         while !progress.is_complete {
             let seal = SealParcel { number, hub: channel.hub.node.clone(), step: progress.steps };
-            let Some((action, steps)) = self.client.call(&seal).await? else { break };
-            let is_too_large = match self.order(&channel.hub, key, action.decode()?).await {
+            let Some((Cbor(action), steps)) = self.client.call(&seal).await? else { break };
+            let is_too_large = match self.order(&channel.hub, key, action).await {
                 Ok(_) => false,
                 Err(error) if error.code == Code::HUB_TOO_LARGE => true,
                 Err(error) => return Err(error),

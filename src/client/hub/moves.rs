@@ -14,10 +14,8 @@ use knackmesh_protocol::{
 use super::{Hubs, outbox::NodeRequest};
 use crate::api::{
     Error,
-    hub::{
-        exchange::Encoded,
-        moves::{ConfirmMove, FollowSummaries, ListUnconfirmedMoves, ListViewsAtHub, UnconfirmedMove},
-    },
+    carried::Cbor,
+    hub::moves::{ConfirmMove, FollowSummaries, ListUnconfirmedMoves, ListViewsAtHub, UnconfirmedMove},
 };
 
 #[knackmesh_macros::boxed]
@@ -79,7 +77,7 @@ impl Hubs<'_> {
             for some in views.chunks(HUB_SUMMARIES_MAX) {
                 let answer = self.order(&own.hub, &key, Action::Summaries(some.to_vec())).await;
                 let Ok(Response::Found(found)) = answer else { break };
-                self.client.call(&FollowSummaries { found: Encoded::of(&found) }).await?;
+                self.client.call(&FollowSummaries { found: Cbor(found) }).await?;
             }
         }
         Ok(())

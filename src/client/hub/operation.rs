@@ -8,6 +8,7 @@ use super::Hubs;
 use crate::{
     api::{
         Error, Exit,
+        carried::Bytes,
         hub::{
             membership::Membership,
             operation::{
@@ -18,7 +19,6 @@ use crate::{
         },
     },
     hub_settings::HubSettings,
-    mismatch,
 };
 
 #[knackmesh_macros::boxed]
@@ -86,8 +86,8 @@ impl Hubs<'_> {
     /// The response to the body of `POST /hub/2`.
     #[doc(hidden)]
     pub async fn answer(&self, request: &[u8], from: IpAddr) -> Result<Vec<u8>, Error> {
-        let response = self.client.call(&AnswerRequest { request_hex: wire::hex(request), from }).await?;
-        wire::unhex(&response).ok_or_else(mismatch)
+        let asked = AnswerRequest { request: Bytes(request.to_vec()), from };
+        Ok(wire::encode(&self.client.call(&asked).await?.0))
     }
 
     /// The next e-mails to send, confirmation codes first.

@@ -17,11 +17,7 @@ use tracing::debug;
 
 use super::{Hubs, location, transport::unexpected};
 use crate::{
-    api::{
-        Code, Error,
-        admin::ListPeers,
-        hub::{directory::SetOutsideHubs, exchange::Encoded},
-    },
+    api::{Code, Error, admin::ListPeers, carried::Cbor, hub::directory::SetOutsideHubs},
     duties::Pass,
     fetch::{FetchConfig, Fetcher},
     hub_settings::{Audience, HubSettings},
@@ -86,7 +82,7 @@ impl Hubs<'_> {
         pass.again_by(state.0.values().filter_map(|one| one.due).min());
         let found = state.found();
         if found != before {
-            let hubs = found.into_iter().map(|(domain, signed)| (domain, Encoded::of(&signed))).collect();
+            let hubs = Cbor(found);
             self.client.call(&SetOutsideHubs { hubs }).await?;
         }
         Ok(())

@@ -8,15 +8,12 @@ use knackmesh_protocol::{
     hub::{
         HubAddress,
         alerts::JobRequest,
-        postings::Hosting,
         request::{Action, Response},
     },
     key::{PublicKey, SecretKey},
-    limits::{MESSAGE_BYTES_MAX, OWN_NOTICES_MAX, SUGGESTED_JOBS_MAX, SUGGESTED_OCCUPATIONS_MAX},
+    limits::{OWN_NOTICES_MAX, SUGGESTED_JOBS_MAX, SUGGESTED_OCCUPATIONS_MAX},
     terms::Region,
-    wire,
 };
-use serde::de::DeserializeOwned;
 use tracing::debug;
 
 use super::{
@@ -28,6 +25,7 @@ use crate::{
     api::{
         Code, Error, Exit,
         admin::ListPeers,
+        carried::{Bytes, Cbor},
         hub::employer::ListJoinedHubs,
         jobs::{
             alerts::TakePostings,
@@ -107,12 +105,8 @@ impl Hubs<'_> {
             // Without an answer, the screen shows what the phone has.
             let answer = self.order(&hub.address, &hub.key, Action::Jobs(request.clone())).await;
             if let Ok(Response::Postings(page)) = answer {
-                let items = page
-                    .items
-                    .iter()
-                    .take(SUGGESTED_JOBS_MAX)
-                    .map(|item| wire::hex(&item.encode()))
-                    .collect();
+                let items =
+                    page.items.iter().take(SUGGESTED_JOBS_MAX).map(|item| Bytes(item.encode())).collect();
                 return self.client.call(&TakePostings { items }).await;
             }
         }
@@ -316,7 +310,7 @@ impl Hubs<'_> {
                 if let Ok(Ok(Response::Postings(page))) =
                     tokio::time::timeout(LIST_PATIENCE / 2, asking).await
                 {
-                    items = page.items.iter().map(|item| wire::hex(&item.encode())).collect();
+                    items = page.items.iter().map(|item| Bytes(item.encode())).collect();
                     (cursor.is_complete, cursor.has_failed) =
                         (!page.more, page.more && page.next <= cursor.after);
                     cursor.after = page.next;
@@ -391,7 +385,7 @@ impl Hubs<'_> {
         if let Some(action) =
             self.client.call(&SignUnhosting { hub: hub.address.node.clone(), version }).await?
         {
-            Box::pin(self.order(&hub.address, &hub.key, decoded(&action)?)).await?;
+            Box::pin(self.order(&hub.address, &hub.key, action.0)).await?;
         }
         Ok(())
     }
@@ -421,8 +415,8 @@ impl Hubs<'_> {
         let mut receipts: Vec<HostingReceipt> = held.into_iter().map(success).collect();
         for some in missing.chunks(SIGNED_AT_ONCE) {
             let postings = some.iter().map(|version| version.posting).collect();
-            for signed in self.client.call(&SignHostings { postings, owner: hub.key.public() }).await? {
-                let hosting: Hosting = decoded(&signed)?;
+            for Cbor(hosting) in self.client.call(&SignHostings { postings, owner: hub.key.public() }).await?
+            {
                 let (mandate, last) = (hosting.mandate.body(), hosting.leases.last().ok_or_else(mismatch)?);
                 let version =
                     Version { posting: mandate.posting, last: last.body().sequence(), board: mandate.board };
@@ -458,8 +452,4 @@ fn failure(version: Version, state: HostingState, error: &Error) -> HostingRecei
         _ => &error.message,
     };
     HostingReceipt { version, state, problem: Some(problem.to_owned()), site: None, is_held: false }
-}
-
-fn decoded<T: DeserializeOwned + serde::Serialize>(hex: &str) -> Result<T, Error> {
-    wire::unhex(hex).and_then(|bytes| wire::decode(&bytes, MESSAGE_BYTES_MAX).ok()).ok_or_else(mismatch)
 }

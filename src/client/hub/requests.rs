@@ -21,12 +21,10 @@ use super::{Hubs, outbox::NodeRequest, transport::unexpected};
 use crate::{
     api::{
         Code, Error,
-        hub::{
-            exchange::Encoded,
-            requests::{
-                AnswerRequests, Bytes, GetNodeHubs, GetRequest, ListUnanswered, NoteNodeHub, NoteResponse,
-                Subject, Unanswered, node_and_hub,
-            },
+        carried::{Bytes, Cbor},
+        hub::requests::{
+            AnswerRequests, GetNodeHubs, GetRequest, ListUnanswered, NoteNodeHub, NoteResponse, Subject,
+            Unanswered, node_and_hub,
         },
         publication::proofs::GetIssuesCopies,
     },
@@ -305,14 +303,14 @@ impl Hubs<'_> {
             if messages.is_empty() {
                 return Ok(if round > 0 { Found::Answered } else { Found::Nothing });
             }
-            let messages = messages.iter().map(Encoded::of).collect();
-            let answers = self.client.call(&AnswerRequests { messages }).await?;
+            let messages = Cbor(messages);
+            let Cbor(answers) = self.client.call(&AnswerRequests { messages }).await?;
             // A collected certificate may be the first of a new status list, which its holder fetches at once.
             if !crate::system::IS_BROWSER_BUILD && !answers.is_empty() {
                 self.client.shares().deliver_at(&own.hub.node).await;
             }
             for answer in &answers {
-                self.order(&own.hub, key, answer.decode()?).await?;
+                self.order(&own.hub, key, answer.clone()).await?;
             }
             if answers.is_empty() || !more {
                 return Ok(if round > 0 || !answers.is_empty() { Found::Answered } else { Found::Deferred });
@@ -329,7 +327,7 @@ impl Hubs<'_> {
                 return Ok(false);
             }
             Polled::Waiting | Polled::Absent => None,
-            Polled::Answered(bytes) => Some(Bytes::of(&bytes)),
+            Polled::Answered(bytes) => Some(Bytes(bytes)),
         };
         self.client.call(&NoteResponse { to: one.to.clone(), subject: one.subject, response }).await?;
         Ok(true)

@@ -10,10 +10,8 @@ use tracing::debug;
 use super::{Hubs, gateway::Gateway};
 use crate::api::{
     Code, Error,
-    hub::{
-        exchange::Encoded,
-        search::{GetKnownLeads, HubAnswers, HubOutcome, HubSearch, PrepareHubSearch, Subject},
-    },
+    carried::Cbor,
+    hub::search::{GetKnownLeads, HubAnswers, HubOutcome, HubSearch, PrepareHubSearch, Subject},
 };
 
 #[knackmesh_macros::boxed]
@@ -41,7 +39,7 @@ impl Hubs<'_> {
             Subject::Query(order) => (order.top, None),
             Subject::SavedJob(number) => (usize::MAX, Some(*number)),
         };
-        let search: Search = self.client.call(&PrepareHubSearch { subject }).await?.decode()?;
+        let Cbor(search) = self.client.call(&PrepareHubSearch { subject }).await?;
         let _slot = match &self.client.tenancy {
             Some(tenancy) => tenancy.search_slot().await,
             None => None,
@@ -59,7 +57,7 @@ impl Hubs<'_> {
                 outcome,
                 matched,
             });
-            answers.found.extend(result.ok().map(|found| (hub.node, Encoded::of(&found))));
+            answers.found.extend(result.ok().map(|found| (hub.node, Cbor(found))));
         }
         Ok(Some(answers))
     }

@@ -5,7 +5,6 @@ use std::{collections::BTreeMap, time::Duration};
 use knackmesh_protocol::{
     hub::request::{Action, Mailbox, Response},
     id::NodeId,
-    wire,
 };
 use tokio::time::Instant;
 
@@ -13,6 +12,7 @@ use super::Hubs;
 use crate::{
     api::{
         Code, Error, Exit,
+        carried::Cbor,
         hub::{
             membership::{Change, Membership},
             series::{
@@ -24,7 +24,6 @@ use crate::{
     backoff::Backoff,
     clock::now,
     duties::{Pass, Place, Retry},
-    mismatch,
 };
 
 /// How often a running node compares what its hubs hold. Also the longest pause between two attempts.
@@ -241,11 +240,10 @@ impl Hubs<'_> {
         if series.and_then(|series| series.first_at(node)).is_none_or(|first| first == mailbox.series) {
             return Ok(mailbox);
         }
-        let Some(hex) = self.client.call(&GetDeposit { hub: node.clone() }).await? else {
+        let Some(Cbor(deposit)) = self.client.call(&GetDeposit { hub: node.clone() }).await? else {
             return Ok(mailbox);
         };
-        let deposit = wire::unhex(&hex).and_then(|bytes| wire::decode_kept::<Action>(&bytes).ok());
-        self.mailbox_after(hub, deposit.ok_or_else(mismatch)?).await
+        self.mailbox_after(hub, deposit).await
     }
 
     /// Where the hub has lost the mailbox or the series, asks whether it knows that nobody ended them.

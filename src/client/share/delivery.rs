@@ -7,9 +7,8 @@ use knackmesh_protocol::{
     credential::Format,
     hub::request::{Action, Response},
     id::NodeId,
-    limits::{FOLDER_BYTES_MAX, FOLDER_PAGE_MAX, MESSAGE_BYTES_MAX},
+    limits::{FOLDER_BYTES_MAX, FOLDER_PAGE_MAX},
     share::FolderKey,
-    wire,
 };
 use tokio::time::Instant;
 
@@ -17,6 +16,7 @@ use super::Shares;
 use crate::{
     api::{
         Code, Error, Exit, PublishedList,
+        carried::Cbor,
         share::{
             AddFolderHub, CompareFolder, FolderHub, GetShareSite, ListDueUploads, ListFolderHubs, MoveShares,
             MovedShares, NoteUploaded, ShareSite,
@@ -224,8 +224,7 @@ impl<'a> Shares<'a> {
                 has_read = true;
                 continue;
             }
-            let decoded = |hex: &String| wire::decode(&wire::unhex(hex)?, MESSAGE_BYTES_MAX).ok();
-            let uploads = due.uploads.iter().map(decoded).collect::<Option<_>>().ok_or_else(mismatch)?;
+            let uploads = due.uploads.into_iter().map(|Cbor(upload)| upload).collect();
             if self.order(hub, |folder| Action::Upload { folder, uploads }).await? != Response::Done {
                 return Err(mismatch());
             }

@@ -20,7 +20,7 @@ use super::Team;
 use crate::{
     api::{
         Error,
-        hub::requests::Bytes,
+        carried::Bytes,
         team::{
             ListAwaited, ListRevocableAwards, ListWaitingInContracts, RefreshSeats, ReviewContracts,
             TakeAwaited,
@@ -54,7 +54,7 @@ impl Team<'_> {
         let response = self.client.hub().order(hub, &key, Action::Receive { member: None }).await?;
         let Response::Messages { messages, .. } = response else { return Ok(false) };
         let requests = messages.iter().filter_map(|stored| match stored.message.open(&key).ok()?.body {
-            Body::Request(bytes) => Some(Bytes::of(&bytes)),
+            Body::Request(bytes) => Some(Bytes(bytes)),
             _ => None,
         });
         let requests: Vec<Bytes> = requests.collect();

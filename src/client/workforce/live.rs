@@ -12,6 +12,7 @@ use knackmesh_protocol::{
     id::Id,
     limits::{STAFF_CONSENTS_MIN, STAFF_TABLE_BYTES_MAX, STATUS_TICKETS_MAX},
     skill::{Level, SkillId},
+    staff_map::StatusTicket,
     time::Timestamp,
     vault::APP_PATH,
     vocabulary::{Vocabulary, licence},
@@ -28,7 +29,6 @@ use super::{
 use crate::{
     api::{
         Code, Error, Exit,
-        hub::exchange::Encoded,
         staff_map::{
             CONSENT_PATH, ChangeStaffMap, CountStaff, GetStaffCode, ListDueTickets, NoteTickets, StaffChange,
             StaffCounts,
@@ -241,9 +241,9 @@ impl Workforce<'_> {
         Ok(is_complete && is_saved)
     }
 
-    async fn ask_about(&self, some: &[(Id, Encoded)]) -> Result<Vec<(Id, Option<bool>)>, Error> {
+    async fn ask_about(&self, some: &[(Id, StatusTicket)]) -> Result<Vec<(Id, Option<bool>)>, Error> {
         let own = self.staff_hub().await?.ok_or_else(mismatch)?;
-        let tickets = some.iter().map(|(_, ticket)| ticket.decode()).collect::<Result<Vec<_>, _>>()?;
+        let tickets = some.iter().map(|(_, ticket)| ticket.clone()).collect();
         let key = own.key(self.client.home()?.keys()?);
         let response = self.client.hub().order(&own.hub, &key, Action::Tickets(tickets)).await?;
         let Response::Tickets { revoked, valid } = response else { return Err(mismatch()) };

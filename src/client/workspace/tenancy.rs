@@ -12,7 +12,7 @@ use knackmesh_protocol::{
     },
     id::{Id, NodeId},
     key::PublicKey,
-    limits::{MESSAGE_BYTES_MAX, WORKSPACE_SEARCHES_MAX},
+    limits::WORKSPACE_SEARCHES_MAX,
     time::Timestamp,
     wire,
 };
@@ -23,6 +23,7 @@ use crate::{
     Client, Connection,
     api::{
         Error,
+        carried::Bytes,
         hub::employer::{AddJoinedHub, Admission},
         hub::statistics::{HiringTotals, ReportHiringTotals},
         workspace::{
@@ -33,7 +34,6 @@ use crate::{
     clock::now,
     duties::{Place, Scheduler},
     home::Home,
-    mismatch,
     node::{Node, Running},
     partial::Partial,
 };
@@ -196,9 +196,7 @@ impl Host {
 impl Client {
     /// Has this home's hub answer the workspace with that node.
     pub(crate) async fn answer_hosted(&self, node: NodeId, request: &Request) -> Result<Response, Error> {
-        let asked = AnswerHosted { request_hex: wire::hex(&wire::encode(request)), node };
-        let bytes = wire::unhex(&self.call(&asked).await?).ok_or_else(mismatch)?;
-        wire::decode(&bytes, MESSAGE_BYTES_MAX).map_err(|_| mismatch())
+        Ok(self.call(&AnswerHosted { request: Bytes(wire::encode(request)), node }).await?.0)
     }
 }
 

@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 pub use self::turned_away::GetTurnedAway;
 pub(crate) use self::turned_away::{Reason, TurnedAway};
 use crate::{
-    api::{Code, ConditionReport, Error, Exit, PeerRow, method::methods, rfc3339, schemas},
+    api::{Code, ConditionReport, Error, Exit, PeerRow, carried::Bytes, method::methods, rfc3339, schemas},
     settings::SettingError,
 };
 
@@ -160,13 +160,13 @@ impl From<SettingError> for Error {
     }
 }
 
-/// Sends an extension of the request protocol to another node. The output is its response in hex.
+/// Sends an extension of the request protocol to another node. The output is its response.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct SendExtension {
     pub node: knackmesh_protocol::id::NodeId,
     /// Where to dial it first; may be empty.
     pub addresses: Vec<String>,
-    pub request_hex: String,
+    pub request: Bytes,
 }
 
 /// The whole home in one file that is not encrypted yet.
@@ -196,5 +196,5 @@ methods! {
         => |home, _| home.trusted_time().map_err(crate::api::Error::from);
     /// The output is what the clock shows.
     ConfirmClock "node.confirm_clock" {} -> Timestamp where Computer, WithoutIndex => |node, _| node.confirm_clock();
-    SendExtension "send_extension" _ -> String => |node, p, sender| node.send_extension(p, sender).await;
+    SendExtension "send_extension" _ -> Bytes => |node, p, sender| node.send_extension(p, sender).await;
 }

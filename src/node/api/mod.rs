@@ -3,6 +3,7 @@
 //! `--json` and the HTTP API print these types as they are. Each feature has a module of its noun.
 
 pub mod admin;
+pub mod carried;
 pub mod error;
 #[doc(hidden)]
 pub mod events;

@@ -3,7 +3,7 @@
 use knackmesh_protocol::{
     hub::HubAddress,
     id::{Id, NodeId},
-    share::{ShareKey, Uploaded},
+    share::{ShareKey, Upload, Uploaded},
     skill::Level,
     time::Timestamp,
 };
@@ -11,7 +11,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    api::{Code, method::methods, rfc3339, schemas},
+    api::{Code, carried::Cbor, method::methods, rfc3339, schemas},
     language::{Language, Translate},
     store::shares::Replaced,
 };
@@ -305,8 +305,7 @@ pub struct MovedShares {
 /// What a hub lacks.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct DueUploads {
-    /// Each [`Upload`](knackmesh_protocol::share::Upload), in hexadecimal.
-    pub uploads: Vec<String>,
+    pub uploads: Vec<Cbor<Upload>>,
     /// The shares among them, and whether each is ended.
     pub shares: Vec<(Id, bool)>,
     /// The name and the digest of each status list among them.

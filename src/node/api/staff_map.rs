@@ -5,17 +5,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use knackmesh_protocol::{
     id::Id,
     key::PublicKey,
-    staff_map::Receipt,
+    staff_map::{Receipt, StatusTicket},
     time::Timestamp,
     wire,
     workforce::{Claim, Row},
 };
 use serde::{Deserialize, Serialize};
 
-use crate::api::{
-    hub::{exchange::Encoded, requests::Bytes},
-    method::methods,
-};
+use crate::api::{carried::Bytes, method::methods};
 
 /// The screen of the phone app that an employer's link opens.
 pub const CONSENT_PATH: &str = "/staff-consent";
@@ -130,7 +127,7 @@ methods! {
     ChangeStaffMap "staff_map.change" (StaffChange) -> () where Computer => |home, p| home.change_staff_map(p.0);
     CountStaff "staff_map.count" { pools: bool } -> StaffCounts where Computer => |home, p| home.count_staff(p.pools);
     /// The status tickets to ask the hub about, each with its hash.
-    ListDueTickets "staff_map.tickets" {} -> Vec<(Id, Encoded)> where Computer => |home, _| home.due_tickets();
+    ListDueTickets "staff_map.tickets" {} -> Vec<(Id, StatusTicket)> where Computer => |home, _| home.due_tickets();
     /// Records whether each is revoked, where the hub knew.
     NoteTickets "staff_map.note_tickets" { answers: Vec<(Id, Option<bool>)> } -> () where Computer
         => |home, p| home.note_tickets(&p.answers);

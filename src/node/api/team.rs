@@ -14,7 +14,7 @@ use knackmesh_protocol::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{Code, Standing, hub::requests::Bytes, rfc3339, schemas};
+use crate::api::{Code, Standing, carried::Bytes, rfc3339, schemas};
 
 impl Code {
     /// The home holds no such contract.

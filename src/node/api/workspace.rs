@@ -2,10 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use knackmesh_protocol::{hub::moderation::Named, id::NodeId, time::Timestamp};
+use knackmesh_protocol::{
+    hub::{moderation::Named, request::Response},
+    id::NodeId,
+    time::Timestamp,
+};
 use serde::{Deserialize, Serialize};
 
 use super::{Code, Error, Exit, method::methods};
+use crate::api::carried::{Bytes, Cbor};
 
 impl Code {
     /// A workspace must keep one owner.
@@ -394,7 +399,7 @@ methods! {
     /// Whether a search of the hub's index misses nobody.
     HoldsEverybody "hosting.holds_everybody" {} -> bool where Computer, Internal => |node, _| Ok(node.holds_everybody());
     /// The hub's response to a request of one of its workspaces.
-    AnswerHosted "hosting.answer" { request_hex: String, node: NodeId } -> String where Computer, Internal
+    AnswerHosted "hosting.answer" { request: Bytes, node: NodeId } -> Cbor<Response> where Computer, Internal
         => |node, p, sender| node.answer_hosted(p, sender).await;
     /// The endings from a number on, and whether those are all.
     RecallEndings "hosting.recall_endings" { id: String, from: u64 } -> (Vec<u64>, bool) where Computer, Internal

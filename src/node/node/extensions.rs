@@ -9,12 +9,11 @@ use knackmesh_protocol::{
     message::{Refusal, Response},
     peer::{Contact, PickupAttempts},
     pickup::Collect,
-    wire,
 };
 
 use super::{Node, NodeError, hub::server::Requester, methods::Sender};
 use crate::{
-    api::{Code, Error, Exit, admin::SendExtension},
+    api::{Code, Error, Exit, admin::SendExtension, carried::Bytes},
     clock::now,
     network::{self, RequestFailure},
 };
@@ -25,7 +24,7 @@ const EXTENSION: u64 = 1 << 60;
 /// Requests for whose responses clients wait.
 #[derive(Default)]
 pub(super) struct Extensions {
-    waiting: BTreeMap<u64, Sender<String>>,
+    waiting: BTreeMap<u64, Sender<Bytes>>,
     next_token: u64,
     pub pickup_attempts: PickupAttempts,
     /// Attempts that were over that limit.
@@ -42,7 +41,7 @@ impl Extensions {
     pub fn answered(&mut self, token: u64, result: Result<Vec<u8>, RequestFailure>) {
         let Some(sender) = self.waiting.remove(&token) else { return };
         // A client that hung up does not want the answer.
-        let _ = sender.send(result.map_err(unreachable).map(|bytes| wire::hex(&bytes)));
+        let _ = sender.send(result.map_err(unreachable).map(Bytes));
     }
 }
 
@@ -51,13 +50,14 @@ impl Node {
     pub(super) async fn send_extension(
         &mut self,
         params: SendExtension,
-        sender: Sender<String>,
+        sender: Sender<Bytes>,
     ) -> Result<(), NodeError> {
-        let (Some(_), Some(bytes)) = (&self.network, wire::unhex(&params.request_hex)) else {
+        if self.network.is_none() {
             let error = Error::new(Exit::Network, "no node runs for this home", "start one: `knack up`");
             let _ = sender.send(Err(error.with_code(Code::NODE_STOPPED)));
             return Ok(());
-        };
+        }
+        let Bytes(bytes) = params.request;
         let token = EXTENSION | self.extensions.next_token;
         self.extensions.next_token += 1;
         self.extensions.waiting.insert(token, sender);

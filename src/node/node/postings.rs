@@ -16,7 +16,6 @@ use knackmesh_protocol::{
     summary::Tombstone,
     text::shown,
     time::Timestamp,
-    wire,
 };
 use tracing::warn;
 
@@ -24,6 +23,7 @@ use super::{Node, NodeError};
 use crate::{
     api::{
         Code, Error, Exit, NoticeRow,
+        carried::Bytes,
         jobs::{
             Posted,
             hosting::TakeListed,
@@ -332,8 +332,8 @@ impl Node {
         self.own.set_list_cursor(cursor)
     }
 
-    pub(super) async fn take_postings(&mut self, items: &[String]) -> Result<(), Error> {
-        for item in items.iter().filter_map(|hex| NoticeItem::decode(&wire::unhex(hex)?).ok()) {
+    pub(super) async fn take_postings(&mut self, items: &[Bytes]) -> Result<(), Error> {
+        for item in items.iter().filter_map(|Bytes(item)| NoticeItem::decode(item).ok()) {
             self.notices.learn(now(), &item);
         }
         if !items.is_empty() {

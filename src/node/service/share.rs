@@ -14,12 +14,12 @@ use knackmesh_protocol::{
     peer::Identity,
     share::{ControlKey, FolderKey, ShareKey, Upload, status_list_id},
     time::Timestamp,
-    wire,
 };
 
 use crate::{
     api::{
         Error, Exit,
+        carried::Cbor,
         share::{
             CheckLink, CompareFolder, DueUploads, FolderHub, LinkState, MovedShares, NoteUploaded, ShareSite,
         },
@@ -249,8 +249,7 @@ impl OpenHome {
             self.next_hosted_list(&self.folders_at(hub)?, is_current, &mut due.outdated)?
         {
             due.lists.push((list.name.clone(), digest));
-            due.uploads
-                .push(wire::hex(&wire::encode(&Upload::StatusList { name: list.name, text: list.text })));
+            due.uploads.push(Cbor(Upload::StatusList { name: list.name, text: list.text }));
             return Ok(due);
         }
         let mut room = SHARE_BYTES_MAX;
@@ -272,7 +271,7 @@ impl OpenHome {
                 }
             };
             let uploads = [Some(upload), recipient.map(|sealed| Upload::Recipient { id, sealed })];
-            due.uploads.extend(uploads.iter().flatten().map(|upload| wire::hex(&wire::encode(upload))));
+            due.uploads.extend(uploads.into_iter().flatten().map(Cbor));
         }
         Ok(due)
     }

@@ -62,11 +62,10 @@ pub(super) async fn show(page: Page, number: u64, form: Form) -> Outcome {
         return Ok(Answer::Nothing);
     }
     if let Some(item) = item.filter(|_| !form.sent.get("save").is_empty()) {
-        let item = item.decode::<knackmesh_protocol::hub::cases::Reported>()?;
         return Ok(Answer::File(
             "application/cbor",
             format!("report-{number}.cbor"),
-            knackmesh_protocol::wire::encode(&item),
+            knackmesh_protocol::wire::encode(&item.0),
         ));
     }
     let (language, here) = (page.language, format!("{PLACE}/{number}"));

@@ -11,6 +11,7 @@ use knackmesh_protocol::{
             Case, Entry, InvitationRecord, Matter, MemberRecord, Named, Objection, OrganisationRecord,
             Partner, Ruling, Status, Target,
         },
+        sealed::Sealed,
     },
     id::Id,
     key::{Did, PublicKey},
@@ -23,8 +24,9 @@ use knackmesh_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::exchange::Encoded;
-use crate::api::{Code, Error, Exit, jobs::postings::Listing, method::methods, party::Party, rfc3339};
+use crate::api::{
+    Code, Error, Exit, carried::Cbor, jobs::postings::Listing, method::methods, party::Party, rfc3339,
+};
 
 impl Code {
     /// The hub knows no such organisation, posting, invitation, member, link, report or log entry.
@@ -229,10 +231,10 @@ pub struct CaseFile {
     /// The other hubs that confirm or host its subject.
     #[serde(default)]
     pub other_hubs: Vec<String>,
-    /// An encoded sealed licence check.
-    pub sealed: Option<Encoded>,
-    /// The signed item, encoded, for authorities.
-    pub item: Option<Encoded>,
+    /// A licence check.
+    pub sealed: Option<Cbor<Sealed>>,
+    /// The signed item, for authorities.
+    pub item: Option<Cbor<Reported>>,
     /// Who sent a licence check, while she has a mailbox.
     #[serde(default)]
     pub requester: Option<super::confirmations::Requester>,

@@ -2,18 +2,26 @@
 
 use knackmesh_protocol::{
     hub::{
-        cases::{Decision, Decisions, Outcome},
+        cases::{Decision, Decisions, Outcome, Reported},
+        directory::Directory,
+        federation::Update,
+        following::{Excerpt, Federation},
         succession::Succession,
     },
     id::{Id, NodeId},
     key::{Did, PublicKey},
+    signed::Signed,
     skill::SkillId,
     time::Timestamp,
 };
 use serde::{Deserialize, Serialize};
 
-use super::exchange::Encoded;
-use crate::api::{Code, method::methods, party::caveats::Override};
+use crate::api::{
+    Code,
+    carried::{Bytes, Cbor},
+    method::methods,
+    party::caveats::Override,
+};
 
 impl Code {
     /// The home has no hub that takes reports or licence checks.
@@ -63,7 +71,7 @@ pub struct Association {
     pub open: Vec<Id>,
     pub checks: Vec<OwnCheck>,
     /// Each undecided report as an encoded `Submission`, to repeat it to a restored hub.
-    pub reports: Vec<(Id, Encoded)>,
+    pub reports: Vec<(Id, Bytes)>,
     /// When the hub last answered. A phone does not store it.
     pub asked: Option<Timestamp>,
 }
@@ -119,7 +127,7 @@ pub enum AssociationChange {
     AddCheck(OwnCheck),
     RemoveCheck(Id),
     PublishCheck(SkillId, bool),
-    AddReport(Id, Encoded),
+    AddReport(Id, Bytes),
 }
 
 /// What a report is about.
@@ -138,14 +146,15 @@ methods! {
     TakeDirectories "directory.take" { hub: NodeId, answer: Decisions } -> () where WithoutIndex
         => |node, p| node.change_directories(|home| home.take_directories(p)).await;
     /// Stores a signed `Federation` and an `Update`, which the next [`TakeDirectories`] applies.
-    TakeLists "directory.take_lists" { hub: NodeId, federation: Option<Encoded>, update: Option<Encoded> } -> Missing
+    TakeLists "directory.take_lists" { hub: NodeId, federation: Option<Cbor<Signed<Federation>>>, update: Option<Cbor<Update>> }
+        -> Missing
         => |home, p| home.take_followed_lists(p);
     ListMissingExcerpts "directory.missing_excerpts" { shown: Vec<Did>, all_posters: bool } -> Vec<(NodeId, Vec<u16>)> where Internal
         => |node, p| node.missing_excerpts(p.shown, p.all_posters);
-    TakeExcerpts "directory.take_excerpts" { hub: NodeId, prefixes: Vec<u16>, excerpts: Vec<Encoded> } -> () where Internal
+    TakeExcerpts "directory.take_excerpts" { hub: NodeId, prefixes: Vec<u16>, excerpts: Vec<Cbor<Excerpt>> } -> () where Internal
         => |node, p| node.change_directories(|home| home.take_excerpts(p)).await;
     /// Each with its domain and its signed directory.
-    SetOutsideHubs "directory.set_outside" { hubs: Vec<(String, Encoded)> } -> () where Computer, Internal
+    SetOutsideHubs "directory.set_outside" { hubs: Cbor<Vec<(String, Signed<Directory>)>> } -> () where Computer, Internal
         => |node, p| node.set_outside_hubs(p.hubs);
     ListFollowedSuccessions "directory.successions" {} -> Vec<Succession> => |home, _| home.successions();
     ListOverrides "directory.overrides" {} -> Vec<Override> => |home, _| home.overrides();
@@ -154,6 +163,5 @@ methods! {
     /// `None` only drops what the home has of hubs that it has left.
     HearAnybody "directory.hear" { anybody: Option<bool> } -> () where WithoutIndex
         => |node, p| node.change_directories(|home| home.hear_anybody(p.anybody)).await;
-    /// An encoded `Reported`.
-    GetReported "directory.reported" { about: Complaint } -> Option<Encoded> => |node, p| node.reported(&p.about);
+    GetReported "directory.reported" { about: Complaint } -> Option<Cbor<Reported>> => |node, p| node.reported(&p.about);
 }

@@ -1,19 +1,17 @@
 //! The durable steps of exchanging messages with hubs.
 
 use knackmesh_protocol::{
-    hub::{HubAddress, request::Denial},
+    hub::{
+        HubAddress,
+        request::{Action, Denial, Stored},
+    },
     id::{Id, NodeId},
     key::PublicKey,
-    limits::MESSAGE_BYTES_MAX,
     time::Timestamp,
-    wire,
 };
-use serde::{Deserialize, Serialize, de::DeserializeOwned};
+use serde::{Deserialize, Serialize};
 
-use crate::api::{
-    Error,
-    method::{methods, not_understood},
-};
+use crate::api::{carried::Cbor, method::methods};
 
 /// What one key sends and fetches at one hub.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -69,25 +67,6 @@ pub struct Signals {
     pub reset: u64,
 }
 
-/// A value of the protocol as hexadecimal CBOR: JSON would write its bytes as a list of numbers.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Encoded(String);
-
-impl Encoded {
-    pub fn of(value: &impl Serialize) -> Encoded {
-        Encoded::of_cbor(&wire::encode(value))
-    }
-
-    pub fn of_cbor(bytes: &[u8]) -> Encoded {
-        Encoded(wire::hex(bytes))
-    }
-
-    pub fn decode<T: Serialize + DeserializeOwned>(&self) -> Result<T, Error> {
-        let bytes = wire::unhex(&self.0).ok_or_else(|| not_understood("not hexadecimal"))?;
-        wire::decode(&bytes, MESSAGE_BYTES_MAX).map_err(not_understood)
-    }
-}
-
 methods! {
     ListChannels "list_channels" {} -> Vec<Channel> where Internal => |node, _| node.channels().await;
     TakeChannelChanges "take_channel_changes" {} -> ChannelChanges where Computer, Internal => |node, _| node.channel_changes();
@@ -98,13 +77,13 @@ methods! {
     /// Says that everything was fetched since `Signals::asked` had this value.
     NoteFetched "note_fetched" { asked: u64 } -> () where Internal => |node, p| node.note_fetched(p.asked);
     /// One of the actions that leave a parcel at a hub, and how many there are; `None` when it no longer goes there.
-    SealParcel "seal_parcel" { number: u64, hub: NodeId, step: usize } -> Option<(Encoded, usize)> where Internal
+    SealParcel "seal_parcel" { number: u64, hub: NodeId, step: usize } -> Option<(Cbor<Action>, usize)> where Internal
         => |node, p| node.seal_parcel(&p);
     /// Records that a hub took a parcel, or that it is too large for it.
     NoteParcel "note_parcel" { number: u64, is_too_large: bool } -> () where Internal => |node, p| node.note_parcel(&p);
     /// Records why a hub has not taken a message of a sent inquiry.
     NoteDenial "note_denial" { inquiry: Id, denial: Denial } -> () where Internal => |home, p| home.note_denial(p.inquiry, p.denial);
     /// Makes fetched messages durable, and returns the actions that answer them.
-    TakeMessages "take_messages" { hub: NodeId, inquiry: Option<Id>, messages: Vec<Encoded> } -> Vec<Encoded> where Internal
+    TakeMessages "take_messages" { hub: NodeId, inquiry: Option<Id>, messages: Cbor<Vec<Stored>> } -> Cbor<Vec<Action>> where Internal
         => |node, p| node.take_messages(&p).await;
 }

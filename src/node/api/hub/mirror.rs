@@ -1,16 +1,15 @@
 //! Status lists that hubs mirror for their partners, and their use by a holder.
 
-use knackmesh_protocol::{key::PublicKey, time::Timestamp};
+use knackmesh_protocol::{key::PublicKey, retrieval::Tag, time::Timestamp};
 
-use super::exchange::Encoded;
-use crate::api::method::methods;
+use crate::api::{carried::Cbor, method::methods};
 
 methods! {
     /// How often the lists of this hub's issuers have changed, and those of each of these partners.
     CountStatusChanges "mirror.changes" { hubs: Vec<PublicKey> } -> (u64, Vec<u64>) where Computer, WithoutIndex, Internal
         => |node, p| node.count_status_changes(&p.hubs);
     /// The tags of the lists that are held of a partner's issuers; `None` if it has no issuers.
-    GetMirroredTags "mirror.tags" { hub: PublicKey } -> Option<Encoded> where Computer, WithoutIndex, Internal
+    GetMirroredTags "mirror.tags" { hub: PublicKey } -> Option<Cbor<Vec<Tag>>> where Computer, WithoutIndex, Internal
         => |node, p| node.mirrored_tags(&p.hub);
     MirrorLists "mirror.take" { hub: PublicKey, sender: PublicKey, lists: Vec<String> } -> () where Computer, WithoutIndex, Internal
         => |node, p| node.mirror_lists(p);

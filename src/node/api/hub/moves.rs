@@ -1,14 +1,13 @@
 //! The durable steps by which conversations follow a member to another hub.
 
 use knackmesh_protocol::{
-    hub::{HubAddress, moves::Moved},
+    hub::{HubAddress, moves::Moved, request::Found},
     id::NodeId,
     key::PublicKey,
 };
 use serde::{Deserialize, Serialize};
 
-use super::exchange::Encoded;
-use crate::api::method::methods;
+use crate::api::{carried::Cbor, method::methods};
 
 /// A change of address that a searcher's node has not confirmed.
 #[derive(Clone, Serialize, Deserialize)]
@@ -27,5 +26,5 @@ methods! {
     /// The views in conversations that go on, and whose last known hub is this one.
     ListViewsAtHub "list_views_at_hub" { hub: NodeId } -> Vec<PublicKey> where Computer, Internal => |home, p| home.views_at_hub(&p.hub);
     /// Lets conversations follow the summaries that a hub has found.
-    FollowSummaries "follow_summaries" { found: Encoded } -> () where Computer, Internal => |home, p| home.follow_summaries(&p.found);
+    FollowSummaries "follow_summaries" { found: Cbor<Found> } -> () where Computer, Internal => |home, p| home.follow_summaries(&p.found.0);
 }

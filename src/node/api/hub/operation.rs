@@ -7,7 +7,7 @@ use std::{
 
 use knackmesh_protocol::{
     hub::{
-        request::Caveat,
+        request::{Caveat, Response},
         rules::{ClockJump, MailEvent, Safeguard},
         storage::StorageError,
     },
@@ -18,7 +18,11 @@ use knackmesh_protocol::{
 use serde::{Deserialize, Serialize};
 
 use super::index::{IndexHubRow, IndexStatus};
-use crate::api::{Error, Exit, method::methods};
+use crate::api::{
+    Error, Exit,
+    carried::{Bytes, Cbor},
+    method::methods,
+};
 
 /// How the hub of this home stands.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -236,8 +240,8 @@ methods! {
     CreateInvitation "hub.create_invitation" { uses: u32, valid_ms: u64, for_employers: bool } -> Invitation where Computer
         => |node, p| node.create_invitation(p);
     RemoveMailbox "hub.remove_mailbox" { member: PublicKey } -> () where Computer => |node, p| node.remove_mailbox(p.member).await;
-    /// A request that came over HTTP. The output is the response, in hexadecimal too.
-    AnswerRequest "hub.answer_request" { request_hex: String, from: IpAddr } -> String where Computer
+    /// A request that came over HTTP.
+    AnswerRequest "hub.answer_request" { request: Bytes, from: IpAddr } -> Cbor<Response> where Computer
         => |node, p, sender| node.answer_hub_over_http(p, sender).await;
     ListDueMails "hub.list_due_mails" {} -> Vec<DueMail> where Computer => |node, _| node.list_due_mails();
     /// Earlier releases send `is_sent` alone.

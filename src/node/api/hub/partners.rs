@@ -3,7 +3,7 @@
 use knackmesh_protocol::{
     hub::{
         HubAddress,
-        federation::Greeting,
+        federation::{Greeting, Update},
         moderation::{Partner, PartnerTerms},
     },
     key::PublicKey,
@@ -11,8 +11,7 @@ use knackmesh_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::exchange::Encoded;
-use crate::api::method::methods;
+use crate::api::{carried::Cbor, method::methods};
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -32,8 +31,8 @@ methods! {
     /// Takes greetings that are due. After a start, all are.
     BeginGreetings "console.begin_greetings" { most: usize, is_start: bool } -> Vec<(Partner, Greeting)>
         where Computer, WithoutIndex, Internal => |node, p| node.begin_greetings(p.most, p.is_start).await;
-    /// With the encoded answer, if there was one.
-    TakeUpdate "console.take_update" { from: PublicKey, update: Option<Encoded> } -> () where Computer, WithoutIndex
+    /// With the answer, if there was one.
+    TakeUpdate "console.take_update" { from: PublicKey, update: Option<Cbor<Update>> } -> () where Computer, WithoutIndex
         => |node, p| node.take_update(&p.from, p.update).await;
     NotePartnerVersion "console.note_partner_version" { hub: PublicKey, version: OtherVersion } -> () where Computer, WithoutIndex, Internal
         => |node, p| node.moderate(|hub, table| hub.note_version(table, &p.hub, p.version));

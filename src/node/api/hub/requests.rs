@@ -1,14 +1,18 @@
 //! The durable steps of sending requests to other nodes through a hub, and of answering theirs.
 
 use knackmesh_protocol::{
-    hub::HubAddress,
+    hub::{
+        HubAddress,
+        request::{Action, Stored},
+    },
     id::{Id, NodeId},
-    wire,
 };
 use serde::{Deserialize, Serialize};
 
-use super::exchange::Encoded;
-use crate::api::method::methods;
+use crate::api::{
+    carried::{Bytes, Cbor},
+    method::methods,
+};
 
 /// What a request is about.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
@@ -33,20 +37,6 @@ pub struct Unanswered {
     /// Whether a contract has a step for the receiver, of which her hub is to e-mail her.
     #[serde(default)]
     pub has_step: bool,
-}
-
-/// A request or a response.
-#[derive(Clone, Serialize, Deserialize)]
-pub struct Bytes(String);
-
-impl Bytes {
-    pub fn of(bytes: &[u8]) -> Bytes {
-        Bytes(wire::hex(bytes))
-    }
-
-    pub fn to_vec(&self) -> Vec<u8> {
-        wire::unhex(&self.0).unwrap_or_default()
-    }
 }
 
 /// An invitation as a member writes it: `/HUB` follows the peer id that ends it.
@@ -74,7 +64,7 @@ methods! {
     NoteResponse "note_response" { to: NodeId, subject: Subject, response: Option<Bytes> } -> ()
         => |node, p| node.note_response(&p);
     /// Handles requests that waited at a hub, and returns the actions that answer them.
-    AnswerRequests "answer_requests" { messages: Vec<Encoded> } -> Vec<Encoded>
+    AnswerRequests "answer_requests" { messages: Cbor<Vec<Stored>> } -> Cbor<Vec<Action>>
         => |node, p| Box::pin(node.answer_requests(&p)).await;
     /// Remembers where a node is a member.
     NoteNodeHub "note_node_hub" { node: NodeId, hub: HubAddress } -> () => |home, p| home.note_node_hub(p.node, p.hub);

@@ -2,12 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use knackmesh_protocol::{id::NodeId, retrieval::Tag};
+use knackmesh_protocol::{
+    hub::request::{Found, Search},
+    id::NodeId,
+    retrieval::Tag,
+};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::exchange::Encoded;
-use crate::api::{QueryOrder, method::methods};
+use crate::api::{QueryOrder, carried::Cbor, method::methods};
 
 /// A hub that was asked to search, and so has seen the query.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -64,7 +67,7 @@ impl HubOutcome {
 pub struct HubAnswers {
     pub hubs: Vec<HubSearch>,
     /// The `Found` of each hub that searched.
-    pub found: Vec<(NodeId, Encoded)>,
+    pub found: Vec<(NodeId, Cbor<Found>)>,
     /// How much of the deadline that took.
     pub waited_ms: u64,
 }
@@ -78,7 +81,7 @@ pub enum Subject {
 
 methods! {
     /// The `Search` that hubs are asked, with the names in the query resolved.
-    PrepareHubSearch "search.prepare_for_hubs" { subject: Subject } -> Encoded => |node, p| node.prepare_hub_search(&p.subject);
+    PrepareHubSearch "search.prepare_for_hubs" { subject: Subject } -> Cbor<Search> => |node, p| node.prepare_hub_search(&p.subject);
     /// What a hub named when it last searched for a saved job, and need not send again.
     GetKnownLeads "search.known_leads" { job: u64, hub: NodeId } -> BTreeSet<Tag> where Computer, WithoutIndex
         => |node, p| node.known_leads(p.job).map(|mut known| known.remove(&p.hub).unwrap_or_default());

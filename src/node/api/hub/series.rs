@@ -1,7 +1,10 @@
 //! A member's series of leases and of tombstones, and which hubs have them.
 
 use knackmesh_protocol::{
-    hub::{request::Mailbox, series::Tombstones},
+    hub::{
+        request::{Action, Mailbox},
+        series::Tombstones,
+    },
     id::NodeId,
     key::SecretKey,
     limits::{CLOCK_SKEW_MAX_MS, LEASE_MAX_MS, STANDBY_SILENCE_MS},
@@ -11,7 +14,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::membership::Membership;
-use crate::api::{Code, method::methods, publication::state::Obstacle, rfc3339, schemas};
+use crate::api::{Code, carried::Cbor, method::methods, publication::state::Obstacle, rfc3339, schemas};
 
 impl Code {
     /// The withdrawal is signed and is sent again, but no hub has confirmed it yet.
@@ -123,8 +126,8 @@ pub struct Duties {
 
 methods! {
     GetDuties "series.duties" {} -> Duties where WithoutIndex => |node, _| Box::pin(node.series_duties()).await;
-    /// The encoded `Action::Deposit` for a hub, in hex, if the current series is for that hub.
-    GetDeposit "series.deposit" { hub: NodeId } -> Option<String> => |node, p| node.series_deposit(p);
+    /// The deposit for a hub, if the current series is for that hub.
+    GetDeposit "series.deposit" { hub: NodeId } -> Option<Cbor<Action>> => |node, p| node.series_deposit(p);
     NoteMailbox "series.note_mailbox" { hub: NodeId, mailbox: Mailbox } -> () => |node, p| node.note_mailbox(p);
     NoteWithdrawn "series.note_withdrawn" { hub: NodeId, ceiling: u64 } -> () => |node, p| node.note_withdrawn(p);
     /// Signs the publication again without the claims of credentials that have ended.

@@ -9,7 +9,7 @@ use knackmesh_protocol::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::method::methods;
+use crate::api::{carried::Bytes, method::methods};
 
 /// Where an alert's unsubscribe link leads on the hub's site. Its token follows.
 pub const STOP_ALERT_PATH: &str = "/alerts/stop";
@@ -59,6 +59,6 @@ methods! {
         => |node, p| node.settle_alert(p);
     /// Says whether the token belongs to an alert, and with `acts` ends that.
     StopAlert "hub.stop_alert" { token: String, acts: bool } -> bool where Computer => |node, p| node.stop_alert(&p);
-    /// Takes postings that a hub has sent apart from its list, in hexadecimal.
-    TakePostings "take_postings" { items: Vec<String> } -> () => |node, p| node.take_postings(&p.items).await;
+    /// Takes postings that a hub has sent apart from its list.
+    TakePostings "take_postings" { items: Vec<Bytes> } -> () => |node, p| node.take_postings(&p.items).await;
 }

@@ -3,7 +3,8 @@
 use knackmesh_protocol::{
     hub::{
         moderation::Partner,
-        postings::{Hosted, suits_board},
+        postings::{Hosted, Hosting, suits_board},
+        request::Action,
     },
     id::NodeId,
     key::{Did, PublicKey},
@@ -16,7 +17,13 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::postings::Listing;
-use crate::api::{Code, Error, Exit, method::methods, party::Party, rfc3339, schemas};
+use crate::api::{
+    Code, Error, Exit,
+    carried::{Bytes, Cbor},
+    method::methods,
+    party::Party,
+    rfc3339, schemas,
+};
 
 impl Code {
     /// A posting is saved, but the hub through which the home is reached does not have it.
@@ -306,19 +313,19 @@ pub struct ListCursor {
 
 methods! {
     ListHostingDuties "list_hosting_duties" {} -> HostingDuties => |home, _| home.hosting_duties();
-    /// An encoded `Hosting`, in hexadecimal, for each of these postings that is open.
-    SignHostings "sign_hostings" { postings: Vec<PublicKey>, owner: PublicKey } -> Vec<String> where Computer
+    /// A hosting for each of these postings that is open.
+    SignHostings "sign_hostings" { postings: Vec<PublicKey>, owner: PublicKey } -> Vec<Cbor<Hosting>> where Computer
         => |home, p| home.sign_hostings(&p.postings, p.owner);
-    /// The order that ends a hosting, encoded, in hexadecimal. `None` if the hub should have the posting.
-    SignUnhosting "sign_unhosting" { hub: NodeId, version: Version } -> Option<String> where Computer
+    /// The order that ends a hosting. `None` if the hub should have the posting.
+    SignUnhosting "sign_unhosting" { hub: NodeId, version: Version } -> Option<Cbor<Action>> where Computer
         => |home, p| home.sign_unhosting(&p.hub, p.version);
     NoteHosting "note_hosting" { receipts: Vec<HostingReceipt>, withdrawn: Vec<PublicKey> } -> () where Computer
         => |home, p| home.note_hosting(p);
     SetOnBoard "set_on_board" { posting: PublicKey, is_on: bool } -> () where Computer
         => |home, p| home.set_on_board(p.posting, p.is_on);
     ListCursors "list_cursors" {} -> Vec<ListCursor> => |home, _| home.list_cursors();
-    /// Keeps encoded `NoticeItem`s, in hexadecimal, and then the cursor.
-    TakeListed "take_listed" { items: Vec<String>, cursor: ListCursor } -> () where WithoutIndex
+    /// Keeps encoded `NoticeItem`s, and then the cursor.
+    TakeListed "take_listed" { items: Vec<Bytes>, cursor: ListCursor } -> () where WithoutIndex
         => |node, p| node.take_listed(p).await;
     ListHostedPostings "hub.list_hosted_postings" { after: Option<PublicKey> } -> Vec<HostedPostingRow> where Computer
         => |node, p| node.list_hosted_postings(p.after);

@@ -6,11 +6,7 @@ use super::{
     QueryOrder,
     candidate::{Candidate, SearchReport},
 };
-use crate::api::{
-    hub::{exchange::Encoded, search::HubAnswers},
-    jobs::Advert,
-    method::methods,
-};
+use crate::api::{carried::Bytes, hub::search::HubAnswers, jobs::Advert, method::methods};
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Listing {
@@ -21,7 +17,7 @@ pub struct Listing {
     /// How many results the search had, matches or not.
     pub ranked: usize,
     /// `None` if the search had no leads.
-    pub scoring: Option<Encoded>,
+    pub scoring: Option<Bytes>,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -31,7 +27,7 @@ pub struct Entry {
     #[serde(default)]
     pub is_further: bool,
     /// The result with its credentials, and no verdict.
-    pub content: Encoded,
+    pub content: Bytes,
 }
 
 impl Listing {
@@ -68,6 +64,6 @@ methods! {
     RefreshShortlist "search.refresh_shortlist" {} -> bool where Computer, WithoutIndex
         => |node, _, sender| node.refresh_shortlist(sender).await;
     /// Explains entries of a listing, without their score statements.
-    ExplainResults "search.explain_results" { scoring: Encoded, entries: Vec<Entry> } -> Vec<Candidate> where Computer
+    ExplainResults "search.explain_results" { scoring: Bytes, entries: Vec<Entry> } -> Vec<Candidate> where Computer
         => |home, p| home.explain_entries(p);
 }

@@ -24,10 +24,10 @@ use super::server::contact_at;
 use crate::{
     api::{
         Error,
+        carried::Cbor,
         hub::{
             confirmations::Requester,
             console::{CaseFile, CaseRow, Desk, OpenVisitorCase, PassedPosting, RuledReport, Visit},
-            exchange::Encoded,
         },
         jobs::postings::Listing,
         search::number::person,
@@ -122,7 +122,7 @@ impl Node {
             } else {
                 None
             };
-            let sealed = hub.licence_check(table, &case)?.as_ref().map(Encoded::of);
+            let sealed = hub.licence_check(table, &case)?.map(Cbor);
             let requester = requester(hub, table, case.sender.filter(|_| case.matter == Matter::Licence))?;
             let behind = case.item().map_or(Ok(Vec::new()), |item| hub.hubs_behind(table, item))?;
             let other_hubs = behind.into_iter().map(|(_, name)| name).collect();
@@ -131,7 +131,7 @@ impl Node {
                 summary,
                 other_hubs,
                 sealed,
-                item: case.item().map(Encoded::of),
+                item: case.item().cloned().map(Cbor),
                 requester,
             }))
         })?;

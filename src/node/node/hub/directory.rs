@@ -1,7 +1,7 @@
 //! What a directory means for the postings that a node holds, and the signed items of its reports.
 
 use knackmesh_protocol::{
-    hub::cases::Reported,
+    hub::{cases::Reported, directory::Directory},
     id::NodeId,
     key::{Did, PublicKey},
     letter::Tidings,
@@ -11,11 +11,7 @@ use knackmesh_protocol::{
 };
 
 use crate::{
-    api::{
-        Error,
-        hiring::methods::ListJobs,
-        hub::{directory::Complaint, exchange::Encoded},
-    },
+    api::{Error, carried::Cbor, hiring::methods::ListJobs, hub::directory::Complaint},
     clock::now,
     node::Node,
     service::OpenHome,
@@ -59,13 +55,14 @@ impl Node {
         self.own.missing_excerpts(&shown)
     }
 
-    pub(in crate::node) fn set_outside_hubs(&mut self, hubs: Vec<(String, Encoded)>) -> Result<(), Error> {
-        let hubs = hubs.into_iter().map(|(domain, one)| one.decode().map(|signed| (domain, signed)));
-        let hubs = hubs.collect::<Result<Vec<_>, Error>>()?;
+    pub(in crate::node) fn set_outside_hubs(
+        &mut self,
+        Cbor(hubs): Cbor<Vec<(String, Signed<Directory>)>>,
+    ) -> Result<(), Error> {
         if self.operated_hub()?.0.hub.set_outside_hubs(hubs) { self.ring_workspaces() } else { Ok(()) }
     }
 
-    pub(in crate::node) fn reported(&self, about: &Complaint) -> Result<Option<Encoded>, Error> {
+    pub(in crate::node) fn reported(&self, about: &Complaint) -> Result<Option<Cbor<Reported>>, Error> {
         let item = match about {
             Complaint::Posting(key) => match self.notices.newest(key) {
                 Some(NoticeItem::Notice(lease)) => Some(Reported::Posting(Box::new(lease))),
@@ -87,7 +84,7 @@ impl Node {
                 self.summary_for_report(view)?.map(|summary| Reported::Profile(Box::new(summary)))
             }
         };
-        Ok(item.as_ref().map(Encoded::of))
+        Ok(item.map(Cbor))
     }
 
     /// One that the node holds, or that a search through a hub has found.

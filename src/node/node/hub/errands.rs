@@ -1,17 +1,14 @@
 //! What a hub does for a member's browser, which can neither fetch from other sites nor dial.
 
-use knackmesh_protocol::{
-    hub::{
-        request::{Denial, DocumentKind, Response},
-        rules::Errand,
-    },
-    wire,
+use knackmesh_protocol::hub::{
+    request::{Denial, DocumentKind, Response},
+    rules::Errand,
 };
 use tracing::debug;
 
 use super::server::Requester;
 use crate::{
-    api::jobs::selection::Selection,
+    api::{carried::Cbor, jobs::selection::Selection},
     fetch::{FetchConfig, FetchError, Fetcher, Freshness, Kind},
     network::Command,
     node::Node,
@@ -61,7 +58,7 @@ impl Node {
                 let config = self.own.home.config().map(|config| FetchConfig::from(&config.fetch));
                 tokio::spawn(async move {
                     let response = fetch(&config.unwrap_or_default(), &url, kind).await;
-                    sender.send(Ok(wire::hex(&wire::encode(&response))));
+                    sender.send(Ok(Cbor(response)));
                     drop(permit);
                 });
             }

@@ -25,8 +25,9 @@ use tracing::warn;
 use crate::{
     api::{
         Code, Error, Exit,
+        carried::Cbor,
         hub::{
-            exchange::{Channel, ChannelChanges, Encoded, NoteParcel, SealParcel, Signals},
+            exchange::{Channel, ChannelChanges, NoteParcel, SealParcel, Signals},
             membership::Membership,
         },
     },
@@ -396,7 +397,7 @@ impl Node {
     pub(in crate::node) fn seal_parcel(
         &mut self,
         params: &SealParcel,
-    ) -> Result<Option<(Encoded, usize)>, Error> {
+    ) -> Result<Option<(Cbor<Action>, usize)>, Error> {
         let SealParcel { number, hub, step } = params;
         let Some(parcel) = self.own.store.inquiries.parcel(*number)? else { return Ok(None) };
         let (identity, requests) = (&self.own.identity, OpenHome::requests_in(&parcel));
@@ -441,7 +442,7 @@ impl Node {
             _ => return Ok(None),
         };
         match action {
-            Ok(action) => Ok(Some((Encoded::of(&action), steps))),
+            Ok(action) => Ok(Some((Cbor(action), steps))),
             Err(error) => {
                 self.settle_parcel(*number, Some(&error.to_string()));
                 Ok(None)

@@ -23,10 +23,7 @@ use knackmesh_protocol::{
 use tracing::debug;
 
 use crate::{
-    api::{
-        Error, Exit,
-        hub::exchange::{Encoded, TakeMessages},
-    },
+    api::{Error, Exit, carried::Cbor, hub::exchange::TakeMessages},
     clock::now,
     node::Node,
     service::{OpenHome, inquiry::routing::Way},
@@ -64,21 +61,21 @@ impl Node {
     pub(in crate::node) async fn take_messages(
         &mut self,
         params: &TakeMessages,
-    ) -> Result<Vec<Encoded>, Error> {
+    ) -> Result<Cbor<Vec<Action>>, Error> {
         self.ask_about_bar().await?;
         let mut receipts = Vec::new();
-        for stored in &params.messages {
-            let (stored, identity): (Stored, _) = (stored.decode()?, &self.own.identity);
+        for stored in &params.messages.0 {
+            let identity = &self.own.identity;
             let key = params.inquiry.map_or(Ok(&identity.view), |id| self.own.conversation_root(id))?;
             match (stored.message.open(key), params.inquiry) {
                 (Err(error), _) => debug!(%error, "a fetched message is dropped"),
                 (Ok(message), None) => {
-                    self.take_as_member(&params.hub, &stored, message.clone())?;
-                    receipts.extend(self.reports_on(&stored, &message)?.iter().map(Encoded::of));
+                    self.take_as_member(&params.hub, stored, message.clone())?;
+                    receipts.extend(self.reports_on(stored, &message)?);
                 }
                 (Ok(message), Some(inquiry)) => {
                     self.take_report(inquiry, &message)?;
-                    receipts.extend(self.take_as_searcher(inquiry, message)?.as_ref().map(Encoded::of));
+                    receipts.extend(self.take_as_searcher(inquiry, message)?);
                 }
             }
         }
@@ -89,7 +86,7 @@ impl Node {
                 self.own.has_posted = true;
             }
         }
-        Ok(receipts)
+        Ok(Cbor(receipts))
     }
 
     fn take_as_member(&mut self, hub: &NodeId, stored: &Stored, message: Message) -> Result<(), Error> {

@@ -1,12 +1,9 @@
 //! A hub's copies of its partners' status lists, which it shares with its workspaces.
 
-use knackmesh_protocol::key::PublicKey;
+use knackmesh_protocol::{key::PublicKey, retrieval::Tag};
 
 use crate::{
-    api::{
-        Error,
-        hub::{exchange::Encoded, mirror::MirrorLists},
-    },
+    api::{Error, carried::Cbor, hub::mirror::MirrorLists},
     clock::now,
     fetch::share_mirrored_list,
     node::Node,
@@ -23,8 +20,11 @@ impl Node {
         Ok((count(&own)?, partners.iter().map(count).collect::<Result<Vec<u64>, _>>()?))
     }
 
-    pub(in crate::node) fn mirrored_tags(&mut self, partner: &PublicKey) -> Result<Option<Encoded>, Error> {
-        Ok(self.moderate(|hub, table| hub.mirrored_tags(table, partner))?.as_ref().map(Encoded::of))
+    pub(in crate::node) fn mirrored_tags(
+        &mut self,
+        partner: &PublicKey,
+    ) -> Result<Option<Cbor<Vec<Tag>>>, Error> {
+        Ok(self.moderate(|hub, table| hub.mirrored_tags(table, partner))?.map(Cbor))
     }
 
     pub(in crate::node) fn mirror_lists(&mut self, page: MirrorLists) -> Result<(), Error> {

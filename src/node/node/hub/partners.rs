@@ -10,10 +10,7 @@ use knackmesh_protocol::{
 };
 
 use crate::{
-    api::{
-        Error,
-        hub::{exchange::Encoded, partners::PartnerChange},
-    },
+    api::{Error, carried::Cbor, hub::partners::PartnerChange},
     clock::now,
     network::Command,
     node::Node,
@@ -67,9 +64,9 @@ impl Node {
     pub(in crate::node) async fn take_update(
         &mut self,
         from: &PublicKey,
-        update: Option<Encoded>,
+        update: Option<Cbor<Update>>,
     ) -> Result<(), Error> {
-        let update: Option<Update> = update.map(|encoded| encoded.decode()).transpose()?;
+        let update = update.map(|Cbor(update)| update);
         let has_lists =
             update.as_ref().is_some_and(|one| !one.directories.is_empty() || !one.manifests.is_empty());
         let has_news = self.moderate(|hub, table| {

@@ -23,9 +23,10 @@ use tracing::warn;
 use crate::{
     api::{
         Error, Exit,
+        carried::{Bytes, Cbor},
         hub::{
-            exchange::{Encoded, NoteParcel},
-            requests::{AnswerRequests, Bytes, GetRequest, NoteResponse, Subject, Unanswered},
+            exchange::NoteParcel,
+            requests::{AnswerRequests, GetRequest, NoteResponse, Subject, Unanswered},
         },
     },
     clock::now,
@@ -116,11 +117,11 @@ impl Node {
             }
             Subject::Team(contract, _) => self.whole_exchange(contract, &params.to)?,
         };
-        Ok(request.as_deref().map(Bytes::of))
+        Ok(request.map(Bytes))
     }
 
     pub(in crate::node) fn note_response(&mut self, params: &NoteResponse) -> Result<(), Error> {
-        let is_saved = match (params.subject, params.response.as_ref().map(Bytes::to_vec)) {
+        let is_saved = match (params.subject, params.response.as_ref().map(|Bytes(bytes)| bytes.clone())) {
             (Subject::Parcel(number), None) => {
                 return self.note_parcel(&NoteParcel { number, is_too_large: false });
             }
@@ -144,24 +145,23 @@ impl Node {
     pub(in crate::node) async fn answer_requests(
         &mut self,
         params: &AnswerRequests,
-    ) -> Result<Vec<Encoded>, Error> {
+    ) -> Result<Cbor<Vec<Action>>, Error> {
         self.ask_about_bar().await?;
         let (mut actions, mut held) = (Vec::new(), Vec::new());
-        for stored in &params.messages {
-            let stored: Stored = stored.decode()?;
+        for stored in &params.messages.0 {
             if held.contains(&stored.party) {
                 continue;
             }
-            match self.answer_sealed(group_of(&stored), Some(stored.party), &stored.message).await {
+            match self.answer_sealed(group_of(stored), Some(stored.party), &stored.message).await {
                 Err(Refusal::Busy) => held.push(stored.party),
                 result => {
-                    self.note_party(&stored);
+                    self.note_party(stored);
                     let response = extension::response::<Push>(result);
-                    actions.push(Encoded::of(&Action::Respond { id: stored.message.id(), response }));
+                    actions.push(Action::Respond { id: stored.message.id(), response });
                 }
             }
         }
-        Ok(actions)
+        Ok(Cbor(actions))
     }
 
     /// Answers a request that a hub brings. Only one of this node's own hubs is believed about the sender's party.

@@ -1,7 +1,7 @@
 //! Searches through hubs: a hub's searches for its clients, and a client's use of what its hubs found.
 
 use knackmesh_protocol::{
-    hub::request::{Denial, Found, Response, Search},
+    hub::request::{Denial, Response, Search},
     key::PublicKey,
     limits::LEADS_MAX,
     peer::{Command, CommandId, Coverage, Index, Input, Specification},
@@ -13,10 +13,8 @@ use super::server::Requester;
 use crate::{
     api::{
         Error,
-        hub::{
-            exchange::Encoded,
-            search::{HubAnswers, HubOutcome, HubSearch, Subject},
-        },
+        carried::Cbor,
+        hub::search::{HubAnswers, HubOutcome, HubSearch, Subject},
         privacy::FindSimilar,
     },
     clock::now,
@@ -47,12 +45,12 @@ impl Node {
         }
     }
 
-    pub(in crate::node) fn prepare_hub_search(&self, subject: &Subject) -> Result<Encoded, Error> {
+    pub(in crate::node) fn prepare_hub_search(&self, subject: &Subject) -> Result<Cbor<Search>, Error> {
         let Specification { query, top, deadline_ms, .. } = match subject {
             Subject::Query(order) => self.specification(order)?.0,
             Subject::SavedJob(number) => self.job_specification(*number)?,
         };
-        Ok(Encoded::of(&Search::new(query, top, deadline_ms - deadline_ms / 4)))
+        Ok(Cbor(Search::new(query, top, deadline_ms - deadline_ms / 4)))
     }
 
     /// Leads alone: no holder is asked, and the last query stays as it is.
@@ -67,7 +65,7 @@ impl Node {
             && !self.peer.peers().is_empty()
             && own.matched <= leads.len();
         let mut is_cut = false;
-        for found in hubs.found.iter().filter_map(|(_, found)| found.decode::<Found>().ok()) {
+        for (_, Cbor(found)) in &hubs.found {
             is_cut |= found.matched as usize > found.summaries.len();
             leads.extend(found.summaries.iter().filter_map(|envelope| Signed::decode(&envelope.0).ok()));
         }
@@ -86,7 +84,7 @@ impl Node {
     ) {
         let whole = specification.deadline_ms;
         specification.deadline_ms = whole.saturating_sub(answers.waited_ms).max(whole.div_ceil(4));
-        let found = answers.found.iter().filter_map(|(hub, found)| Some((hub.clone(), found.decode().ok()?)));
+        let found = answers.found.iter().map(|(hub, Cbor(found))| (hub.clone(), found.clone()));
         self.peer.offer_found(CommandId(self.next_command), found.collect());
         let known = match &wait {
             Wait::Matches { number, .. } => self.known_leads(*number).ok(),

@@ -13,13 +13,13 @@ use knackmesh_protocol::{
     peer::{Change, ClockDifference, Command, Input, Publication},
     summary::{Content, Opening},
     time::Timestamp,
-    wire,
 };
 use tokio::sync::oneshot;
 
 use crate::{
     api::{
         ClaimsOrder, ClockRow, Error, Exit, ProofsOrder,
+        carried::Cbor,
         hub::{
             membership::{self, Membership},
             series::{
@@ -342,7 +342,7 @@ impl Node {
         Ok((self.current_series(&state).is_none() && !is_restored).then_some(series.ceiling))
     }
 
-    pub(in crate::node) fn series_deposit(&self, params: GetDeposit) -> Result<Option<String>, Error> {
+    pub(in crate::node) fn series_deposit(&self, params: GetDeposit) -> Result<Option<Cbor<Action>>, Error> {
         let state = self.series_state()?;
         let Some(series) = self.current_series(&state) else { return Ok(None) };
         if self.own.memberships()?.iter().any(|one| one.hub.node == params.hub && one.observed.hold.is_some())
@@ -358,7 +358,7 @@ impl Node {
             self.own.used_hubs()?.into_iter().map(|one| one.hub).find(|hub| Some(&hub.node) == first_hub);
         let tombstones =
             Tombstones::sign(&self.own.identity.view, series.ceiling, series.signed, state.until);
-        Ok(Some(wire::hex(&wire::encode(&Action::Deposit { leases, tombstones, standby_for }))))
+        Ok(Some(Cbor(Action::Deposit { leases, tombstones, standby_for })))
     }
 
     /// Learns whether a hub has the series, and of a "Hide me" or another copy of this home.

@@ -26,7 +26,6 @@ use knackmesh_protocol::{
     message::Refusal,
     peer::{CommandId, Contact, Group, Input},
     time::Timestamp,
-    wire,
 };
 use tokio::{sync::Semaphore, time::Instant};
 use tracing::{debug, info, warn};
@@ -35,6 +34,7 @@ use super::{audience::gate, forwarding::Outgoing, mails::Mails};
 use crate::{
     api::{
         Error,
+        carried::Cbor,
         hub::operation::{AnswerRequest, HubStatus},
         method::not_understood,
     },
@@ -101,9 +101,9 @@ pub(super) struct Decision<T> {
 /// Who waits for a response.
 pub(in crate::node) enum Requester {
     Peer(network::ReplyTo),
-    Http(Sender<String>),
+    Http(Sender<Cbor<Response>>),
     /// A workspace of this hub, or a command in its home.
-    Workspace(Sender<String>),
+    Workspace(Sender<Cbor<Response>>),
 }
 
 impl Server {
@@ -412,24 +412,24 @@ impl Node {
     pub(in crate::node) async fn answer_hub_over_http(
         &mut self,
         params: AnswerRequest,
-        sender: Sender<String>,
+        sender: Sender<Cbor<Response>>,
     ) -> Result<(), NodeError> {
-        self.answer_hub_call(&params.request_hex, contact_at(params.from), sender, Requester::Http).await
+        self.answer_hub_call(&params.request.0, contact_at(params.from), sender, Requester::Http).await
     }
 
     pub(super) async fn answer_hub_call(
         &mut self,
-        request_hex: &str,
+        bytes: &[u8],
         from: Option<Contact>,
-        sender: Sender<String>,
-        requester: fn(Sender<String>) -> Requester,
+        sender: Sender<Cbor<Response>>,
+        requester: fn(Sender<Cbor<Response>>) -> Requester,
     ) -> Result<(), NodeError> {
         let request = self.require_running_hub().and_then(|()| {
-            let bytes = wire::unhex(request_hex).filter(|bytes| bytes.len() <= MESSAGE_BYTES_MAX);
+            let bytes = Some(bytes).filter(|bytes| bytes.len() <= MESSAGE_BYTES_MAX);
             bytes.zip(from).ok_or_else(|| not_understood("no request to a hub"))
         });
         match request {
-            Ok((bytes, from)) => self.answer_hub(&from, &bytes, requester(sender)).await,
+            Ok((bytes, from)) => self.answer_hub(&from, bytes, requester(sender)).await,
             // A client that hung up does not want the answer.
             Err(error) => _ = sender.send(Err(error)),
         }
@@ -450,7 +450,7 @@ impl Node {
                 self.respond_to_peer(to, extension::response::<Request>(Ok(response))).await
             }
             Requester::Http(sender) | Requester::Workspace(sender) => {
-                sender.send(Ok(wire::hex(&wire::encode(&response))));
+                sender.send(Ok(Cbor(response)));
             }
         }
     }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use knackmesh_protocol::{
-    hub::request::{Action, Denial, Request},
+    hub::request::{Action, Denial, Request, Response},
     id::{Id, NodeId},
     key::PublicKey,
     limits::MAILBOX_ERASURE_BYTES_MAX,
@@ -18,6 +18,7 @@ use super::server::Requester;
 use crate::{
     api::{
         Error,
+        carried::Cbor,
         workspace::{AnswerHosted, Arrivals},
     },
     clock::now,
@@ -186,10 +187,10 @@ impl Node {
     pub(in crate::node) async fn answer_hosted(
         &mut self,
         params: AnswerHosted,
-        sender: Sender<String>,
+        sender: Sender<Cbor<Response>>,
     ) -> Result<(), NodeError> {
         self.doorbell.recipients.get_or_insert_default();
         let from = Contact { node: params.node, group: Group::UNGROUPED };
-        self.answer_hub_call(&params.request_hex, Some(from), sender, Requester::Workspace).await
+        self.answer_hub_call(&params.request.0, Some(from), sender, Requester::Workspace).await
     }
 }

@@ -5,8 +5,7 @@ use std::{collections::BTreeSet, sync::Arc};
 use knackmesh_protocol::{
     hub::{
         directory::Directory,
-        federation::Update,
-        following::{self, Excerpt, Federation, ListedHub},
+        following::{self, Excerpt, ListedHub},
     },
     id::{Id, NodeId},
     key::{Did, PublicKey},
@@ -20,6 +19,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     api::{
         Error,
+        carried::Cbor,
         hub::directory::{Choice, Missing, TakeExcerpts, TakeLists},
         party::precedence::{Merged, Role, Source},
     },
@@ -239,8 +239,8 @@ impl OpenHome {
 
     pub(crate) fn take_followed_lists(&self, taken: TakeLists) -> Result<Missing, Error> {
         let TakeLists { hub, federation, update } = taken;
-        let federation = federation.map(|one| one.decode::<Signed<Federation>>()).transpose()?;
-        let update = update.map(|one| one.decode::<Update>()).transpose()?.unwrap_or_default();
+        let federation = federation.map(|Cbor(federation)| federation);
+        let update = update.map(|Cbor(update)| update).unwrap_or_default();
         let state = self.change_following(&hub, |state| {
             if let Some(new) = federation.as_ref().map(Signed::body)
                 && Some(new.hub) == hub.key()
@@ -310,8 +310,7 @@ impl OpenHome {
                 state.held.retain(|one| !is_further(one.key));
             }
             state.prefixes.extend(prefixes);
-            for encoded in &excerpts {
-                let mut new = encoded.decode::<Excerpt>()?;
+            for Cbor(mut new) in excerpts.iter().cloned() {
                 let key = new.directory.hub;
                 if is_further(key) && new.directory.is_legal() {
                     if let Some(earlier) = self.stored_lists(&hub, key)?.filter(|_| state.held(key).is_some())

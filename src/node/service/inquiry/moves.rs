@@ -13,10 +13,7 @@ use knackmesh_protocol::{
 };
 
 use crate::{
-    api::{
-        Error,
-        hub::{exchange::Encoded, moves::UnconfirmedMove},
-    },
+    api::{Error, hub::moves::UnconfirmedMove},
     clock::now,
     service::OpenHome,
     store::{
@@ -119,8 +116,8 @@ impl OpenHome {
         Ok(Vec::from_iter(BTreeSet::from_iter(routes.iter().map(|route| route.view))))
     }
 
-    pub(crate) fn follow_summaries(&mut self, found: &Encoded) -> Result<(), Error> {
-        for envelope in found.decode::<Found>()?.summaries.iter().take(HUB_SUMMARIES_MAX) {
+    pub(crate) fn follow_summaries(&mut self, found: &Found) -> Result<(), Error> {
+        for envelope in found.summaries.iter().take(HUB_SUMMARIES_MAX) {
             let Ok(summary) = Signed::<Summary>::decode(&envelope.0) else { continue };
             for route in self.store.inquiries.routes_to_view(&summary.body().view())? {
                 if let Some((number, thread)) = self.store.inquiries.of_inquiry(route.inquiry)? {

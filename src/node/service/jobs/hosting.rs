@@ -12,13 +12,13 @@ use knackmesh_protocol::{
     posting::Details,
     signed::Signed,
     summary::Tombstone,
-    wire,
 };
 
 use super::postings::{Own, OwnNotice, SETTING};
 use crate::{
     api::{
         Code, Error, Exit,
+        carried::Cbor,
         hub::site::{JOBS_PATH, job_code},
         jobs::{
             hosting::{
@@ -130,20 +130,24 @@ impl OpenHome {
         &self,
         postings: &[PublicKey],
         owner: PublicKey,
-    ) -> Result<Vec<String>, Error> {
+    ) -> Result<Vec<Cbor<Hosting>>, Error> {
         let mut signed = Vec::new();
         for own in self.own_notices()?.notices.iter().filter(|own| postings.contains(&own.key())) {
             let text = own.details().text.map(|digest| self.stored_advert(digest)).transpose()?.flatten();
             let keys = (&self.identity.root, &self.notice_key(own.number));
             let hosting = Hosting::sign(&own.notice, text.unwrap_or_default(), keys, owner, own.board)
                 .map_err(|e| Error::new(Exit::Failed, e.to_string(), "post it again"))?;
-            signed.push(wire::hex(&wire::encode(&hosting)));
+            signed.push(Cbor(hosting));
         }
         Ok(signed)
     }
 
     /// A posting that has only moved to another hub gets no tombstone, nor does one that this home never knew.
-    pub(crate) fn sign_unhosting(&self, hub: &NodeId, hosted: Version) -> Result<Option<String>, Error> {
+    pub(crate) fn sign_unhosting(
+        &self,
+        hub: &NodeId,
+        hosted: Version,
+    ) -> Result<Option<Cbor<Action>>, Error> {
         let (own, at, posting) = (self.own_notices()?, now(), hosted.posting);
         let time = self.trusted_time()?;
         let open = own.notices.iter().find(|own| own.key() == posting && own.is_open(time.get()));
@@ -160,7 +164,7 @@ impl OpenHome {
                 keys.find(|key| key.public() == posting).map(|key| Signed::sign(tombstone, &key))
             }
         };
-        Ok(Some(wire::hex(&wire::encode(&Action::Unhost { posting, tombstone }))))
+        Ok(Some(Cbor(Action::Unhost { posting, tombstone })))
     }
 
     pub(crate) fn note_hosting(&self, NoteHosting { receipts, withdrawn }: NoteHosting) -> Result<(), Error> {

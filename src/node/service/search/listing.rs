@@ -19,7 +19,7 @@ use super::{
 use crate::{
     api::{
         Error,
-        hub::exchange::Encoded,
+        carried::Bytes,
         jobs::Advert,
         search::{
             candidate::{Candidate, SearchReport},
@@ -140,12 +140,12 @@ impl OpenHome {
             let is_erased =
                 has_presented(one) && explained.iter().all(|candidate| candidate.rank != one.rank);
             let view = one.result.summary.body().view().to_string();
-            (!is_erased).then(|| (group, Entry { view, is_further, content: Encoded::of_cbor(bytes) }))
+            (!is_erased).then(|| (group, Entry { view, is_further, content: Bytes(bytes.clone()) }))
         };
         let mut entries: Vec<_> = all.iter().zip(&encoded).zip(groups).filter_map(entry).collect();
         entries.sort_by_key(|(group, _)| *group);
         let entries = entries.into_iter().map(|(_, entry)| entry).collect();
-        Listing { report, entries, ranked: count, scoring: Some(Encoded::of(&scoring)) }
+        Listing { report, entries, ranked: count, scoring: Some(Bytes(wire::encode(&scoring))) }
     }
 
     /// The `Placement::group` of each result.

@@ -13,7 +13,7 @@ use knackmesh_protocol::{
 use tracing::debug;
 
 use crate::{
-    api::{Error, hub::requests::Bytes},
+    api::{Error, carried::Bytes},
     clock::now,
     service::OpenHome,
     store::StoreError,
@@ -106,7 +106,7 @@ impl OpenHome {
 
     /// Anybody with the id can leave a request for the invitees, but only the contract has that id.
     pub(crate) fn take_awaited(&mut self, contract: Id, requests: &[Bytes]) -> Result<bool, Error> {
-        let parts = requests.iter().flat_map(|bytes| match Request::decode(&bytes.to_vec()) {
+        let parts = requests.iter().flat_map(|bytes| match Request::decode(&bytes.0) {
             Ok(Request::Team(exchange)) => exchange.parts,
             _ => Vec::new(),
         });

@@ -22,7 +22,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     api::{
         Error, Exit,
-        hub::requests::Bytes,
+        carried::Bytes,
         lifetimes::{Ending, Kind},
         staff_map::{Countable, CountableCertificate, Participation, Selection},
     },
@@ -166,7 +166,7 @@ impl OpenHome {
             if one.own.is_active() && !is_barred && self.follow_wallet(one).await? {
                 one.note_change();
             }
-            requests.push((one.own.clone(), Bytes::of(&extension::request(&one.sent))));
+            requests.push((one.own.clone(), Bytes(extension::request(&one.sent))));
         }
         self.save_joined_maps(all).map(|()| requests)
     }

@@ -18,7 +18,6 @@ use super::staff_counts::SkillList;
 use crate::{
     api::{
         Error,
-        hub::exchange::Encoded,
         staff_map::{StaffChange, StaffCounts},
     },
     clock::now,
@@ -155,13 +154,13 @@ impl OpenHome {
     }
 
     /// Those whose answers are oldest come first.
-    pub(crate) fn due_tickets(&self) -> Result<Vec<(Id, Encoded)>, Error> {
+    pub(crate) fn due_tickets(&self) -> Result<Vec<(Id, StatusTicket)>, Error> {
         let (tickets, known) = (self.held_tickets()?, self.store.get(TICKETS)?.unwrap_or_default());
         let age_ms = (tickets.len() as u64 * 1000).min(ANSWER_AGE_MAX_MS);
         let asked = |id: &Id| known.get(id).map_or(Timestamp::EPOCH, |(at, _)| *at);
         let mut due = Vec::from_iter(tickets.iter().filter(|(id, _)| now().since_ms(asked(id)) >= age_ms));
         due.sort_by_key(|(id, _)| asked(id));
-        Ok(due.into_iter().take(STAFF_TICKETS_AT_ONCE_MAX).map(|(id, one)| (*id, Encoded::of(one))).collect())
+        Ok(due.into_iter().take(STAFF_TICKETS_AT_ONCE_MAX).map(|(id, one)| (*id, one.clone())).collect())
     }
 
     pub(crate) fn note_tickets(&self, answers: &[(Id, Option<bool>)]) -> Result<(), Error> {
