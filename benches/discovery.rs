@@ -37,7 +37,7 @@ async fn main() {
         let watchers: Vec<_> = others.map(|(_, other)| other.summaries.clone()).collect();
         let since = Instant::now();
         client(node)
-            .call(&PublishSummary {
+            .call(PublishSummary {
                 lease_ms: 3_600_000,
                 present: Some(Present::Anyone),
                 proofs: Default::default(),
@@ -72,7 +72,7 @@ async fn start(dir: std::path::PathBuf, bootstrap: Vec<String>) -> Running {
     let node = node.start(&Config { listen, bootstrap, ..Config::default() }).await.expect("a network");
     let claim = vec![("rust".to_owned(), Level::MAX)];
     client(&node)
-        .call(&ChangeProfile(ProfileOrder { terms: None, claim, drop: Vec::new() }))
+        .call(ChangeProfile(ProfileOrder { terms: None, claim, drop: Vec::new() }))
         .await
         .expect("a profile");
     node

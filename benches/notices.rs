@@ -76,10 +76,10 @@ fn contents() -> Vec<Announced> {
 /// How long after a request to one node all list `count` notices.
 async fn spread(from: &Running, request: impl Method, nodes: &[Running], count: usize) -> Duration {
     let since = Instant::now();
-    client(from).call(&request).await.expect("the node obeys");
+    client(from).call(request).await.expect("the node obeys");
     for node in nodes {
         let client = client(node);
-        while !matches!(client.call(&ListPostings { skip: 0, most: 10 }).await, Ok(rows) if rows.len() == count)
+        while !matches!(client.call(ListPostings { skip: 0, most: 10 }).await, Ok(rows) if rows.len() == count)
         {
             assert!(since.elapsed() < PATIENCE, "a node never learnt of it");
             tokio::time::sleep(Duration::from_millis(2)).await;

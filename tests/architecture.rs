@@ -298,7 +298,6 @@ fn bypasses(sources: &[Source]) -> Vec<String> {
             );
             named.extend(types.iter().copied().filter(has));
         }
-        named.extend(Some("mismatch").filter(|name| !is_in("client") && has(name)));
         broken.extend(named.into_iter().map(|name| format!("{}: names `{name}`", source.file)));
     }
     broken
@@ -509,8 +508,7 @@ fn a_way_around_the_client_is_caught() {
     caught(check("cli/peers.rs", "use crate::api::method::Erased;"), "`Erased`");
     caught(check("http/page/inbox.rs", "use crate::store::Askers;"), "`store`");
     caught(check("service/team.rs", "use crate::network;"), "`network`");
-    caught(check("demo.rs", "fn f() { mismatch() }"), "`mismatch`");
-    none(check("client/wallet.rs", "use crate::api::method::Erased; fn f() { mismatch() }"));
+    none(check("client/wallet.rs", "use crate::api::method::Erased;"));
 }
 
 #[test]

@@ -70,7 +70,7 @@ impl Admin<'_> {
     /// # Errors
     /// When the disk refuses, or the home is a hosted workspace.
     pub async fn confirm_clock(&self) -> Result<knackmesh_protocol::time::Timestamp, Error> {
-        self.client.call(&crate::api::admin::ConfirmClock {}).await
+        self.client.call(crate::api::admin::ConfirmClock {}).await
     }
 
     /// The state of the home and its node.
@@ -78,7 +78,7 @@ impl Admin<'_> {
     /// # Errors
     /// When the home cannot be opened, or its node does not answer.
     pub async fn status(&self) -> Result<StatusReport, Error> {
-        self.client.call(&GetStatus {}).await
+        self.client.call(GetStatus {}).await
     }
 
     /// The health of the home and its network connections.
@@ -86,7 +86,7 @@ impl Admin<'_> {
     /// # Errors
     /// As [`Admin::status`].
     pub async fn condition(&self) -> Result<ConditionReport, Error> {
-        self.client.call(&GetCondition {}).await
+        self.client.call(GetCondition {}).await
     }
 
     /// The metrics of the node, as OpenMetrics text.
@@ -94,7 +94,7 @@ impl Admin<'_> {
     /// # Errors
     /// As [`Admin::status`].
     pub async fn metrics(&self) -> Result<String, Error> {
-        self.client.call(&GetMetrics {}).await
+        self.client.call(GetMetrics {}).await
     }
 
     /// Checks the home, the store, the disk, the clock, the running node and its hub, and says what to do about each fault.
@@ -113,7 +113,7 @@ impl Admin<'_> {
             Box::pin(self.client.hub().diagnose_membership(&mut checks)).await?;
         }
         // A store that does not answer has its own row.
-        if let Ok(time) = self.client.call(&GetTrustedTime {}).await {
+        if let Ok(time) = self.client.call(GetTrustedTime {}).await {
             diagnosis::note_clock_jump(&mut checks, time);
         }
         let healthy = checks.iter().all(|check| check.state != State::Wrong);
@@ -145,7 +145,7 @@ impl Admin<'_> {
     /// When the node does not answer or end.
     pub async fn stop(&self) -> Result<bool, Error> {
         let home = self.client.home()?;
-        match self.node()?.call(&Stop).await {
+        match self.node()?.call(Stop).await {
             Ok(()) => {}
             Err(error) if error.code == Code::NODE_STOPPED => return Ok(false),
             // Its process may end before the answer is written.
@@ -166,7 +166,7 @@ impl Admin<'_> {
     /// Asks the node to stop, and does not wait for it: for a caller that ends with the node.
     #[doc(hidden)]
     pub async fn request_stop(&self) -> Result<(), Error> {
-        self.node()?.call(&Stop).await
+        self.node()?.call(Stop).await
     }
 
     /// Imports German skill names from ESCO's pack, or from its file of skills. Returns what was skipped or assumed.

@@ -42,7 +42,7 @@ use crate::{
     duties::{Pass, Place, Visit},
     files::picture,
     hub::{gateway::Gateway, transport::unexpected},
-    mismatch,
+    inconsistent,
     partial::Partial,
     service::issuer::collections::find_code,
 };
@@ -103,11 +103,11 @@ pub(crate) fn unreadable_picture(error: picture::PictureError) -> Error {
 impl Associations<'_> {
     /// Each with its hub, and whether the owner hears from anybody. Nobody is asked.
     pub async fn list(&self) -> Result<(Vec<(NodeId, Association)>, bool), Error> {
-        self.client.call(&ListAssociations {}).await
+        self.client.call(ListAssociations {}).await
     }
 
     async fn change(&self, hub: &NodeId, change: AssociationChange) -> Result<(), Error> {
-        self.client.call(&ChangeAssociation { hub: hub.clone(), change }).await
+        self.client.call(ChangeAssociation { hub: hub.clone(), change }).await
     }
 
     pub async fn follow(&self, hub: &NodeId, follows: bool) -> Result<(), Error> {
@@ -118,7 +118,7 @@ impl Associations<'_> {
 
     /// Whether senders that the directory does not list are in the main list, and cause e-mails.
     pub async fn hear_anybody(&self, anybody: bool) -> Result<(), Error> {
-        self.client.call(&HearAnybody { anybody: Some(anybody) }).await?;
+        self.client.call(HearAnybody { anybody: Some(anybody) }).await?;
         self.refresh().await;
         Ok(())
     }
@@ -193,7 +193,7 @@ impl Associations<'_> {
 
     /// Drops what the home has of hubs that it has left.
     pub(crate) async fn forget_left(&self) -> Result<(), Error> {
-        self.client.call(&HearAnybody { anybody: None }).await
+        self.client.call(HearAnybody { anybody: None }).await
     }
 
     pub(crate) async fn decisions_at(&self, hub: &HubAddress, key: &SecretKey) -> Result<Decisions, Error> {
@@ -246,7 +246,7 @@ impl Associations<'_> {
             |id: &Id| !answer.open.contains(id) && answer.decisions.iter().all(|one| one.case != Some(*id));
         let lost: Vec<&Bytes> =
             known.reports.iter().filter(|(id, _)| is_lost(id)).map(|(_, one)| one).collect();
-        self.client.call(&TakeDirectories { hub: hub.node.clone(), answer }).await?;
+        self.client.call(TakeDirectories { hub: hub.node.clone(), answer }).await?;
         if is_reinstated && own.is_member {
             hubs.with_node(hubs.become_member(hub.clone(), String::new(), UseHub::new(""))).await?;
         }
@@ -301,8 +301,13 @@ impl Associations<'_> {
     async fn first(&self) -> Result<(Gateway, Association), Error> {
         let own = self.client.hub().gateways().await?.into_iter().next();
         let own = own.ok_or_else(|| no_association("this home uses no hub, so nobody could look at it"))?;
-        let known =
-            self.list().await?.0.into_iter().find(|(hub, _)| *hub == own.hub.node).ok_or_else(mismatch)?;
+        let known = self
+            .list()
+            .await?
+            .0
+            .into_iter()
+            .find(|(hub, _)| *hub == own.hub.node)
+            .ok_or_else(inconsistent)?;
         Ok((own, known.1))
     }
 
@@ -328,7 +333,7 @@ impl Associations<'_> {
         let invalid = |message: &str| {
             Error::new(Exit::Usage, message, "nothing was sent").with_code(Code::REPORT_INVALID)
         };
-        let item = self.client.call(&GetReported { about }).await?;
+        let item = self.client.call(GetReported { about }).await?;
         let item = item.ok_or_else(|| invalid("this home holds no such posting, request or profile"))?;
         let report = Report::new(ground, note.trim().to_owned(), item.0);
         if !report.is_legal() {
@@ -414,7 +419,7 @@ impl Associations<'_> {
             Vec::new(),
             Body::Request(wire::encode(&check)),
         );
-        let submission = Submission::Licence(sealed.map_err(|_| mismatch())?);
+        let submission = Submission::Licence(sealed.map_err(|_| inconsistent())?);
         let id = submission.id();
         self.submit(&own, submission).await?;
         for earlier in known.checks.iter().filter(|earlier| earlier.licence == licence) {

@@ -129,23 +129,23 @@ impl Console<'_> {
     }
 
     pub async fn desk(&self) -> Result<Desk, Error> {
-        self.client.call(&GetDesk {}).await
+        self.client.call(GetDesk {}).await
     }
 
     pub async fn case(&self, number: u64) -> Result<CaseFile, Error> {
-        Ok(self.client.call(&GetCase { number }).await?.ok_or(Objection::Unknown)?)
+        Ok(self.client.call(GetCase { number }).await?.ok_or(Objection::Unknown)?)
     }
 
     /// The latest first.
     pub async fn log(&self, before: Option<u64>, most: usize) -> Result<Vec<Entry>, Error> {
-        self.client.call(&GetLog { before, most }).await
+        self.client.call(GetLog { before, most }).await
     }
 
     /// All that the hub hosts or passes on. Those that wait for approval come first, then the newest.
     pub async fn postings(&self) -> Result<Vec<PassedPosting>, Error> {
         let (mut all, mut after) = (Vec::new(), None);
         loop {
-            let (page, next) = self.client.call(&ListPassedPostings { after }).await?;
+            let (page, next) = self.client.call(ListPassedPostings { after }).await?;
             all.extend(page);
             after = next;
             if after.is_none() {
@@ -159,7 +159,7 @@ impl Console<'_> {
 
     /// With its advert.
     pub async fn posting(&self, key: PublicKey) -> Result<(PassedPosting, String), Error> {
-        Ok(self.client.call(&GetPassedPosting { key }).await?.ok_or(Objection::Unknown)?)
+        Ok(self.client.call(GetPassedPosting { key }).await?.ok_or(Objection::Unknown)?)
     }
 
     /// An organisation by its DID, by a key that acts for it, or by a name that only it has.
@@ -193,7 +193,7 @@ impl Console<'_> {
 
     /// A member by her label, pseudonym, address or the reference in an e-mail, and what the log calls her.
     pub async fn member(&self, query: &str) -> Result<(MemberRecord, String), Error> {
-        let mut found = self.client.call(&FindMembers { query: query.to_owned() }).await?;
+        let mut found = self.client.call(FindMembers { query: query.to_owned() }).await?;
         let member = found.pop().ok_or(Objection::Unknown)?;
         if !found.is_empty() {
             let views = Vec::from_iter(found.iter().chain([&member]).map(|one| one.view.to_string()));
@@ -337,7 +337,7 @@ impl Console<'_> {
         let (by, reason) = (self.by.to_owned(), crate::api::inquiry::details::normalised(reason.trim()));
         let mut ruled = self
             .client
-            .call(&Rule {
+            .call(Rule {
                 ruling: Ruling { measure: measure.clone(), by, reason, subject: subject.to_owned(), case },
             })
             .await?;
@@ -459,7 +459,7 @@ impl Console<'_> {
         let link =
             self.client.hub().invite_by_link(uses, valid_for, for_employers || named.is_some()).await?;
         if let Some(named) = named {
-            self.client.call(&NameInvitation { code: link.invitation.code.clone(), named }).await?;
+            self.client.call(NameInvitation { code: link.invitation.code.clone(), named }).await?;
         }
         Ok(link)
     }
@@ -473,12 +473,12 @@ impl Console<'_> {
 
     /// The organisation that a code confirms.
     pub async fn invited_name(&self, code: &str) -> Result<Option<Named>, Error> {
-        self.client.call(&GetInvitedName { code: code.to_owned() }).await
+        self.client.call(GetInvitedName { code: code.to_owned() }).await
     }
 
     /// Fails if a code was sent to another address than this one.
     pub async fn check_invited(&self, code: &str, address: &str) -> Result<(), Error> {
-        match self.client.call(&GetInvitedAddress { code: code.to_owned() }).await? {
+        match self.client.call(GetInvitedAddress { code: code.to_owned() }).await? {
             Some(invited) if !invited.trim().eq_ignore_ascii_case(address.trim()) => {
                 Err(knackmesh_protocol::hub::request::Denial::Unproven.into())
             }
@@ -502,7 +502,7 @@ impl Console<'_> {
         let InvitationLink { link, invitation, .. } =
             self.create_invitation((1, INVITATION_TIME, true), Some(named)).await?;
         if !case.email.is_empty() {
-            self.client.call(&AddressInvitation { code: invitation.code, address: case.email }).await?;
+            self.client.call(AddressInvitation { code: invitation.code, address: case.email }).await?;
         }
         self.rule(Measure::Close(Outcome::Confirmed, None), reason, "", Some(number), Some(link)).await
     }
@@ -516,14 +516,11 @@ impl Console<'_> {
     /// Opens a visitor's case. Returns the secret by which she reads the outcome.
     pub async fn visit(&self, from: IpAddr, visit: Visit, email: &str) -> Result<Id, Error> {
         let token = Id(random()?);
-        self.client
-            .call(&OpenVisitorCase { from, token, visit, email: email.to_owned() })
-            .await
-            .map(|_| token)
+        self.client.call(OpenVisitorCase { from, token, visit, email: email.to_owned() }).await.map(|_| token)
     }
 
     pub async fn visit_outcome(&self, token: Id) -> Result<Option<CaseRow>, Error> {
-        self.client.call(&GetVisitorCase { token }).await
+        self.client.call(GetVisitorCase { token }).await
     }
 
     /// Keeps the directory current: the trust list, and organisations' websites.
@@ -531,7 +528,7 @@ impl Console<'_> {
         if !HubSettings::path(self.client.home()?).exists() {
             return Ok(());
         }
-        let (websites, _) = self.client.call(&TendDirectory {}).await?;
+        let (websites, _) = self.client.call(TendDirectory {}).await?;
         for (did, website) in websites.into_iter().take(WEBSITES_AT_ONCE) {
             let check = self
                 .client
@@ -547,9 +544,9 @@ impl Console<'_> {
                 }
                 check => check.and_then(|check| check.verified().map(str::to_owned)),
             };
-            self.client.call(&NoteDomain { did, domain }).await?;
+            self.client.call(NoteDomain { did, domain }).await?;
         }
-        let due = self.client.call(&GetDirectoryDue {}).await?;
+        let due = self.client.call(GetDirectoryDue {}).await?;
         pass.again_at(due);
         Ok(())
     }

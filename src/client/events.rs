@@ -27,6 +27,6 @@ impl Client {
                 }
             };
         }
-        self.call(&PollEvents { after, audience, most }).await
+        self.call(PollEvents { after, audience, most }).await
     }
 }

@@ -86,7 +86,7 @@ impl Hiring<'_> {
     /// # Errors
     /// When the job is invalid, or the home has too many.
     pub async fn save(&self, draft: JobDraft) -> Result<SavedJob, Error> {
-        let job = self.client.call(&SaveJob { number: None, draft }).await?;
+        let job = self.client.call(SaveJob { number: None, draft }).await?;
         self.sign("job-saved", job.number, vec![Topic::Job(job.number)]).await;
         let searched = self.search(job.number).await;
         Ok(searched
@@ -118,7 +118,7 @@ impl Hiring<'_> {
     }
 
     async fn store(&self, number: u64, draft: JobDraft) -> Result<SavedJob, Error> {
-        let job = self.client.call(&SaveJob { number: Some(number), draft }).await?;
+        let job = self.client.call(SaveJob { number: Some(number), draft }).await?;
         self.sign("job-edited", number, vec![Topic::Job(number)]).await;
         Ok(job)
     }
@@ -133,7 +133,7 @@ impl Hiring<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn list(&self) -> Result<Vec<SavedJob>, Error> {
-        self.client.call(&ListJobs {}).await
+        self.client.call(ListJobs {}).await
     }
 
     /// One saved job.
@@ -141,7 +141,7 @@ impl Hiring<'_> {
     /// # Errors
     /// When there is no such job.
     pub async fn job(&self, number: u64) -> Result<SavedJob, Error> {
-        Ok(self.client.call(&GetJob { number }).await?.0)
+        Ok(self.client.call(GetJob { number }).await?.0)
     }
 
     /// What a saved job looks for, to be edited.
@@ -149,7 +149,7 @@ impl Hiring<'_> {
     /// # Errors
     /// When there is no such job.
     pub async fn draft(&self, number: u64) -> Result<JobDraft, Error> {
-        Ok(self.client.call(&GetJob { number }).await?.1)
+        Ok(self.client.call(GetJob { number }).await?.1)
     }
 
     /// Updates a job's matches from the index and the network. No holder is asked for a presentation, and the last query stays.
@@ -163,11 +163,11 @@ impl Hiring<'_> {
 
     /// Ranks the matches again if the status lists of their proofs were due.
     async fn update_matches(&self, search: SearchJob) -> Result<SavedJob, Error> {
-        let job = self.client.call(&search).await?;
-        match self.client.call(&RefreshProofs { job: Some(search.number) }).await? {
+        let job = self.client.call(search.clone()).await?;
+        match self.client.call(RefreshProofs { job: Some(search.number) }).await? {
             true => {
                 self.client
-                    .call(&SearchJob { number: search.number, is_local: true, hubs: None, only_news: None })
+                    .call(SearchJob { number: search.number, is_local: true, hubs: None, only_news: None })
                     .await
             }
             false => Ok(job),
@@ -176,11 +176,11 @@ impl Hiring<'_> {
 
     /// Fetches the status of what candidates presented, so that it stays verified.
     pub(crate) async fn refresh_presented(self, pass: &mut crate::duties::Pass<'_>) -> Result<(), Error> {
-        if !self.client.call(&HasPresentations {}).await? {
+        if !self.client.call(HasPresentations {}).await? {
             return Ok(());
         }
         pass.again();
-        self.client.call(&RefreshProofs { job: None }).await.map(drop)
+        self.client.call(RefreshProofs { job: None }).await.map(drop)
     }
 
     /// One page of a job's candidates, as of its last search.
@@ -191,7 +191,7 @@ impl Hiring<'_> {
         if selection.people.is_empty() && matches!(selection.stage, Stage::Interested | Stage::Shortlist) {
             self.read_new_cvs(number, selection.stage).await?;
         }
-        let mut page = self.client.call(&ListCandidates { number, selection: selection.clone() }).await?;
+        let mut page = self.client.call(ListCandidates { number, selection: selection.clone() }).await?;
         let profiles = page.candidates.iter_mut().filter_map(|candidate| candidate.profile.as_mut());
         for profile in profiles.filter(|profile| profile.score_lines.is_empty()) {
             profile.score_lines = crate::compat::score_lines(&profile.explanation);
@@ -204,7 +204,7 @@ impl Hiring<'_> {
     /// # Errors
     /// When there is no such job.
     pub async fn mark_seen(&self, number: u64) -> Result<(), Error> {
-        self.client.call(&MarkSeen { number }).await
+        self.client.call(MarkSeen { number }).await
     }
 
     /// Sends a request about the job to matches, in the name of the home's organisation: to all of them or to none.
@@ -227,10 +227,10 @@ impl Hiring<'_> {
         let retention_days = if is_of_job { advert.retention_days() } else { retention_days };
         let invite =
             InviteOrder { people, text, reply_by_ms, retention_days, ..InviteOrder::new(advert.title, "") };
-        let sent = self.client.call(&ContactMatches { number, invite, details }).await?;
+        let sent = self.client.call(ContactMatches { number, invite, details }).await?;
         if is_of_job {
             let days = advert.keep_days.unwrap_or(crate::jobs::PostingOptions::KEEP_DAYS);
-            self.client.call(&SetKeepDays { numbers: sent.clone(), days }).await?;
+            self.client.call(SetKeepDays { numbers: sent.clone(), days }).await?;
         }
         self.sign("contacted", number, Vec::new()).await;
         let mut rows = self.client.inquiry().list(true).await?;
@@ -246,7 +246,7 @@ impl Hiring<'_> {
     /// When somebody is no candidate of the job, or its position is filled.
     pub async fn rate(&self, number: u64, people: Vec<String>, fit: Option<Thumb>) -> Result<(), Error> {
         let topics = people.iter().map(|view| Topic::Verdict { view: view.clone(), job: number }).collect();
-        self.client.call(&RateCandidates { number, people, fit }).await?;
+        self.client.call(RateCandidates { number, people, fit }).await?;
         self.sign("rated", number, topics).await;
         Ok(())
     }
@@ -256,7 +256,7 @@ impl Hiring<'_> {
     /// # Errors
     /// When the person is no candidate of the job, or the note is too long.
     pub async fn set_note(&self, number: u64, view: &str, note: &str) -> Result<(), Error> {
-        self.client.call(&SetNote { number, view: view.to_owned(), note: normalised(note) }).await?;
+        self.client.call(SetNote { number, view: view.to_owned(), note: normalised(note) }).await?;
         self.sign("noted", number, vec![Topic::Note { view: view.to_owned(), job: Some(number) }]).await;
         Ok(())
     }
@@ -266,7 +266,7 @@ impl Hiring<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn exports(&self) -> Result<Vec<ExportRecord>, Error> {
-        self.client.call(&ListExports {}).await
+        self.client.call(ListExports {}).await
     }
 
     /// Records among the exports a file that you save with one candidate's data, such as a CV. `who` is the number of a sent
@@ -275,7 +275,7 @@ impl Hiring<'_> {
     /// # Errors
     /// When there is no such candidate, or too many exports are recorded.
     pub async fn record_copy(&self, who: &str, file: &str) -> Result<(), Error> {
-        self.client.call(&RecordCopy { who: who.to_owned(), file: file.to_owned() }).await
+        self.client.call(RecordCopy { who: who.to_owned(), file: file.to_owned() }).await
     }
 
     /// Records that an export and its copies are deleted. No file is touched.
@@ -283,7 +283,7 @@ impl Hiring<'_> {
     /// # Errors
     /// When there is no such export.
     pub async fn forget_export(&self, number: u64) -> Result<(), Error> {
-        self.client.call(&ForgetExport { number }).await
+        self.client.call(ForgetExport { number }).await
     }
 
     /// Shortlists somebody who said yes, or replaces the note on them. On shortlisting, an empty note keeps an earlier one.
@@ -299,7 +299,7 @@ impl Hiring<'_> {
             topics.extend(is_new.then(|| Topic::Note { view: view.to_owned(), job: Some(number) }));
         }
         self.client
-            .call(&SetShortlisted { number, view: view.to_owned(), note: Some(normalised(note)) })
+            .call(SetShortlisted { number, view: view.to_owned(), note: Some(normalised(note)) })
             .await?;
         self.sign("shortlisted", number, topics).await;
         Ok(())
@@ -310,7 +310,7 @@ impl Hiring<'_> {
     /// # Errors
     /// When the person was not contacted for this job.
     pub async fn remove_from_shortlist(&self, number: u64, view: &str) -> Result<(), Error> {
-        self.client.call(&SetShortlisted { number, view: view.to_owned(), note: None }).await?;
+        self.client.call(SetShortlisted { number, view: view.to_owned(), note: None }).await?;
         self.sign("shortlisted", number, Vec::new()).await;
         Ok(())
     }
@@ -328,7 +328,7 @@ impl Hiring<'_> {
     /// # Errors
     /// As for [`Hiring::post`]; [`Code::BOARD_UNAVAILABLE`](crate::api::Code::BOARD_UNAVAILABLE) and its like.
     pub async fn post_with(&self, number: u64, board: Option<bool>) -> Result<OwnPosting, Error> {
-        let (job, draft) = self.client.call(&GetJob { number }).await?;
+        let (job, draft) = self.client.call(GetJob { number }).await?;
         if job.filled.is_some() {
             return Err(hiring::filled(number));
         }
@@ -346,7 +346,7 @@ impl Hiring<'_> {
         let options =
             PostingOptions { replaces, board, spares_saved_jobs: true, ..PostingOptions::default() };
         let posting = self.client.jobs().post_advert_as(advert, options).await?;
-        self.client.call(&LinkPosting { number, key: posting.key }).await?;
+        self.client.call(LinkPosting { number, key: posting.key }).await?;
         Ok(posting)
     }
 
@@ -388,7 +388,7 @@ impl Hiring<'_> {
         hired: Vec<String>,
     ) -> Result<Vec<u64>, Error> {
         let message = normalised(message.unwrap_or("The position has been filled. Thank you for your time."));
-        let filled = self.client.call(&FillPosition { number, message, hired }).await;
+        let filled = self.client.call(FillPosition { number, message, hired }).await;
         // Also when it was filled before: an interrupted call may have left the posting open.
         if self.job(number).await?.filled.is_some() {
             self.withdraw_posting(number).await?;
@@ -402,27 +402,27 @@ impl Hiring<'_> {
     /// When there is no such job.
     pub async fn delete(&self, number: u64) -> Result<(), Error> {
         self.withdraw_posting(number).await?;
-        self.client.call(&DeleteJob { number }).await
+        self.client.call(DeleteJob { number }).await
     }
 
     #[doc(hidden)]
     pub async fn job_of_inquiry(&self, inquiry: u64) -> Result<Option<u64>, Error> {
-        self.client.call(&JobOfInquiry { inquiry }).await
+        self.client.call(JobOfInquiry { inquiry }).await
     }
 
     /// The pseudonyms of the shortlist by its numbers. An entry itself names the DID that was proven.
     #[doc(hidden)]
     pub async fn shortlist_views(&self) -> Result<BTreeMap<u64, String>, Error> {
-        self.client.call(&ShortlistViews {}).await
+        self.client.call(ShortlistViews {}).await
     }
 
     /// New matches that the webhook has not accepted.
     pub(crate) async fn events(&self) -> Result<Vec<Event>, Error> {
-        self.client.call(&ListMatchEvents {}).await
+        self.client.call(ListMatchEvents {}).await
     }
 
     pub(crate) async fn acknowledge_event(&self, id: Id) -> Result<(), Error> {
-        self.client.call(&AcknowledgeMatchEvent { id }).await
+        self.client.call(AcknowledgeMatchEvent { id }).await
     }
 }
 

@@ -99,7 +99,7 @@ impl Inquiries<'_> {
     /// # Errors
     /// When a recipient is not among the results, or a field is out of bounds.
     pub async fn send_job(&self, invite: InviteOrder, job: JobDetails) -> Result<Vec<InquiryRow>, Error> {
-        self.client.call(&SendRequests { order: invite, job, summaries: Vec::new() }).await
+        self.client.call(SendRequests { order: invite, job, summaries: Vec::new() }).await
     }
 
     /// Sends an inquiry to the holder of each summary, or to none, and returns the numbers in the same order.
@@ -113,7 +113,7 @@ impl Inquiries<'_> {
         job: JobDetails,
     ) -> Result<Vec<u64>, Error> {
         let order = InviteOrder { ranks: Vec::new(), people: Vec::new(), ..invite };
-        let rows = self.client.call(&SendRequests { order, job, summaries: summaries.to_vec() }).await?;
+        let rows = self.client.call(SendRequests { order, job, summaries: summaries.to_vec() }).await?;
         Ok(rows.iter().map(|row| row.number).collect())
     }
 
@@ -122,7 +122,7 @@ impl Inquiries<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn standings(&self, numbers: &[u64]) -> Result<Vec<Standing>, Error> {
-        self.client.call(&GetStandings { numbers: numbers.to_vec() }).await
+        self.client.call(GetStandings { numbers: numbers.to_vec() }).await
     }
 
     /// Ends sent inquiries with a last message, unanswered ones too. Returns those that were still open.
@@ -131,7 +131,7 @@ impl Inquiries<'_> {
     /// When the message is too long.
     pub async fn close(&self, numbers: &[u64], last_message: &str) -> Result<Vec<u64>, Error> {
         self.client
-            .call(&CloseInquiries { numbers: numbers.to_vec(), last_message: last_message.to_owned() })
+            .call(CloseInquiries { numbers: numbers.to_vec(), last_message: last_message.to_owned() })
             .await
     }
 
@@ -154,7 +154,7 @@ impl Inquiries<'_> {
         reply.check()?;
         self.check_default(number, reply.share.is_empty() && !reply.bare).await?;
         let reply = Acceptance { text: normalised(&reply.text), ..reply };
-        self.client.call(&SendReply { number, reply }).await
+        self.client.call(SendReply { number, reply }).await
     }
 
     /// The CV that came with an acceptance, under a name that is safe to save.
@@ -162,7 +162,7 @@ impl Inquiries<'_> {
     /// # Errors
     /// When none has arrived, or it was deleted.
     pub async fn cv(&self, number: u64) -> Result<Attachment, Error> {
-        self.client.call(&GetCv { number }).await
+        self.client.call(GetCv { number }).await
     }
 
     /// The inquiries that this home sent, or those that it received, oldest first.
@@ -170,7 +170,7 @@ impl Inquiries<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn list(&self, sent: bool) -> Result<Vec<InquiryRow>, Error> {
-        self.client.call(&ListInquiries { sent }).await
+        self.client.call(ListInquiries { sent }).await
     }
 
     /// One inquiry with its messages. It is marked as read, unless `quietly` is set.
@@ -178,7 +178,7 @@ impl Inquiries<'_> {
     /// # Errors
     /// When there is no such inquiry.
     pub async fn show(&self, number: u64, quietly: bool) -> Result<InquiryReport, Error> {
-        self.client.call(&ShowInquiry { number, quietly }).await
+        self.client.call(ShowInquiry { number, quietly }).await
     }
 
     /// Accepts a received inquiry, and presents credentials to its sender.
@@ -189,7 +189,7 @@ impl Inquiries<'_> {
         let Accept { share, bare, contact, text } = accept;
         self.check_default(number, share.is_empty() && !bare).await?;
         let reply = Acceptance { share, bare, contact, text: normalised(&text), ..Acceptance::default() };
-        self.client.call(&SendReply { number, reply }).await
+        self.client.call(SendReply { number, reply }).await
     }
 
     /// A discreet profile, and one whose owner the sender knows from another, shows only credentials that were chosen.
@@ -206,7 +206,7 @@ impl Inquiries<'_> {
     /// # Errors
     /// When the inquiry is not open.
     pub async fn decline(&self, number: u64, reason: Option<&str>) -> Result<InquiryReport, Error> {
-        self.client.call(&DeclineInquiry { number, reason: reason.map(normalised) }).await
+        self.client.call(DeclineInquiry { number, reason: reason.map(normalised) }).await
     }
 
     /// Writes to the other party of an accepted inquiry.
@@ -214,7 +214,7 @@ impl Inquiries<'_> {
     /// # Errors
     /// When the inquiry is not accepted or was ended, or the text is too long.
     pub async fn write(&self, number: u64, text: &str) -> Result<InquiryReport, Error> {
-        Ok(self.signed(self.client.call(&WriteMessage { number, text: normalised(text) }).await?).await)
+        Ok(self.signed(self.client.call(WriteMessage { number, text: normalised(text) }).await?).await)
     }
 
     /// In a workspace, logs who wrote the last message of a conversation.
@@ -234,7 +234,7 @@ impl Inquiries<'_> {
     /// # Errors
     /// When there is no such inquiry, or it cannot be ended.
     pub async fn end(&self, number: u64) -> Result<InquiryReport, Error> {
-        self.client.call(&EndInquiry { number }).await
+        self.client.call(EndInquiry { number }).await
     }
 
     /// Blocks or unblocks a searcher, who is named by a DID or by the number of an inquiry. Blocking deletes their inquiries.
@@ -242,7 +242,7 @@ impl Inquiries<'_> {
     /// # Errors
     /// When `who` names no searcher.
     pub async fn block(&self, who: &str, blocked: bool) -> Result<RulesReport, Error> {
-        self.client.call(&BlockSearcher { who: who.to_owned(), blocked }).await
+        self.client.call(BlockSearcher { who: who.to_owned(), blocked }).await
     }
 
     /// Changes who may send inquiries, and returns the rules.
@@ -251,7 +251,7 @@ impl Inquiries<'_> {
     /// When a domain is not valid.
     pub async fn rules(&self, change: Rules) -> Result<RulesReport, Error> {
         let Rules { from, a_day, hide_from, show_to } = change;
-        self.client.call(&ChangeRules { from, a_day, hide_from, show_to }).await
+        self.client.call(ChangeRules { from, a_day, hide_from, show_to }).await
     }
 
     /// Fetches the status lists and keys of the credentials presented for an inquiry, so that [`Inquiries::show`] verifies with them.
@@ -265,8 +265,8 @@ impl Inquiries<'_> {
         number: u64,
         on_fetch: &(dyn Fn(&Question<'_>) + Sync),
     ) -> Result<Vec<String>, Error> {
-        let mut texts = self.client.call(&GetPresented { inquiry: number }).await?;
-        texts.extend(self.client.call(&GetPublishedBeside { inquiry: number }).await?);
+        let mut texts = self.client.call(GetPresented { inquiry: number }).await?;
+        texts.extend(self.client.call(GetPublishedBeside { inquiry: number }).await?);
         let fetcher = self.client.wallet().status_fetcher().await?;
         // Slow servers must not keep the home locked.
         self.client.release().await;

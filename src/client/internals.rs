@@ -56,7 +56,7 @@ pub use crate::{
 };
 
 pub async fn select_postings(jobs: Jobs<'_>, asked: &SelectPostings) -> Result<Option<Selected>, Error> {
-    jobs.client.call(asked).await
+    jobs.client.call(asked.clone()).await
 }
 
 /// A function, or the tests would compile every duty again.

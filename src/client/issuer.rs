@@ -85,7 +85,7 @@ impl Issuer<'_> {
     #[doc(hidden)]
     pub async fn sign_badge(&self, order: IssueOrder) -> Result<String, Error> {
         self.find_site(order.status).await?;
-        let text = self.client.call(&IssueCredential(order)).await;
+        let text = self.client.call(IssueCredential(order)).await;
         self.client.shares().deliver().await;
         text
     }
@@ -93,13 +93,13 @@ impl Issuer<'_> {
     /// Signs any document of the data model, and returns its text.
     #[doc(hidden)]
     pub async fn sign(&self, order: SignOrder) -> Result<String, Error> {
-        self.client.call(&SignDocument(order)).await
+        self.client.call(SignDocument(order)).await
     }
 
     /// One page of the register.
     #[doc(hidden)]
     pub async fn issued_page(&self, from: u64) -> Result<IssuedPage, Error> {
-        self.client.call(&ListIssued { from }).await
+        self.client.call(ListIssued { from }).await
     }
 
     /// Every status list, signed now.
@@ -109,25 +109,25 @@ impl Issuer<'_> {
         format: Format,
         published: Vec<PublishedList>,
     ) -> Result<Vec<StatusListRow>, Error> {
-        let lists = self.client.call(&SignStatusLists { format, published }).await?;
-        Ok([lists, self.client.call(&ListTokenStatusLists {}).await?].concat())
+        let lists = self.client.call(SignStatusLists { format, published }).await?;
+        Ok([lists, self.client.call(ListTokenStatusLists {}).await?].concat())
     }
 
     /// One status list, signed now.
     #[doc(hidden)]
     pub async fn status_list(&self, name: String, format: Format) -> Result<String, Error> {
-        self.client.call(&SignStatusList { name, format }).await
+        self.client.call(SignStatusList { name, format }).await
     }
 
     /// Signs a presentation that somebody else put together, and returns its text.
     #[doc(hidden)]
     pub async fn sign_presentation(&self, order: PresentOrder) -> Result<String, Error> {
-        self.client.call(&SignPresentation(order)).await
+        self.client.call(SignPresentation(order)).await
     }
 
     /// The assessor's verdict on an escrowed credential. Returns the key that opens it, if it was earned.
     pub async fn attest(&self, promise: String, passed: bool) -> Result<Option<String>, Error> {
-        self.client.call(&AttestPromise(AttestOrder { promise, passed })).await
+        self.client.call(AttestPromise(AttestOrder { promise, passed })).await
     }
 
     /// Issues, or with `dry` only checks, and returns a result for each order.
@@ -137,7 +137,7 @@ impl Issuer<'_> {
         dry: bool,
     ) -> Result<Vec<Result<Issued, Error>>, Error> {
         self.find_site(orders.iter().all(|order| order.status)).await?;
-        let all = self.client.call(&IssueMany { orders, dry }).await?;
+        let all = self.client.call(IssueMany { orders, dry }).await?;
         if !dry {
             self.client.shares().deliver().await;
         }
@@ -147,7 +147,7 @@ impl Issuer<'_> {
     /// Checks each order, and issues nothing.
     async fn check_badges(&self, orders: Vec<IssueOrder>) -> Result<Vec<Result<Issued, Rejection>>, Error> {
         self.find_site(orders.iter().all(|order| order.status)).await?;
-        self.client.call(&CheckBadges { orders }).await
+        self.client.call(CheckBadges { orders }).await
     }
 
     /// Status lists are served by the home's site or hub, unless an order asks for a status at a configured URL.
@@ -160,6 +160,6 @@ impl Issuer<'_> {
     }
 
     async fn set_status(&self, order: StatusOrder) -> Result<StatusChange, Error> {
-        self.client.call(&SetStatus(order)).await
+        self.client.call(SetStatus(order)).await
     }
 }

@@ -74,7 +74,7 @@ impl Jobs<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn postings(&self, skip: usize, most: usize) -> Result<Vec<NoticeRow>, Error> {
-        let listings = self.client.call(&ListPostings { skip, most }).await?;
+        let listings = self.client.call(ListPostings { skip, most }).await?;
         Ok(listings.into_iter().map(|listing| listing.row).collect())
     }
 
@@ -90,7 +90,7 @@ impl Jobs<'_> {
         let mut listings = Vec::new();
         loop {
             let page = ListPostings { skip: listings.len(), most: PAGE };
-            let rows = self.client.call(&page).await?;
+            let rows = self.client.call(page).await?;
             let is_last = rows.len() < PAGE;
             listings.extend(rows);
             if is_last {
@@ -106,7 +106,7 @@ impl Jobs<'_> {
     /// # Errors
     /// When a posting is incomplete, or the lease or the number of postings exceeds its limit.
     pub async fn post(&self, contents: Vec<Announced>, lease_ms: u64) -> Result<Posted, Error> {
-        self.delivered(self.client.call(&Announce { contents, lease_ms }).await).await
+        self.delivered(self.client.call(Announce { contents, lease_ms }).await).await
     }
 
     /// Posts one job.
@@ -142,7 +142,7 @@ impl Jobs<'_> {
         names: Vec<String>,
         of_roles: Option<bool>,
     ) -> Result<Vec<NoticeRow>, Error> {
-        let ended = self.client.call(&Unannounce { names, of_roles }).await;
+        let ended = self.client.call(Unannounce { names, of_roles }).await;
         // An unknown name is the only usage error of this request.
         self.delivered(ended)
             .await

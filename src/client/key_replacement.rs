@@ -83,7 +83,7 @@ impl Client {
     pub(crate) async fn conversation_key(&self, inquiry: Id) -> Result<SecretKey, Error> {
         let (mut keys, former) = self.home()?.key_generations()?;
         if !former.is_empty() {
-            let root = self.call(&GetConversationRoot { inquiry }).await?;
+            let root = self.call(GetConversationRoot { inquiry }).await?;
             keys = former.into_iter().find(|old| old.root.public() == root).unwrap_or(keys);
         }
         Ok(conversation_key(&keys.root, inquiry))
@@ -93,7 +93,7 @@ impl Client {
 #[knackmesh_macros::boxed]
 impl KeyReplacement<'_> {
     pub async fn report(&self) -> Result<KeyReport, Error> {
-        let (home, state) = (self.client.home()?, self.client.call(&GetReplacement {}).await?);
+        let (home, state) = (self.client.home()?, self.client.call(GetReplacement {}).await?);
         let (keys, former) = home.key_generations()?;
         let mut codes = Vec::new();
         if let Some(next) = home.proposed_keys()? {
@@ -124,7 +124,7 @@ impl KeyReplacement<'_> {
         if let Some((hub, id)) = self.host()? {
             let by = self.actor_address().await?;
             let request = Some(KeyRequest { at: now(), by, is_lost });
-            return hub.call(&SetKeyRequest { id, request }).await;
+            return hub.call(SetKeyRequest { id, request }).await;
         }
         let home = self.client.home()?;
         if HubSettings::path(home).exists() {
@@ -166,8 +166,8 @@ impl KeyReplacement<'_> {
 
     /// The owner has revoked what the organisation did not mean to issue. All else gets the new key's signature.
     pub async fn confirm_review(&self) -> Result<(), Error> {
-        self.client.call(&AdoptKeys {}).await?;
-        self.client.call(&ConfirmReview {}).await
+        self.client.call(AdoptKeys {}).await?;
+        self.client.call(ConfirmReview {}).await
     }
 
     /// Does the next step that needs nobody, with at most so many certificates. Says whether another follows.
@@ -176,15 +176,15 @@ impl KeyReplacement<'_> {
         if generation == 0 {
             return Ok(false);
         }
-        let state = self.client.call(&GetReplacement {}).await?;
+        let state = self.client.call(GetReplacement {}).await?;
         if state.generation < generation {
-            return self.client.call(&AdoptKeys {}).await.map(|()| true);
+            return self.client.call(AdoptKeys {}).await.map(|()| true);
         }
         if !state.is_announced {
             self.tell_owners("key-replaced", "").await?;
-            self.client.call(&NoteAnnounced {}).await?;
+            self.client.call(NoteAnnounced {}).await?;
         }
-        Ok(state.is_reviewed && !state.is_complete() && self.client.call(&SignAgain { most }).await?)
+        Ok(state.is_reviewed && !state.is_complete() && self.client.call(SignAgain { most }).await?)
     }
 
     /// Does all those steps, and returns what a hub did not take. A workspace's duties deliver for it.
@@ -208,13 +208,13 @@ impl KeyReplacement<'_> {
 
     /// Records that an account gets a backup, and tells every owner. Call it before the file leaves.
     pub async fn record_download(&self, account: u64) -> Result<(), Error> {
-        self.client.call(&RecordDownload { account }).await?;
+        self.client.call(RecordDownload { account }).await?;
         self.tell_owners("key-downloaded", &self.actor_address().await?).await
     }
 
     /// The latest first.
     pub async fn downloads(&self) -> Result<Vec<Download>, Error> {
-        self.client.call(&ListDownloads {}).await
+        self.client.call(ListDownloads {}).await
     }
 
     /// The people who have downloaded the current keys and are not owners now.

@@ -270,8 +270,8 @@ impl Client {
     }
 
     #[doc(hidden)]
-    pub async fn call<M: Method>(&self, params: &M) -> Result<M::Output, Error> {
-        self.connection.call(Call::of(params.clone())).await?.take()
+    pub async fn call<M: Method>(&self, params: M) -> Result<M::Output, Error> {
+        self.connection.call(Call::of(params)).await?.take()
     }
 
     /// Asks another node, through the running node of this home.
@@ -282,7 +282,7 @@ impl Client {
         body: &E,
     ) -> Result<E::Response, Error> {
         let request = Bytes(extension::request(body));
-        read_extension::<E>(&self.call(&SendExtension { node, addresses, request }).await?.0)
+        read_extension::<E>(&self.call(SendExtension { node, addresses, request }).await?.0)
     }
 }
 
@@ -309,7 +309,7 @@ pub fn random<const N: usize>() -> Result<[u8; N], Error> {
 }
 
 /// An answer lacks what its request guarantees.
-pub(crate) fn mismatch() -> Error {
+pub(crate) fn inconsistent() -> Error {
     Error::new(
         Exit::Failed,
         "the answer does not fit the request",

@@ -65,7 +65,7 @@ fn is_soon(kind: Kind, end: Timestamp) -> bool {
 impl Lifetimes<'_> {
     /// What is within its warning period, earliest first. A confirmation stays listed for as long after its end.
     pub async fn ending_soon(&self) -> Result<Vec<Ending>, Error> {
-        let mut all = self.client.call(&ListEndings {}).await?;
+        let mut all = self.client.call(ListEndings {}).await?;
         if !is_browser()
             && let Some(hub) = self.client.association_hub().await?
         {
@@ -82,16 +82,16 @@ impl Lifetimes<'_> {
     /// Gives a link or a posting its default lifetime from now, and returns its new end. Nothing is shortened.
     pub async fn renew(&self, kind: Kind, id: &str) -> Result<Timestamp, Error> {
         let end = match kind {
-            Kind::Portfolio => self.client.call(&RenewPortfolio { id: id.to_owned() }).await?,
-            Kind::CheckLink => self.client.call(&RenewCheckLinks {}).await?,
+            Kind::Portfolio => self.client.call(RenewPortfolio { id: id.to_owned() }).await?,
+            Kind::CheckLink => self.client.call(RenewCheckLinks {}).await?,
             Kind::StaffConsent => return self.client.workforce().renew_staff_consent(id).await,
             Kind::Job | Kind::Course if !is_browser() => {
-                let extended = self.client.call(&ExtendPosting { key: id.to_owned() }).await;
+                let extended = self.client.call(ExtendPosting { key: id.to_owned() }).await;
                 return self.client.jobs().delivered(extended).await;
             }
             Kind::OperatorJob if !is_browser() => {
                 let hub = self.client.operated_hub().await?;
-                return hub.call(&ExtendOperatorJob { id: id.to_owned() }).await;
+                return hub.call(ExtendOperatorJob { id: id.to_owned() }).await;
             }
             _ => return Err(Error::new(Exit::Usage, "this is not renewed here", "follow its link")),
         };
@@ -110,10 +110,10 @@ impl Lifetimes<'_> {
             all.push((one.view, Ending::new(Kind::Confirmation, one.pickup, one.label, until)));
         }
         let until = now().plus_ms(PORTFOLIO_WARNING_MS);
-        for (owner, at) in self.client.call(&ListEndingShares { view, until }).await? {
+        for (owner, at) in self.client.call(ListEndingShares { view, until }).await? {
             all.push((owner, Ending::new(Kind::Portfolio, at.unix_ms(), "", at)));
         }
-        for (holder, issuer, at) in self.client.call(&ListEndingStatuses { view }).await? {
+        for (holder, issuer, at) in self.client.call(ListEndingStatuses { view }).await? {
             all.push((holder, Ending::new(Kind::DatedStatus, &issuer, shown(&issuer), at)));
         }
         all.retain(|(owner, one)| view.is_none_or(|view| view == *owner) && is_soon(one.kind, one.at));
@@ -122,7 +122,7 @@ impl Lifetimes<'_> {
 
     /// Of a member's confirmations of one licence, only the one that lasts longest counts.
     async fn ending_confirmations(&self) -> Result<Vec<(Confirmation, Timestamp)>, Error> {
-        let mut all = self.client.call(&ListConfirmations { number: None }).await?;
+        let mut all = self.client.call(ListConfirmations { number: None }).await?;
         all.sort_by_key(|one| (one.until.is_none(), one.until));
         let mut longest = BTreeMap::new();
         longest.extend(all.into_iter().map(|one| ((one.view, one.label.clone()), one)));
@@ -131,8 +131,8 @@ impl Lifetimes<'_> {
     }
 
     async fn of_association(&self, hub: &Client) -> Result<Vec<Ending>, Error> {
-        let mut all = hub.call(&ListOperatorJobEndings {}).await?;
-        for (number, at, _) in hub.call(&ListLicenceCases {}).await? {
+        let mut all = hub.call(ListOperatorJobEndings {}).await?;
+        for (number, at, _) in hub.call(ListLicenceCases {}).await? {
             all.push(Ending::new(Kind::LicenceRequest, number, "", at.plus_ms(LICENCE_CHECK_TTL_MS)));
         }
         for (one, until) in hub.lifetimes().ending_confirmations().await? {

@@ -111,7 +111,7 @@ impl Client {
         };
         let hub = self.tenancy.as_ref().map_or_else(|| Client::of_socket(&host), |link| link.hub().clone());
         let id = home.dir().file_name().unwrap_or_default().to_string_lossy().into_owned();
-        let (name, standing) = hub.call(&GetMailStanding { id }).await?;
+        let (name, standing) = hub.call(GetMailStanding { id }).await?;
         let name = match standing {
             MailStanding::Owner => owner.name().to_owned(),
             MailStanding::Confirmed => shown(&name),

@@ -146,18 +146,18 @@ impl Asks<'_> {
             outcome: None,
             viewer: None,
         };
-        self.client.call(&AddAsk { ask: ask.clone() }).await?;
+        self.client.call(AddAsk { ask: ask.clone() }).await?;
         Ok(ask)
     }
 
     #[doc(hidden)]
     pub async fn verifier(&self) -> Result<VerifierName, Error> {
-        self.client.call(&GetVerifierName {}).await
+        self.client.call(GetVerifierName {}).await
     }
 
     /// A request, with its outcome once a wallet has answered.
     pub async fn get(&self, id: &str) -> Result<Option<Ask>, Error> {
-        self.client.call(&GetAsk { id: id.to_owned() }).await
+        self.client.call(GetAsk { id: id.to_owned() }).await
     }
 
     /// A request that can still be answered.
@@ -169,18 +169,18 @@ impl Asks<'_> {
 
     /// Deletes a request with its outcome.
     pub async fn forget(&self, id: &str) -> Result<(), Error> {
-        self.client.call(&ForgetAsk { id: id.to_owned() }).await
+        self.client.call(ForgetAsk { id: id.to_owned() }).await
     }
 
     #[doc(hidden)]
     pub async fn request_object(&self, ask: &Ask, browser: Option<&str>) -> Result<String, Error> {
-        self.client.call(&SignRequestObject { claims: asking::request_object(ask, browser, now()) }).await
+        self.client.call(SignRequestObject { claims: asking::request_object(ask, browser, now()) }).await
     }
 
     /// Tells whoever waits why a response was not accepted. The request stays open.
     #[doc(hidden)]
     pub async fn note_refusal(&self, ask: &Ask, reason: &str) -> Result<(), Error> {
-        self.client.call(&NoteRefusedResponse { id: ask.id.clone(), reason: reason.to_owned() }).await
+        self.client.call(NoteRefusedResponse { id: ask.id.clone(), reason: reason.to_owned() }).await
     }
 
     /// Verifies presentations that were made for `audience`, and ends the request. Returns the response code for the holder's browser.
@@ -230,7 +230,7 @@ impl Asks<'_> {
         let code = link::token(random::<16>()?);
         let viewer = response.browser.map(|browser| Viewer { browser, response_code: link::digest(&code) });
         let code = viewer.is_some().then_some(code);
-        self.client.call(&SettleAsk { id: ask.id.clone(), outcome, viewer }).await?;
+        self.client.call(SettleAsk { id: ask.id.clone(), outcome, viewer }).await?;
         Ok(code)
     }
 

@@ -53,7 +53,7 @@ impl Privacy<'_> {
     /// # Errors
     /// When the home cannot be written.
     pub async fn set_discreet(&self, is_on: bool) -> Result<(), Error> {
-        self.client.call(&SetDiscreet { is_on }).await
+        self.client.call(SetDiscreet { is_on }).await
     }
 
     /// Whether that switch is on.
@@ -69,7 +69,7 @@ impl Privacy<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn exposure(&self, content: Option<&Content>) -> Result<Exposure, Error> {
-        let exposure = self.client.call(&GetExposure {}).await?;
+        let exposure = self.client.call(GetExposure {}).await?;
         let Some(content) = content else { return Ok(exposure) };
         let backings = |content: &Content| -> BTreeSet<_> {
             let all = content.claims().iter().filter_map(|claim| claim.backing());
@@ -151,7 +151,7 @@ impl Privacy<'_> {
                 let hint = "see `knack status`; without a hub, `knack up` has to run";
                 return Err(Error::new(Exit::Network, "nobody can be asked for the count", hint));
             }
-            self.client.call(&FindSimilar { query: query.query, hubs }).await
+            self.client.call(FindSimilar { query: query.query, hubs }).await
         };
         let (found, at_least) =
             if hub.is_member().await? { hub.with_node(Box::pin(search)).await } else { search.await }?;
@@ -220,7 +220,7 @@ impl Privacy<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn recipients(&self) -> Result<Vec<Recipient>, Error> {
-        self.client.call(&ListRecipients {}).await
+        self.client.call(ListRecipients {}).await
     }
 
     /// What other profiles would lose by [`request_erasure`](super::publication::Publication::request_erasure) with this `from`.

@@ -193,11 +193,11 @@ impl Profiles<'_> {
     async fn hand_over(&self, ids: &[String], to: &Client) -> Result<(), Error> {
         let mut handovers = Vec::new();
         for id in ids {
-            handovers.push(self.client.call(&GetHandover { id: id.clone() }).await?);
+            handovers.push(self.client.call(GetHandover { id: id.clone() }).await?);
         }
         self.client.release().await;
         for handover in handovers {
-            to.call(&TakeHandover { handover }).await?;
+            to.call(TakeHandover { handover }).await?;
         }
         Ok(())
     }
@@ -207,7 +207,7 @@ impl Profiles<'_> {
         let keys = own.keys()?;
         self.try_to_recover().await;
         let home = vacant(own, name, is_renewal)?;
-        let numbers = self.switch_to(&own.main()).await?.call(&GetProfileNumbers {}).await?;
+        let numbers = self.switch_to(&own.main()).await?.call(GetProfileNumbers {}).await?;
         let mut file = ProfileFile { name: name.to_owned(), is_incomplete: true, ..ProfileFile::default() };
         if is_renewal {
             file.replaces = [own.profile_file().replaces, vec![keys.view.public()]].concat();
@@ -222,7 +222,7 @@ impl Profiles<'_> {
                 Some(numbers) => home.init_as_profile(&own.parent_keys()?, numbers.next)?,
                 None => home.init_with_root_key(&keys.root)?,
             }
-            self.client.call(&SeedProfile { name: name.to_owned(), with_claims: is_renewal }).await?;
+            self.client.call(SeedProfile { name: name.to_owned(), with_claims: is_renewal }).await?;
             self.hand_over(&new.credentials, &client).await?;
             if let Some(is_on) = new.discreet {
                 client.privacy().set_discreet(is_on).await?;
@@ -245,7 +245,7 @@ impl Profiles<'_> {
         if let Some(numbers) = numbers {
             self.switch_to(&own.main())
                 .await?
-                .call(&NoteProfiles { next: numbers.next + 1, has_searched: false })
+                .call(NoteProfiles { next: numbers.next + 1, has_searched: false })
                 .await?;
         }
         home.write_profile_file(&ProfileFile { is_incomplete: false, ..file })?;
@@ -271,8 +271,8 @@ async fn row(client: &Client) -> Result<ProfileRow, Error> {
         published_until: status.published_until.or(status.published_elsewhere_until),
         news: status.news,
         credentials: status.credentials,
-        discreet: client.call(&GetExposure {}).await?.discreet,
-        needed_until: if replaced_by.is_some() { client.call(&GetNeededUntil {}).await? } else { None },
+        discreet: client.call(GetExposure {}).await?.discreet,
+        needed_until: if replaced_by.is_some() { client.call(GetNeededUntil {}).await? } else { None },
         replaced_by,
     })
 }

@@ -107,7 +107,7 @@ impl Publication<'_> {
     pub async fn preview_with_offers(&self, publish: Publish) -> Result<OfferedPreview, Error> {
         let Publish { present, proofs, claims, proofs_from, .. } = publish;
         let issuers = proofs_from.map_or(Issuers::Remembered, Issuers::Named);
-        self.client.call(&PreviewProofs { present, proofs, claims, issuers }).await
+        self.client.call(PreviewProofs { present, proofs, claims, issuers }).await
     }
 
     /// How long `knack publish` publishes for unless told otherwise: one day, or 90 days through a hub.
@@ -121,7 +121,7 @@ impl Publication<'_> {
     /// The hubs that a publication would go to.
     #[doc(hidden)]
     pub async fn hubs(&self) -> Result<Vec<Membership>, Error> {
-        Ok(publishing_hubs(self.client.call(&ListMemberships {}).await?))
+        Ok(publishing_hubs(self.client.call(ListMemberships {}).await?))
     }
 
     /// Records the holder's consent, publishes the summary, and waits up to five seconds for replicas to store it.
@@ -201,9 +201,9 @@ impl Publication<'_> {
     async fn sign(&self, publish: Publish) -> Result<PublishReport, Error> {
         let Publish { lease_ms, present, proofs, claims, proofs_from } = publish;
         if let Some(named) = proofs_from {
-            self.client.call(&ChooseIssuers { named }).await?;
+            self.client.call(ChooseIssuers { named }).await?;
         }
-        self.client.call(&PublishSummary { lease_ms, present, proofs, claims }).await
+        self.client.call(PublishSummary { lease_ms, present, proofs, claims }).await
     }
 
     /// How well the summary is placed when that is done, or has taken long enough.
@@ -226,12 +226,12 @@ impl Publication<'_> {
     /// When the withdrawal can be neither saved nor delivered. Nodes that refuse it are counted in the report.
     /// [`Code::WITHDRAWAL_UNCONFIRMED`] when no hub of a member has confirmed it; a running node keeps trying.
     pub async fn withdraw(&self) -> Result<WithdrawReport, Error> {
-        let mut report = self.client.call(&WithdrawSummary {}).await?;
+        let mut report = self.client.call(WithdrawSummary {}).await?;
         let hubs = self.client.hub();
         let mut delivery = hubs.deliver_series().await?;
         // A hub announces what another copy of this home signed above the ceiling, which is known now.
         if delivery.duties.is_published_elsewhere {
-            self.client.call(&WithdrawSummary {}).await?;
+            self.client.call(WithdrawSummary {}).await?;
             delivery = hubs.deliver_series().await?;
         }
         report.hubs = delivery.of_withdrawal();
@@ -263,7 +263,7 @@ impl Publication<'_> {
 
     /// What is published now, and the state of its lease.
     pub async fn state(&self) -> Result<PublicationState, Error> {
-        self.client.call(&GetPublication).await
+        self.client.call(GetPublication).await
     }
 
     /// Whether the profile or its credentials have changed since they were published.

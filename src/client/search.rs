@@ -146,7 +146,7 @@ impl Search<'_> {
     #[doc(hidden)]
     pub async fn run(&self, order: QueryOrder) -> Result<SearchReport, Error> {
         let hubs = self.client.hub().search(Subject::Query(order.clone())).await?;
-        self.client.call(&RunSearch { order, hubs }).await
+        self.client.call(RunSearch { order, hubs }).await
     }
 
     /// Says how a query is read, and asks nobody.
@@ -168,7 +168,7 @@ impl Search<'_> {
     /// # Errors
     /// When there was no query, or it has no such rank.
     pub async fn why(&self, rank: usize) -> Result<WhyReport, Error> {
-        self.client.call(&ExplainRank { rank }).await
+        self.client.call(ExplainRank { rank }).await
     }
 
     /// Re-sorts the results of the last query by their resemblance to those that the searcher likes and dislikes.
@@ -178,7 +178,7 @@ impl Search<'_> {
     /// # Errors
     /// When there was no query, or it has no such rank.
     pub async fn feedback(&self, feedback: Feedback) -> Result<FeedbackReport, Error> {
-        self.client.call(&GiveFeedback { feedback }).await
+        self.client.call(GiveFeedback { feedback }).await
     }
 
     /// The newest record of a pseudonym in the DHT.
@@ -186,6 +186,6 @@ impl Search<'_> {
     /// # Errors
     /// When no node runs, or the DID is not a pseudonym.
     pub async fn lookup(&self, view: Did) -> Result<RecordReport, Error> {
-        self.client.call(&LookUpRecord { view }).await
+        self.client.call(LookUpRecord { view }).await
     }
 }

@@ -57,7 +57,7 @@ impl Shares<'_> {
         if !draft.is_file_only {
             self.confirm_site().await?;
         }
-        let created = self.client.call(&CreatePortfolio { draft }).await?;
+        let created = self.client.call(CreatePortfolio { draft }).await?;
         self.deliver().await;
         Ok(self.portfolios().await?.into_iter().find(|one| one.id == created.id).unwrap_or(created))
     }
@@ -67,7 +67,7 @@ impl Shares<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn portfolios(&self) -> Result<Vec<Portfolio>, Error> {
-        self.client.call(&ListPortfolios {}).await
+        self.client.call(ListPortfolios {}).await
     }
 
     /// The signed presentation of a portfolio, by its id or the beginning of it.
@@ -75,7 +75,7 @@ impl Shares<'_> {
     /// # Errors
     /// [`Code::SHARE_NOT_FOUND`](crate::api::Code::SHARE_NOT_FOUND).
     pub async fn portfolio_text(&self, id: &str) -> Result<String, Error> {
-        self.client.call(&GetPortfolio { id: id.to_owned() }).await
+        self.client.call(GetPortfolio { id: id.to_owned() }).await
     }
 
     /// Ends a portfolio's link, and says whether its site knows. Copies that readers have saved stay valid.
@@ -83,7 +83,7 @@ impl Shares<'_> {
     /// # Errors
     /// [`Code::SHARE_NOT_FOUND`](crate::api::Code::SHARE_NOT_FOUND).
     pub async fn end_portfolio(&self, id: &str) -> Result<bool, Error> {
-        self.client.call(&EndPortfolio { id: id.to_owned() }).await?;
+        self.client.call(EndPortfolio { id: id.to_owned() }).await?;
         self.deliver().await;
         Ok(!self.portfolios().await?.iter().any(|one| one.id.starts_with(id)))
     }
@@ -91,20 +91,20 @@ impl Shares<'_> {
     /// The signed document behind a link of this home's site.
     #[doc(hidden)]
     pub async fn open(&self, key: &share::ShareKey) -> Result<Option<String>, Error> {
-        let text = self.client.call(&OpenShare { key: key.to_string() }).await?;
+        let text = self.client.call(OpenShare { key: key.to_string() }).await?;
         Ok(text.filter(|text| crate::verify::belongs_at(key, text)))
     }
 
     /// Ends a link of this home's site, and says whether it was known. The caller has seen its control key, or runs the site.
     #[doc(hidden)]
     pub async fn end(&self, key: share::ShareKey) -> Result<bool, Error> {
-        self.client.call(&EndShare { key: key.to_string() }).await
+        self.client.call(EndShare { key: key.to_string() }).await
     }
 
     /// A status list that this home's hub serves for a member.
     #[doc(hidden)]
     pub async fn hosted_status_list(&self, folder: &str, name: &str) -> Result<Option<String>, Error> {
-        self.client.call(&GetHostedStatusList { folder: folder.to_owned(), name: name.to_owned() }).await
+        self.client.call(GetHostedStatusList { folder: folder.to_owned(), name: name.to_owned() }).await
     }
 
     /// Verifies a certificate or a portfolio for a stranger, so without the home's trust list.
@@ -133,7 +133,7 @@ impl Shares<'_> {
     /// Whether the certificate behind an ended link of this home's site is revoked or suspended.
     #[doc(hidden)]
     pub async fn check_ended(&self, key: &share::ShareKey, origin: &str) -> Result<Option<Validity>, Error> {
-        let Some(stub) = self.client.call(&OpenEndedShare { key: key.to_string() }).await? else {
+        let Some(stub) = self.client.call(OpenEndedShare { key: key.to_string() }).await? else {
             return Ok(None);
         };
         let served = self.served_lists(&stub, Some(origin), Some(&self.lists_beside(key).await?)).await;
@@ -144,7 +144,7 @@ impl Shares<'_> {
 
     /// The path of the status lists that this home's site serves for the owner of a link.
     async fn lists_beside(&self, key: &share::ShareKey) -> Result<String, Error> {
-        Ok(match self.client.call(&GetShareFolder { key: key.to_string() }).await? {
+        Ok(match self.client.call(GetShareFolder { key: key.to_string() }).await? {
             Some(folder) => format!("{}/{folder}", share::STATUS_PATH),
             None => STATUS_PATH.to_owned(),
         })

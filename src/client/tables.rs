@@ -18,7 +18,7 @@ impl Client {
         if !self.remembers_layouts() {
             return Ok(choices);
         }
-        Ok(TableChoices { remembered: Arc::new(self.call(&ListLayouts {}).await?), ..choices })
+        Ok(TableChoices { remembered: Arc::new(self.call(ListLayouts {}).await?), ..choices })
     }
 
     /// Remembers the chosen roles of a table, and the answers about a list of people, for the next one with the same headings.
@@ -27,7 +27,7 @@ impl Client {
     /// When the home cannot be written.
     pub async fn remember_columns(&self, reading: &TableReading) -> Result<(), Error> {
         match reading.layout.clone() {
-            Some(layout) if self.remembers_layouts() => self.call(&RememberLayout { layout }).await,
+            Some(layout) if self.remembers_layouts() => self.call(RememberLayout { layout }).await,
             _ => Ok(()),
         }
     }

@@ -54,7 +54,7 @@ impl Team<'_> {
     /// # Errors
     /// When the proposal is invalid or has ended.
     pub async fn propose(&self, proposal: Proposal) -> Result<ContractReport, Error> {
-        self.client.call(&ProposeContract(proposal)).await?.ok_or_else(pending)
+        self.client.call(ProposeContract(proposal)).await?.ok_or_else(pending)
     }
 
     /// Signs a contract that is written in TOML or JSON. Issuers may be named as on the trust list. `on_note` is told of pages that
@@ -72,7 +72,7 @@ impl Team<'_> {
         let text = input.source(on_note)?;
         let badges = crate::readers::contract::BadgeIssuers {
             accepted: self.client.trust().badge_issuers().await?,
-            checkers: self.client.call(&crate::api::hub::confirmations::ListCheckers {}).await?,
+            checkers: self.client.call(crate::api::hub::confirmations::ListCheckers {}).await?,
         };
         self.propose(crate::readers::contract::parse_with(
             &text,
@@ -90,7 +90,7 @@ impl Team<'_> {
     /// # Errors
     /// When the home cannot be written.
     pub async fn follow(&self, invitation: Invitation) -> Result<(), Error> {
-        self.client.call(&FollowContract(invitation)).await
+        self.client.call(FollowContract(invitation)).await
     }
 
     /// Like [`Team::status`], but follows an invitation and waits for its contract. `on_wait` is called when the wait begins.
@@ -123,7 +123,7 @@ impl Team<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn list(&self) -> Result<Vec<ContractRow>, Error> {
-        self.client.call(&ListContracts {}).await
+        self.client.call(ListContracts {}).await
     }
 
     /// The state of a contract; `None` while it is followed and has not arrived.
@@ -131,7 +131,7 @@ impl Team<'_> {
     /// # Errors
     /// [`Code::CONTRACT_NOT_FOUND`], or when the name is ambiguous.
     pub async fn get(&self, contract: &str) -> Result<Option<ContractReport>, Error> {
-        self.client.call(&GetContract { contract: contract.to_owned() }).await
+        self.client.call(GetContract { contract: contract.to_owned() }).await
     }
 
     /// The state of a contract that has arrived.
@@ -147,7 +147,7 @@ impl Team<'_> {
     /// # Errors
     /// As for [`Team::get`].
     pub async fn credentials(&self, contract: &str) -> Result<Vec<String>, Error> {
-        self.client.call(&ListContractCredentials { contract: contract.to_owned() }).await
+        self.client.call(ListContractCredentials { contract: contract.to_owned() }).await
     }
 
     /// Applies for a seat, by name or number. This discloses the DID and the credentials that the seat needs to the team.
@@ -157,7 +157,7 @@ impl Team<'_> {
     pub async fn join(&self, contract: &str, seat: &str) -> Result<ContractReport, Error> {
         self.refresh_own().await?;
         self.client
-            .call(&JoinContract { contract: contract.to_owned(), seat: seat.to_owned() })
+            .call(JoinContract { contract: contract.to_owned(), seat: seat.to_owned() })
             .await?
             .ok_or_else(pending)
     }
@@ -172,7 +172,7 @@ impl Team<'_> {
         seats: Vec<(String, Option<Did>)>,
     ) -> Result<ContractReport, Error> {
         self.refresh_seats().await?;
-        self.client.call(&AssignSeats { contract: contract.to_owned(), seats }).await?.ok_or_else(pending)
+        self.client.call(AssignSeats { contract: contract.to_owned(), seats }).await?.ok_or_else(pending)
     }
 
     /// States, as the sponsor, that the work is done.
@@ -181,7 +181,7 @@ impl Team<'_> {
     /// When the owner is not the sponsor, or the contract is not active.
     pub async fn finish(&self, contract: &str) -> Result<ContractReport, Error> {
         self.prepare_awards(contract).await?;
-        self.client.call(&FinishContract { contract: contract.to_owned() }).await?.ok_or_else(pending)
+        self.client.call(FinishContract { contract: contract.to_owned() }).await?.ok_or_else(pending)
     }
 
     /// Like [`Team::finish`], and states how it went. That replaces an earlier result until the members have agreed to one. Members
@@ -191,7 +191,7 @@ impl Team<'_> {
     /// As for [`Team::finish`]; also when the text is too long, or the contract was finished without a result.
     pub async fn finish_with(&self, contract: &str, result: ResultOrder) -> Result<ContractReport, Error> {
         self.prepare_awards(contract).await?;
-        self.client.call(&StateResult { contract: contract.to_owned(), result }).await
+        self.client.call(StateResult { contract: contract.to_owned(), result }).await
     }
 
     /// The node awards by itself, and can name only a hub that is known to keep status lists.
@@ -208,7 +208,7 @@ impl Team<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn details(&self, report: ContractReport) -> Result<ContractDetails, Error> {
-        let completion = self.client.call(&GetCompletion { contract: report.row.id }).await?;
+        let completion = self.client.call(GetCompletion { contract: report.row.id }).await?;
         Ok(ContractDetails::new(report, completion))
     }
 
@@ -217,7 +217,7 @@ impl Team<'_> {
     /// # Errors
     /// When the sponsor has replaced that result, and as for [`Team::agree`].
     pub async fn agree_to(&self, contract: &str, result: Id) -> Result<ContractReport, Error> {
-        self.client.call(&AgreeToResult { contract: contract.to_owned(), result }).await
+        self.client.call(AgreeToResult { contract: contract.to_owned(), result }).await
     }
 
     /// Confirms, as a member, that the work is done.
@@ -225,7 +225,7 @@ impl Team<'_> {
     /// # Errors
     /// When the sponsor has not finished, or the owner has no seat. A stated result takes [`Team::agree_to`].
     pub async fn agree(&self, contract: &str) -> Result<ContractReport, Error> {
-        self.client.call(&AgreeToFinish { contract: contract.to_owned() }).await?.ok_or_else(pending)
+        self.client.call(AgreeToFinish { contract: contract.to_owned() }).await?.ok_or_else(pending)
     }
 
     /// Deletes a contract and what others presented for it. Awards stay in the wallet.
@@ -233,18 +233,18 @@ impl Team<'_> {
     /// # Errors
     /// As for [`Team::get`].
     pub async fn forget(&self, contract: &str) -> Result<(), Error> {
-        self.client.call(&ForgetContract { contract: contract.to_owned() }).await
+        self.client.call(ForgetContract { contract: contract.to_owned() }).await
     }
 
     /// The seats of a contract that has arrived, and the pseudonyms of its applicants.
     #[doc(hidden)]
     pub async fn staffing(&self, contract: Id) -> Result<Staffing, Error> {
-        self.client.call(&GetStaffing { contract }).await
+        self.client.call(GetStaffing { contract }).await
     }
 
     #[doc(hidden)]
     pub async fn has_any(&self) -> Result<bool, Error> {
-        self.client.call(&HasContracts {}).await
+        self.client.call(HasContracts {}).await
     }
 
     /// What the owner's contracts hold on the person with these DIDs, for her data request.

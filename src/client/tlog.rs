@@ -15,7 +15,7 @@ use knackmesh_protocol::log::{
 
 use self::{entries::Entries, witnesses::Cosigners};
 pub use self::{key_compromise::Draft, witnesses::Place};
-use super::{Client, mismatch};
+use super::{Client, inconsistent};
 pub use crate::api::tlog::outcome::{
     CheckReport, CosignReport, DisavowReport, ExportReport, PublishReport, RecoverReport, StartReport,
 };
@@ -91,7 +91,7 @@ impl Tlog<'_> {
         let policy = Policy::any_of(quorum.unwrap_or(cosigners.len() / 2 + 1), &cosigners).map_err(|e| {
             Error::new(Exit::Usage, e.to_string(), "name each witness once, and a quorum that they can reach")
         })?;
-        self.client.call(&StartLog { name, policy: policy.to_string(), after }).await
+        self.client.call(StartLog { name, policy: policy.to_string(), after }).await
     }
 
     /// Audits the log against the home's records, and asks the witnesses whether they know of a newer checkpoint.
@@ -99,8 +99,8 @@ impl Tlog<'_> {
     /// # Errors
     /// When the home has no log. Findings are in the report.
     pub async fn check(&self, progress: impl Fn(Progress) + Sync) -> Result<CheckReport, Error> {
-        let (mut wrong, unrecorded) = self.client.call(&CheckLog {}).await?;
-        let state = self.client.call(&GetLogState {}).await?;
+        let (mut wrong, unrecorded) = self.client.call(CheckLog {}).await?;
+        let state = self.client.call(GetLogState {}).await?;
         let (last, entries) = (signed(&state)?, Entries::own(self, state.size).await?);
         let cosigners = Cosigners::new(self.client.home()?, &state)?;
         let heard = cosigners.ask(&last, last.state().size, &entries.tree, &progress).await;
@@ -127,7 +127,7 @@ impl Tlog<'_> {
         copy: bool,
     ) -> Result<CosignReport, Error> {
         let (cosigner, node) =
-            self.client.call(&WitnessLog { log: log.map(ToString::to_string), name, copy }).await?;
+            self.client.call(WitnessLog { log: log.map(ToString::to_string), name, copy }).await?;
         Ok(CosignReport {
             log: log.map(|log| log.name().to_owned()),
             at_node: format!("{cosigner}@{node}"),
@@ -138,10 +138,10 @@ impl Tlog<'_> {
     /// Answers the call of a log, as its witness.
     #[doc(hidden)]
     pub async fn answer(&self, call: Call) -> Result<Answer, Error> {
-        self.client.call(&AnswerLog(call)).await
+        self.client.call(AnswerLog(call)).await
     }
 }
 
 fn signed(log: &LogState) -> Result<SignedCheckpoint, Error> {
-    SignedCheckpoint::parse(&log.checkpoint).map_err(|_| mismatch())
+    SignedCheckpoint::parse(&log.checkpoint).map_err(|_| inconsistent())
 }

@@ -82,7 +82,7 @@ impl Trust<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn list(&self) -> Result<TrustReport, Error> {
-        self.client.call(&ListTrusted {}).await
+        self.client.call(ListTrusted {}).await
     }
 
     /// Adds an issuer or changes its entry, and returns the list.
@@ -91,7 +91,7 @@ impl Trust<'_> {
     /// When a skill is unknown, or the list is full.
     pub async fn add(&self, issuer: Did, entry: Entry) -> Result<TrustReport, Error> {
         let Entry { name, skills, distrusted } = entry;
-        self.client.call(&AddTrusted { issuer, name, distrusted, skills }).await
+        self.client.call(AddTrusted { issuer, name, distrusted, skills }).await
     }
 
     /// Removes the owner's entry on an issuer, and returns the list.
@@ -99,7 +99,7 @@ impl Trust<'_> {
     /// # Errors
     /// When there is no such entry.
     pub async fn remove(&self, issuer: Did) -> Result<TrustReport, Error> {
-        self.client.call(&RemoveTrusted { issuer }).await
+        self.client.call(RemoveTrusted { issuer }).await
     }
 
     /// Follows a list that somebody signed. [`FollowReport::followed`] says whether it is followed now.
@@ -115,7 +115,7 @@ impl Trust<'_> {
     /// # Errors
     /// When that list is not followed.
     pub async fn unfollow(&self, signer: Did) -> Result<TrustReport, Error> {
-        self.client.call(&UnfollowList { keeper: signer }).await
+        self.client.call(UnfollowList { keeper: signer }).await
     }
 
     #[doc(hidden)]
@@ -141,7 +141,7 @@ impl Trust<'_> {
         }
         source::fetch(&opened.text, STATUS_AGE_DEFAULT_MS, &asker).await?;
         let order = FollowOrder { text: opened.text, from: options.from, dry: options.dry_run };
-        self.client.call(&FollowList(order)).await
+        self.client.call(FollowList(order)).await
     }
 
     /// Signs the owner's entries as a list that others can follow.
@@ -151,17 +151,17 @@ impl Trust<'_> {
         format: Format,
         valid_for_ms: u64,
     ) -> Result<String, Error> {
-        self.client.call(&ExportTrusted { name, format, valid_for_ms }).await
+        self.client.call(ExportTrusted { name, format, valid_for_ms }).await
     }
 
     /// The stored witness policy.
     pub async fn witness_policy(&self) -> Result<Option<WitnessPolicy>, Error> {
-        self.client.call(&Witnesses::Get).await
+        self.client.call(Witnesses::Get).await
     }
 
     /// The same; none where the node predates witness policies.
     async fn witness_policy_if_known(&self) -> Result<Option<WitnessPolicy>, Error> {
-        self.client.call(&Witnesses::Get).await
+        self.client.call(Witnesses::Get).await
     }
 
     /// Stores a witness policy, with the issuers whose credentials need an inclusion proof.
@@ -178,11 +178,11 @@ impl Trust<'_> {
             logged_all: logged.contains(&Wanted::All),
             logged: logged.iter().flat_map(issuers).collect(),
         };
-        self.client.call(&Witnesses::Set(Some(policy))).await
+        self.client.call(Witnesses::Set(Some(policy))).await
     }
 
     /// Removes the witness policy.
     pub async fn clear_witness_policy(&self) -> Result<Option<WitnessPolicy>, Error> {
-        self.client.call(&Witnesses::Set(None)).await
+        self.client.call(Witnesses::Set(None)).await
     }
 }

@@ -24,7 +24,7 @@ use knackmesh_protocol::{
 pub use self::import::Progress;
 use self::source::Fetching;
 pub use self::{import::Import, source::File};
-use super::{Client, mismatch};
+use super::{Client, inconsistent};
 pub use crate::api::wallet::import::{
     Claim, ClaimOutcome, Claims, ImportOutcome, ImportReport, Imported, PassedOver,
 };
@@ -88,8 +88,8 @@ impl Wallet<'_> {
     /// [`Code::CREDENTIAL_NOT_IN_WALLET`] unless exactly one credential has such an id.
     pub async fn export(&self, id: &str) -> Result<String, Error> {
         let rows = self.credentials_page(vec![id.to_owned()], 0, None).await?;
-        let full_id = rows.first().and_then(|row| row.checks.id.parse().ok()).ok_or_else(mismatch)?;
-        self.client.call(&GetCredentialText { id: full_id }).await?.ok_or_else(|| {
+        let full_id = rows.first().and_then(|row| row.checks.id.parse().ok()).ok_or_else(inconsistent)?;
+        self.client.call(GetCredentialText { id: full_id }).await?.ok_or_else(|| {
             Error::new(Exit::Failed, format!("{id}: it was removed meanwhile"), "import it again")
                 .with_code(Code::CREDENTIAL_NOT_IN_WALLET)
         })
@@ -109,7 +109,7 @@ impl Wallet<'_> {
     /// # Errors
     /// [`Code::CREDENTIAL_NOT_IN_WALLET`] unless each names exactly one credential; then none is removed.
     pub async fn forget(&self, ids: Vec<String>) -> Result<Vec<DisclosedCredential>, Error> {
-        self.client.call(&ForgetCredentials { names: ids }).await
+        self.client.call(ForgetCredentials { names: ids }).await
     }
 
     /// Makes new single-use keys, for an issuer to bind copies of a credential to.
@@ -117,7 +117,7 @@ impl Wallet<'_> {
     /// # Errors
     /// When the home has no room for so many.
     pub async fn single_use_keys(&self, count: u32) -> Result<Vec<Did>, Error> {
-        self.client.call(&CreateSingleUseKeys { count }).await
+        self.client.call(CreateSingleUseKeys { count }).await
     }
 
     /// Asks the issuers of all stored credentials for their current status.
@@ -159,7 +159,7 @@ impl Wallet<'_> {
     /// Stores one credential.
     #[doc(hidden)]
     pub async fn store(&self, order: ImportOrder) -> Result<ImportedRow, Error> {
-        self.client.call(&ImportCredential(order)).await
+        self.client.call(ImportCredential(order)).await
     }
 
     /// Changes the profile, and returns it. The default order changes nothing.
@@ -167,17 +167,17 @@ impl Wallet<'_> {
     /// # Errors
     /// When a skill is unknown, or the profile has no room for a claim.
     pub async fn profile(&self, order: ProfileOrder) -> Result<ProfileReport, Error> {
-        self.client.call(&ChangeProfile(order)).await
+        self.client.call(ChangeProfile(order)).await
     }
 
     /// Adds certificates on paper to the profile as self-declared claims, and lists all that it has.
     pub async fn declare(&self, certificates: Vec<PaperCertificate>) -> Result<Vec<PaperRow>, Error> {
-        self.client.call(&DeclarePapers { certificates }).await
+        self.client.call(DeclarePapers { certificates }).await
     }
 
     /// Presents credentials to a verifier, and records that. Also returns those that were left out, each with the reason.
     pub async fn show(&self, order: ShowOrder) -> Result<(Vec<ShownRow>, Vec<String>), Error> {
-        self.client.call(&ShowCredentials(order)).await
+        self.client.call(ShowCredentials(order)).await
     }
 
     /// One page of the stored credentials, or those with these ids.
@@ -188,13 +188,13 @@ impl Wallet<'_> {
         skip: usize,
         most: Option<usize>,
     ) -> Result<Vec<CredentialRow>, Error> {
-        self.client.call(&ListCredentials { names, skip, most }).await
+        self.client.call(ListCredentials { names, skip, most }).await
     }
 
     /// One page of their texts.
     #[doc(hidden)]
     pub async fn texts_page(&self, skip: usize, most: Option<usize>) -> Result<Vec<String>, Error> {
-        self.client.call(&ListCredentialTexts { skip, most }).await
+        self.client.call(ListCredentialTexts { skip, most }).await
     }
 
     /// The newest records of presentations.
@@ -202,6 +202,6 @@ impl Wallet<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn disclosures(&self, newest: usize) -> Result<Vec<DisclosedRow>, Error> {
-        self.client.call(&ListDisclosures { newest }).await
+        self.client.call(ListDisclosures { newest }).await
     }
 }

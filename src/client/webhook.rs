@@ -122,7 +122,7 @@ impl Receiver {
     async fn follow_log(self, client: Client) {
         let (mut accepted, mut seen) = (None, Signals::default());
         loop {
-            let next = client.call(&NextWebhookEvent { accepted: accepted.take() }).await;
+            let next = client.call(NextWebhookEvent { accepted: accepted.take() }).await;
             let next = next.inspect_err(|error| tracing::debug!(%error, "the event log is read again later"));
             let Ok(Some(event)) = next else {
                 tokio::time::sleep(LOG_DEBOUNCE).await;

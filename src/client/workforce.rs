@@ -78,7 +78,7 @@ impl Workforce<'_> {
     /// # Errors
     /// When `k` is not allowed.
     pub async fn survey(&self, organisation: Did, k: Option<u32>) -> Result<SurveyReport, Error> {
-        self.client.call(&OpenSurvey { organisation, k }).await
+        self.client.call(OpenSurvey { organisation, k }).await
     }
 
     /// Consents to being counted, without the skills in `leave_out`.
@@ -91,7 +91,7 @@ impl Workforce<'_> {
         lease_ms: u64,
         leave_out: Vec<String>,
     ) -> Result<JoinedReport, Error> {
-        self.client.call(&JoinSurvey { survey, lease_ms, leave_out, dry: false }).await
+        self.client.call(JoinSurvey { survey, lease_ms, leave_out, dry: false }).await
     }
 
     /// As [`Workforce::join`]. While the consent lasts, [`Client::upkeep`] also sends the surveyor what the owner learns.
@@ -105,18 +105,18 @@ impl Workforce<'_> {
         leave_out: Vec<String>,
     ) -> Result<JoinedReport, Error> {
         let report = self.join(survey.clone(), lease_ms, leave_out.clone()).await?;
-        self.client.call(&FollowSurvey { survey, leave_out }).await?;
+        self.client.call(FollowSurvey { survey, leave_out }).await?;
         Ok(report)
     }
 
     /// Sends surveyors the skills that they lack.
     pub(crate) async fn refresh_consents(self, pass: &mut crate::duties::Pass<'_>) -> Result<(), Error> {
-        if !self.client.call(&HasJoinedSurveys {}).await? {
+        if !self.client.call(HasJoinedSurveys {}).await? {
             return Ok(());
         }
         // A credential can expire or be revoked without a change of the store.
         pass.again_in(std::time::Duration::from_secs(6 * 3600));
-        let refreshed = self.client.call(&RefreshSurveys {}).await.map(drop);
+        let refreshed = self.client.call(RefreshSurveys {}).await.map(drop);
         refreshed.inspect_err(|error| tracing::warn!(%error, "new skills were not sent to a surveyor"))
     }
 
@@ -130,7 +130,7 @@ impl Workforce<'_> {
         lease_ms: u64,
         leave_out: Vec<String>,
     ) -> Result<JoinedReport, Error> {
-        self.client.call(&JoinSurvey { survey, lease_ms, leave_out, dry: true }).await
+        self.client.call(JoinSurvey { survey, lease_ms, leave_out, dry: true }).await
     }
 
     /// Withdraws that consent.
@@ -138,7 +138,7 @@ impl Workforce<'_> {
     /// # Errors
     /// When the owner is not counted for the organisation.
     pub async fn leave(&self, organisation: Option<Did>) -> Result<JoinedReport, Error> {
-        self.client.call(&LeaveSurvey { organisation }).await
+        self.client.call(LeaveSurvey { organisation }).await
     }
 
     /// Counts, and signs a new map.
@@ -146,7 +146,7 @@ impl Workforce<'_> {
     /// # Errors
     /// When too few people consent, or too few have joined, left or changed their skills since the last map.
     pub async fn build(&self, organisation: Option<Did>) -> Result<Signed<Map>, Error> {
-        self.client.call(&BuildMap { organisation }).await
+        self.client.call(BuildMap { organisation }).await
     }
 
     /// The last map that the home signed.
@@ -154,7 +154,7 @@ impl Workforce<'_> {
     /// # Errors
     /// When there is none.
     pub async fn map(&self, organisation: Option<Did>) -> Result<Signed<Map>, Error> {
-        self.client.call(&GetMap { organisation }).await
+        self.client.call(GetMap { organisation }).await
     }
 
     /// Reads an exported map and verifies its signature.

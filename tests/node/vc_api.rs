@@ -265,7 +265,7 @@ async fn a_status_is_published_and_counts() {
     assert_eq!(api.verify(&issued, json!({})).with(200)["checks"]["unrevoked"], "PASS");
     let order = StatusOrder { id: id.into(), purpose: Purpose::Revocation, set: true, reason: None };
     let client = Client::connected(None, Connection::Socket(home.home().join("control.sock")));
-    assert!(client.call(&SetStatus(order)).await.expect("the server keeps the home").changed);
+    assert!(client.call(SetStatus(order)).await.expect("the server keeps the home").changed);
     let body = api.verify(&issued, json!({})).problem(400, "revoked");
     assert_eq!(body["checks"]["unrevoked"], "FAIL");
     api.get("/status-lists/other").problem(404, "not-found");

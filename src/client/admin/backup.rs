@@ -116,7 +116,7 @@ impl Admin<'_> {
     ) -> Result<(T, BackupReport), Error> {
         let (homes, profiles) = (self.client.home()?.profiles()?, self.client.profiles());
         let main = profiles.switch_to(&homes[0]).await?;
-        let Archived { path, credentials, issued } = main.call(&WriteArchive {}).await?;
+        let Archived { path, credentials, issued } = main.call(WriteArchive {}).await?;
         // It is readable by whoever can read the home, and goes when this ends.
         let (path, phrase) = (TempPath::try_from_path(path).map_err(no_room)?, passphrase.to_owned());
         main.release().await;
@@ -129,7 +129,7 @@ impl Admin<'_> {
         let lost = lost_cvs.len();
         let sealed = self.blocking(move |_| seal(&path, phrase, lost)).await?;
         for home in &homes {
-            profiles.switch_to(home).await?.call(&NoteBackedUp {}).await?;
+            profiles.switch_to(home).await?.call(NoteBackedUp {}).await?;
         }
         Ok((sealed, BackupReport { bytes: 0, credentials, issued, lost_cvs, earlier_backup: None }))
     }
@@ -139,7 +139,7 @@ impl Admin<'_> {
         let mut parts = Vec::new();
         for home in self.client.home()?.profiles()?.iter().skip(1) {
             let profile = self.client.profiles().switch_to(home).await?;
-            let Archived { path, .. } = profile.call(&WriteArchive {}).await?;
+            let Archived { path, .. } = profile.call(WriteArchive {}).await?;
             profile.release().await;
             parts.push((home.clone(), TempPath::try_from_path(path).map_err(no_room)?));
         }

@@ -12,8 +12,8 @@ use crate::{
         Code, Error, Exit, PeerRow,
         admin::{JoinNetwork, ListPeers},
     },
+    inconsistent,
     invitation::InvitationKind,
-    mismatch,
     network::check_entry,
     settings,
 };
@@ -54,7 +54,7 @@ impl Admin<'_> {
         let (nodes, running) = match self.client.open_node().await? {
             None => {
                 let node = self.node()?;
-                node.call(&JoinNetwork { addresses: addresses.clone() }).await?;
+                node.call(JoinNetwork { addresses: addresses.clone() }).await?;
                 (node.admin().company(&addresses, patience).await?, true)
             }
             Some(node) => {
@@ -103,7 +103,7 @@ impl Admin<'_> {
     /// # Errors
     /// As [`Admin::status`].
     pub async fn peers(&self) -> Result<Vec<PeerRow>, Error> {
-        self.client.call(&ListPeers {}).await
+        self.client.call(ListPeers {}).await
     }
 
     /// A member's node dials its hubs alone, and listens nowhere.
@@ -152,7 +152,7 @@ impl Admin<'_> {
         let mut until = began + patience;
         let mut nodes = 0;
         while Instant::now() < until {
-            let network = self.condition().await?.network.ok_or_else(mismatch)?;
+            let network = self.condition().await?.network.ok_or_else(inconsistent)?;
             let asked = network.bootstrap.iter().filter(|known| addresses.contains(&known.address));
             let answers: Vec<_> = asked.map(|known| known.answered).collect();
             // A domain's addresses name no peer id before they are resolved.

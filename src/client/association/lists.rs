@@ -31,23 +31,23 @@ use crate::{
 impl Associations<'_> {
     /// The replaced keys that the followed hubs name. Nobody is asked.
     pub async fn successions(&self) -> Result<Vec<Succession>, Error> {
-        self.client.call(&ListFollowedSuccessions {}).await
+        self.client.call(ListFollowedSuccessions {}).await
     }
 
     /// The owner's trust entries that override a bar or a replaced key.
     pub async fn overrides(&self) -> Result<Vec<Override>, Error> {
-        self.client.call(&ListOverrides {}).await
+        self.client.call(ListOverrides {}).await
     }
 
     /// Stores the lists that have changed.
     pub(super) async fn fetch_lists(&self, hub: &HubAddress, key: &SecretKey) -> Result<(), Error> {
         let hubs = self.client.hub();
         let take = |federation, update| TakeLists { hub: hub.node.clone(), federation, update };
-        let mut missing = self.client.call(&take(None, None)).await?;
+        let mut missing = self.client.call(take(None, None)).await?;
         if let Response::Federation(signed) =
             hubs.order(hub, key, Action::Federation { known: missing.known }).await?
         {
-            missing = self.client.call(&take(Some(Cbor(*signed)), None)).await?;
+            missing = self.client.call(take(Some(Cbor(*signed)), None)).await?;
         }
         while missing.known.is_some() && missing.count() > 0 {
             let count = missing.count();
@@ -56,7 +56,7 @@ impl Associations<'_> {
                 return Err(unexpected());
             };
             let more = update.more;
-            missing = self.client.call(&take(None, Some(Cbor(update)))).await?;
+            missing = self.client.call(take(None, Some(Cbor(update)))).await?;
             if !more || missing.count() >= count {
                 break;
             }
@@ -72,7 +72,7 @@ impl Associations<'_> {
         // The hub must not learn which postings a discreet profile looks at.
         let all_posters = !shown.is_empty()
             && self.client.privacy().is_discreet().await.or_log("discretion").unwrap_or(true);
-        let missing = self.client.call(&ListMissingExcerpts { shown, all_posters }).await;
+        let missing = self.client.call(ListMissingExcerpts { shown, all_posters }).await;
         let mut has_asked = false;
         for (hub, prefixes) in missing.or_log("missing excerpts").unwrap_or_default() {
             match self.fetch_excerpts(hub, prefixes).await {
@@ -95,6 +95,6 @@ impl Associations<'_> {
             };
             excerpts.extend(found.into_iter().map(Cbor));
         }
-        self.client.call(&TakeExcerpts { hub, prefixes, excerpts }).await
+        self.client.call(TakeExcerpts { hub, prefixes, excerpts }).await
     }
 }

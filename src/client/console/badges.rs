@@ -244,7 +244,7 @@ impl Console<'_> {
         if !HubSettings::path(self.client.home()?).exists() {
             return Ok(());
         }
-        let cases = self.client.call(&ListLicenceCases {}).await?.into_iter();
+        let cases = self.client.call(ListLicenceCases {}).await?.into_iter();
         let mut open: BTreeMap<u64, String> =
             cases.filter_map(|(number, _, by)| Some((number, by?.address?))).collect();
         let issuers = self.client.trust().badge_issuers().await?;

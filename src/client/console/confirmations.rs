@@ -57,7 +57,7 @@ impl Console<'_> {
         if *review.due.get_or_insert_with(|| Instant::now() + FIRST_AFTER) <= Instant::now() {
             // A badge that a wrong clock takes for expired would be revoked.
             if self.client.hosting().association().await?.is_some()
-                && self.client.call(&GetTrustedTime {}).await?.is_settled()
+                && self.client.call(GetTrustedTime {}).await?.is_settled()
             {
                 if !review.has_adopted {
                     self.adopt_earlier().await?;
@@ -74,7 +74,7 @@ impl Console<'_> {
     /// Earlier releases kept no record. The class of their pickups names the case, which knows the member.
     async fn adopt_earlier(&self) -> Result<(), Error> {
         let (known, office) =
-            (self.client.call(&ListConfirmations { number: None }).await?, self.office().await?);
+            (self.client.call(ListConfirmations { number: None }).await?, self.office().await?);
         let rows = office
             .issuer()
             .all_pickups(&PickupFilter { without_email: true, ..PickupFilter::default() })
@@ -86,18 +86,18 @@ impl Console<'_> {
                 && known.iter().all(|one| one.pickup != row.number);
             let number = row.batch.strip_prefix('#').and_then(|rest| rest.split_once(' ')?.0.parse().ok());
             if let Some(number) = number.filter(|_| is_new)
-                && let Some(case) = self.client.call(&GetCase { number }).await?
+                && let Some(case) = self.client.call(GetCase { number }).await?
                 && let Some((requester, (_, decision))) = case.requester.zip(case.row.closed)
             {
                 let kept = Some(Confirmation::new(&row, requester.view, decision.subject));
-                self.client.call(&SetConfirmation { pickup: row.number, kept }).await?;
+                self.client.call(SetConfirmation { pickup: row.number, kept }).await?;
             }
         }
         Ok(())
     }
 
     async fn review_all(&self) -> Result<(), Error> {
-        let mut all = self.still_valid(self.client.call(&ListConfirmations { number: None }).await?).await?;
+        let mut all = self.still_valid(self.client.call(ListConfirmations { number: None }).await?).await?;
         // Of a member's confirmations of one licence, only the one that lasts longest needs a warning.
         all.sort_by_key(|one| (one.until.is_none(), one.until));
         let longest: BTreeMap<_, _> =
@@ -116,7 +116,7 @@ impl Console<'_> {
 
     /// What the hub keeps to review a member's confirmations, for her data request.
     pub(super) async fn reviewed_licences(&self, view: &PublicKey) -> Result<Vec<Value>, Error> {
-        let all = self.client.call(&ListConfirmations { number: None }).await?;
+        let all = self.client.call(ListConfirmations { number: None }).await?;
         let shown = |one: &Confirmation| {
             let until = one.until.map(|until| until.to_rfc3339_seconds());
             json!({ "licence": one.label, "until": until, "has_number_hash": one.number.is_some(), "badge": one.badge })
@@ -127,7 +127,7 @@ impl Console<'_> {
     /// Tells holders of changes, and deletes the records of confirmations that have expired, were revoked or erased. One
     /// that the member roll continues stays while its pickup has no address.
     async fn still_valid(&self, all: Vec<Confirmation>) -> Result<Vec<Confirmation>, Error> {
-        let time = self.client.call(&GetTrustedTime {}).await?;
+        let time = self.client.call(GetTrustedTime {}).await?;
         let (office, mut valid) = (self.office().await?, Vec::new());
         for before in all {
             let row = match office.issuer().pickup_row(before.pickup).await {
@@ -151,7 +151,7 @@ impl Console<'_> {
                 })
                 .filter(|one| one.until.is_none_or(|until| !time.has_reached(until)));
             if kept.as_ref() != Some(&before) {
-                self.client.call(&SetConfirmation { pickup: before.pickup, kept: kept.clone() }).await?;
+                self.client.call(SetConfirmation { pickup: before.pickup, kept: kept.clone() }).await?;
             }
             valid.extend(kept);
         }
@@ -174,7 +174,7 @@ impl Console<'_> {
             }
         }
         if one != *before {
-            self.client.call(&SetConfirmation { pickup, kept: Some(one) }).await?;
+            self.client.call(SetConfirmation { pickup, kept: Some(one) }).await?;
         }
         Ok(())
     }
@@ -188,7 +188,7 @@ impl Console<'_> {
         let office = self.office().await?;
         office.issuer().revoke_pickup(pickup, Some(reason.to_owned())).await?;
         office.release().await;
-        self.client.call(&SetConfirmation { pickup, kept: None }).await
+        self.client.call(SetConfirmation { pickup, kept: None }).await
     }
 
     /// Ends the confirmations of the badges that only this issuer or site covers.
@@ -198,7 +198,7 @@ impl Console<'_> {
         }
         let mut others = self.client.trust().badge_issuers().await?;
         others.retain(|one| one.id != removed.id);
-        for one in self.still_valid(self.client.call(&ListConfirmations { number: None }).await?).await? {
+        for one in self.still_valid(self.client.call(ListConfirmations { number: None }).await?).await? {
             let issuer = match (&one.issuer, &one.badge) {
                 (None, Some(badge)) => {
                     self.verify_award(badge).await.or_log("a badge's checks").map(|(checks, _)| checks.issuer)
@@ -218,9 +218,9 @@ impl Console<'_> {
         if self.client.hosting().association().await?.is_none() {
             return Ok(Vec::new());
         }
-        let address = self.client.call(&GetRequester { view }).await?.and_then(|her| her.address);
+        let address = self.client.call(GetRequester { view }).await?.and_then(|her| her.address);
         let mut rows = self.confirmations_of(&address.unwrap_or_default()).await?;
-        let mut asked = self.client.call(&ListConfirmations { number: None }).await?;
+        let mut asked = self.client.call(ListConfirmations { number: None }).await?;
         asked.retain(|one| one.view == view && rows.iter().all(|row| row.number != one.pickup));
         let (asked, office) = (self.still_valid(asked).await?, self.office().await?);
         for one in asked {
@@ -250,7 +250,7 @@ impl Console<'_> {
     }
 
     async fn tell_holder(&self, one: &Confirmation, message: &str, day: Timestamp) -> Result<(), Error> {
-        let address = self.client.call(&GetRequester { view: one.view }).await?.and_then(|her| her.address);
+        let address = self.client.call(GetRequester { view: one.view }).await?.and_then(|her| her.address);
         let app = self.settings()?.url.filter(|_| crate::app_files::AppFiles::find().is_ok());
         let link = app.map(|url| format!("{url}{APP_PATH}/home"));
         self.send_notice(address.unwrap_or_default(), message, (&one.label, day), link)

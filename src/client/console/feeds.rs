@@ -36,10 +36,11 @@ use crate::{
     clock::now,
     duties::Pass,
     hub_settings::{Audience, HubSettings},
+    inconsistent,
     jobs::{AdvertAnswer, Input, PostingOptions},
     language::{Language, Translate},
     mail_layout::MailLayout,
-    mismatch, random,
+    random,
     readers::advert::Reading,
     taxonomies,
 };
@@ -96,7 +97,7 @@ impl Client {
 #[knackmesh_macros::boxed]
 impl Console<'_> {
     pub async fn feeds(&self) -> Result<Vec<Feed>, Error> {
-        self.client.call(&ListFeeds {}).await
+        self.client.call(ListFeeds {}).await
     }
 
     /// Adds a feed or a careers page, unless it cannot be read, and imports `most` of its jobs. A known one is read again.
@@ -123,7 +124,7 @@ impl Console<'_> {
         feed.remote = remote;
         let entries = self.fetch_feed(feed.clone()).await?;
         // First, so that an interruption leaves no job without its feed.
-        self.client.call(&SaveFeed { feed: feed.clone() }).await?;
+        self.client.call(SaveFeed { feed: feed.clone() }).await?;
         self.record("add_feed", &links::domain(&url)).await?;
         self.import(feed, Ok(entries), most).await
     }
@@ -137,10 +138,10 @@ impl Console<'_> {
     /// Removes a feed, and closes its jobs.
     pub async fn remove_feed(&self, which: &str) -> Result<(), Error> {
         let feed = self.feed(which).await?;
-        self.client.call(&RetireSource { id: feed.id.clone() }).await?;
+        self.client.call(RetireSource { id: feed.id.clone() }).await?;
         for job in self.outside_jobs().await? {
             if job.origin.feed.as_ref() == Some(&feed.id) {
-                self.client.call(&CloseOutsideJob { id: job.origin.id }).await?;
+                self.client.call(CloseOutsideJob { id: job.origin.id }).await?;
             }
         }
         self.record("remove_feed", &links::domain(&list_url(&feed.url)?)).await
@@ -184,7 +185,7 @@ impl Console<'_> {
         let questions: Vec<String> = advert.questions.iter().map(ToString::to_string).collect();
         let subject = format!("{title} ({employer})");
         let draft = OutsideDraft { origin, employer, source: links::domain(&link), region: None, advert };
-        let key = self.client.call(&PutOutsideJob { draft }).await?.map_err(refusal)?;
+        let key = self.client.call(PutOutsideJob { draft }).await?.map_err(refusal)?;
         self.record("post_job", &subject).await?;
         let site = hub.url.as_ref().filter(|_| hub.audience != Audience::Members);
         let url = site.map(|site| format!("{site}{JOBS_PATH}/{}", job_code(&key)));
@@ -205,8 +206,8 @@ impl Console<'_> {
             .await
             .map(|(one, _)| shown(one.listing.row.content.title()))
             .unwrap_or_default();
-        self.client.call(&RetireSource { id: id.to_string() }).await?;
-        self.client.call(&CloseOutsideJob { id }).await?;
+        self.client.call(RetireSource { id: id.to_string() }).await?;
+        self.client.call(CloseOutsideJob { id }).await?;
         self.record("close_job", &title).await
     }
 
@@ -220,7 +221,7 @@ impl Console<'_> {
             return Ok(());
         }
         // A lease of the future would outrank those of the corrected clock.
-        if !self.client.call(&crate::api::admin::GetTrustedTime {}).await?.is_settled() {
+        if !self.client.call(crate::api::admin::GetTrustedTime {}).await?.is_settled() {
             return Ok(());
         }
         // A time that is too far ahead was set by a wrong clock.
@@ -228,7 +229,7 @@ impl Console<'_> {
         if renewal.is_none_or(is_due) {
             let jobs = self.outside_jobs().await?;
             for job in &jobs {
-                self.client.call(&RenewOutsideJob { id: job.origin.id }).await?;
+                self.client.call(RenewOutsideJob { id: job.origin.id }).await?;
             }
             *renewal = (!jobs.is_empty()).then(|| now().plus_ms(FEED_EVERY_MS));
         }
@@ -262,7 +263,7 @@ impl Console<'_> {
         };
         let mail = layout.into_mail(Language::English, &hub.contact);
         failure.is_reported = mailer.send(&mail).await.is_ok();
-        self.client.call(&SaveFeed { feed }).await
+        self.client.call(SaveFeed { feed }).await
     }
 
     async fn feed(&self, which: &str) -> Result<Feed, Error> {
@@ -279,7 +280,7 @@ impl Console<'_> {
         let mut jobs: Vec<OutsideJob> = Vec::new();
         loop {
             let after = jobs.last().map(|job| job.origin.id);
-            let page = self.client.call(&ListOutsideJobs { after }).await?;
+            let page = self.client.call(ListOutsideJobs { after }).await?;
             if page.is_empty() {
                 return Ok(jobs);
             }
@@ -311,5 +312,5 @@ fn refusal(reason: SkipReason) -> Error {
 }
 
 async fn blocking<T: Send + 'static>(work: impl FnOnce() -> T + Send + 'static) -> Result<T, Error> {
-    crate::system::spawn_blocking(work).await.map_err(|_| mismatch())
+    crate::system::spawn_blocking(work).await.map_err(|_| inconsistent())
 }

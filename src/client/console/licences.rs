@@ -31,9 +31,9 @@ use crate::{
     },
     clock::now,
     files::picture,
+    inconsistent,
     issuer::Certificate,
     language::{Language, Translate},
-    mismatch,
     partial::Partial,
     trust::{Verify, VerifyReport},
     wallet::File,
@@ -202,7 +202,7 @@ impl Console<'_> {
     pub async fn confirmed_before(&self, file: &LicenceFile) -> Result<Vec<(PickupRow, bool)>, Error> {
         let (office, mut found) = (self.office().await?, Vec::new());
         if let number @ Some(_) = self.number_digest(&file.check.number)? {
-            for one in self.client.call(&ListConfirmations { number }).await? {
+            for one in self.client.call(ListConfirmations { number }).await? {
                 let row = office.issuer().pickup_row(one.pickup).await.or_log("an earlier confirmation");
                 found.extend(row.filter(|row| row.batch == one.batch).map(|row| (row, true)));
             }
@@ -347,7 +347,8 @@ impl Console<'_> {
                 (Some(criteria), vec![check.licence.to_string()], true);
             certificate = method.limit(certificate, &check.licence);
         } else {
-            let class = self.confirmation(&check.licence, method, until.ok_or_else(mismatch)?, language)?;
+            let class =
+                self.confirmation(&check.licence, method, until.ok_or_else(inconsistent)?, language)?;
             certificate = Certificate { name: certificate.name, ..class };
         }
         let mut kept_label = file.label.clone();
@@ -369,8 +370,8 @@ impl Console<'_> {
             issuer,
             ..Confirmation::new(&pickup.row, her.view, kept_label)
         });
-        self.client.call(&SetConfirmation { pickup: pickup.row.number, kept }).await?;
-        let code = pickup.code.ok_or_else(mismatch)?;
+        self.client.call(SetConfirmation { pickup: pickup.row.number, kept }).await?;
+        let code = pickup.code.ok_or_else(inconsistent)?;
         self.decide(Measure::Close(Outcome::LicenceConfirmed, Some(code)), "", &label, Some(number)).await
     }
 

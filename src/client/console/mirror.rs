@@ -65,7 +65,7 @@ impl Console<'_> {
             return Ok(());
         }
         let hubs = Vec::from_iter(partners.keys().copied());
-        let (own, theirs) = self.client.call(&CountStatusChanges { hubs }).await?;
+        let (own, theirs) = self.client.call(CountStatusChanges { hubs }).await?;
         let mut due = Vec::new();
         for ((key, partner), changes) in partners.iter().zip(theirs) {
             let (last, seen) = (state.0.entry(*key).or_default(), (partner.issued, changes));
@@ -117,7 +117,7 @@ impl Console<'_> {
 
     /// Fetches what this hub lacks of the lists of `hub`'s issuers.
     async fn pull_lists(self, hub: PublicKey, source: &Partner, has_news: bool) -> Result<(), Error> {
-        let mut held: Vec<Tag> = match self.client.call(&GetMirroredTags { hub }).await? {
+        let mut held: Vec<Tag> = match self.client.call(GetMirroredTags { hub }).await? {
             Some(Cbor(tags)) => tags,
             None if has_news => Vec::new(),
             None => return Ok(()),
@@ -133,7 +133,7 @@ impl Console<'_> {
             }
             lists.truncate(MIRROR_PAGE_MAX);
             held.extend(lists.iter().map(|text| tag_of(text)));
-            self.client.call(&MirrorLists { hub, sender, lists }).await?;
+            self.client.call(MirrorLists { hub, sender, lists }).await?;
             if !more {
                 break;
             }

@@ -71,7 +71,7 @@ pub(crate) struct Greeter {
 impl Console<'_> {
     /// Partners, requests and exceptions, by name.
     pub async fn known_hubs(&self) -> Result<Vec<Partner>, Error> {
-        let mut all = self.client.call(&ListKnownHubs {}).await?;
+        let mut all = self.client.call(ListKnownHubs {}).await?;
         all.sort_by_cached_key(|one| (one.relation != Relation::Direct, one.label().to_lowercase()));
         Ok(all)
     }
@@ -157,13 +157,13 @@ impl Console<'_> {
         let before =
             self.known_hub(&address.node.to_string()).await?.map(|one| one.terms).unwrap_or_default();
         let (terms, subject) = (stated.over(before), knackmesh_protocol::text::shown(&name));
-        self.client.call(&ChangePartner { change: PartnerChange::Choose { address, name, terms } }).await?;
+        self.client.call(ChangePartner { change: PartnerChange::Choose { address, name, terms } }).await?;
         self.record("add_partner", &subject).await?;
         self.record_terms(&subject, before, terms).await?;
         // The first answer names its partners, and the second has their lists.
         for _ in 0..=usize::from(terms.partners) {
             let partner = self.known_hub(&asked.node.to_string()).await?.ok_or(Objection::Unknown)?;
-            self.greet(partner, self.client.call(&GetGreeting {}).await?).await?;
+            self.greet(partner, self.client.call(GetGreeting {}).await?).await?;
         }
         Ok(())
     }
@@ -180,7 +180,7 @@ impl Console<'_> {
             }
             false => PartnerChange::Terms { hub, terms },
         };
-        self.client.call(&ChangePartner { change }).await?;
+        self.client.call(ChangePartner { change }).await?;
         self.record_terms(&partner.label(), partner.terms, terms).await
     }
 
@@ -205,7 +205,7 @@ impl Console<'_> {
     pub async fn remove_partner(&self, which: &str, keeps_partners: bool) -> Result<(), Error> {
         let partner = self.known_hub(which).await?.ok_or(Objection::Unknown)?;
         let hub = partner.key().ok_or(Objection::Unknown)?;
-        self.client.call(&ChangePartner { change: PartnerChange::Exclude { hub, keeps_partners } }).await?;
+        self.client.call(ChangePartner { change: PartnerChange::Exclude { hub, keeps_partners } }).await?;
         self.record(
             if partner.is_followed() { "remove_partner" } else { "decline_partner" },
             &partner.label(),
@@ -217,7 +217,7 @@ impl Console<'_> {
     pub async fn readmit_partner(&self, which: &str) -> Result<(), Error> {
         let partner = self.known_hub(which).await?.ok_or(Objection::Unknown)?;
         let hub = partner.key().ok_or(Objection::Unknown)?;
-        self.client.call(&ChangePartner { change: PartnerChange::Readmit { hub } }).await?;
+        self.client.call(ChangePartner { change: PartnerChange::Readmit { hub } }).await?;
         self.record("readmit_partner", &partner.label()).await
     }
 
@@ -238,12 +238,12 @@ impl Console<'_> {
         let from = partner.key().ok_or_else(unexpected)?;
         let answer = self.update_from(&partner, greeting).await;
         if let Some(version) = answer.as_ref().err().and_then(Error::other_version) {
-            return self.client.call(&NotePartnerVersion { hub: from, version }).await;
+            return self.client.call(NotePartnerVersion { hub: from, version }).await;
         }
         let update = answer
             .inspect_err(|error| debug!(%error, partner = partner.name, "a partner did not answer"))
             .ok();
-        self.client.call(&TakeUpdate { from, update: update.map(Cbor) }).await
+        self.client.call(TakeUpdate { from, update: update.map(Cbor) }).await
     }
 
     /// Greets until none is due. A partner that does not answer holds up no other.
@@ -254,7 +254,7 @@ impl Console<'_> {
                 most: GREETINGS_AT_ONCE - waiting.len(),
                 is_start: std::mem::take(&mut is_start),
             };
-            for (partner, greeting) in self.client.call(&asked).await? {
+            for (partner, greeting) in self.client.call(asked).await? {
                 waiting.push(self.greet(partner, greeting));
             }
             if waiting.is_empty() {
@@ -327,6 +327,6 @@ impl Console<'_> {
             None => "\n`knack hub partner` on the server lists the hubs.\n".to_owned(),
         };
         self.client.hub().mail_operator(subject, text).await?;
-        self.client.call(&NotePartnerAlarm { hub: partner.key().ok_or_else(unexpected)? }).await
+        self.client.call(NotePartnerAlarm { hub: partner.key().ok_or_else(unexpected)? }).await
     }
 }

@@ -26,7 +26,7 @@ const AT_ONCE: usize = 4;
 impl Console<'_> {
     /// A profile from the network, by its pseudonym or candidate number.
     pub async fn other_profile(&self, query: &str) -> Result<OtherProfile, Error> {
-        let mut found = self.client.call(&FindProfiles { query: query.to_owned() }).await?;
+        let mut found = self.client.call(FindProfiles { query: query.to_owned() }).await?;
         if found.len() > 1 {
             let views = Vec::from_iter(found.iter().map(|one| one.summary.body().view().to_string()));
             let hint = format!("name the pseudonym: {}", views.join(" or "));
@@ -76,7 +76,7 @@ impl Console<'_> {
         if !HubSettings::path(self.client.home()?).exists() {
             return Ok(());
         }
-        let (due, next) = self.client.call(&ListReferrals { most: AT_ONCE }).await?;
+        let (due, next) = self.client.call(ListReferrals { most: AT_ONCE }).await?;
         if due.is_empty() {
             pass.again_at(next);
             return Ok(());
@@ -85,7 +85,7 @@ impl Console<'_> {
         for (one, sent) in due.iter().zip(join_all(sending).await) {
             let attempt = sent.inspect_err(|error| debug!(%error, "a report is passed on later"));
             let note = NoteReferral { reference: one.reference, attempt: attempt.unwrap_or(Attempt::Failed) };
-            self.client.call(&note).await?;
+            self.client.call(note).await?;
         }
         pass.again();
         Ok(())

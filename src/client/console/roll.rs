@@ -225,7 +225,7 @@ impl Client {
         if let (None, Some(tenancy)) = (*has_roll, &self.tenancy) {
             let is_association = tenancy.is_association().await?;
             if is_association {
-                self.call(&AdoptConfirmations {}).await?;
+                self.call(AdoptConfirmations {}).await?;
             }
             *has_roll = Some(is_association);
         }
@@ -239,7 +239,7 @@ impl Client {
     async fn reconcile_roll(&self, steps: usize) -> Result<Option<Timestamp>, Error> {
         let mut next = None;
         for _ in 0..steps {
-            next = self.call(&ReconcileRoll {}).await?;
+            next = self.call(ReconcileRoll {}).await?;
             if next.is_none_or(|at| now() < at) {
                 break;
             }
@@ -251,17 +251,17 @@ impl Client {
 #[knackmesh_macros::boxed]
 impl Roll {
     pub async fn summary(&self) -> Result<RollSummary, Error> {
-        self.office.call(&GetRollSummary {}).await
+        self.office.call(GetRollSummary {}).await
     }
 
     /// When confirmations lapse within the warning period, in order, and how many.
     pub async fn lapses(&self) -> Result<Vec<(Timestamp, u64)>, Error> {
-        self.office.call(&ListLapses {}).await
+        self.office.call(ListLapses {}).await
     }
 
     /// A subject's entries after an id, and the id after which the next page begins.
     pub async fn page(&self, subject: &str, after: u64) -> Result<(Vec<RollEntry>, Option<u64>), Error> {
-        self.office.call(&ListRoll { subject: subject.to_owned(), after }).await
+        self.office.call(ListRoll { subject: subject.to_owned(), after }).await
     }
 
     /// Reads a list with the answers that are remembered for its layout, and compares it with the roll.
@@ -277,7 +277,7 @@ impl Roll {
         let subject = options.subject().to_owned();
         options.choices = self.office.table_choices(options.choices).await?;
         options.choices.subject.clone_from(&subject);
-        self.office.call(&AdoptConfirmations {}).await?;
+        self.office.call(AdoptConfirmations {}).await?;
         let RollSummary { revision, grace_days, .. } = self.summary().await?;
         let (mut entries, mut next) = (Vec::new(), Some(0));
         while let Some(after) = next {
@@ -336,7 +336,7 @@ impl Roll {
         for (revision, members) in (plan.revision..).zip(writes.chunks(ROLL_AT_ONCE_MAX)) {
             let subject = plan.options.subject().to_owned();
             self.office
-                .call(&WriteRoll { subject, revision, terms: terms.clone(), members: members.to_vec() })
+                .call(WriteRoll { subject, revision, terms: terms.clone(), members: members.to_vec() })
                 .await?;
         }
         self.office.remember_columns(&plan.reading).await?;
@@ -362,7 +362,7 @@ impl Console<'_> {
             return Ok((confirmations, entries));
         }
         let office = self.office().await?;
-        for record in office.call(&FindInRoll { email: address.trim().to_lowercase() }).await? {
+        for record in office.call(FindInRoll { email: address.trim().to_lowercase() }).await? {
             let Member { number, name, grade, until, lapses, .. } = record.member;
             if let Some(row) = confirmations.iter_mut().find(|row| Some(row.number) == record.pickup) {
                 row.valid_until = Some(until);

@@ -17,11 +17,11 @@ use crate::{
 impl Console<'_> {
     /// Every month since counting began; the present one is the last. The client is the hub's, or its association's.
     pub async fn statistics(&self) -> Result<Vec<MonthlyTotals>, Error> {
-        self.client.operated_hub().await?.call(&GetStatistics {}).await
+        self.client.operated_hub().await?.call(GetStatistics {}).await
     }
 
     pub async fn count_job_view(&self) -> Result<(), Error> {
-        self.client.call(&CountJobView {}).await
+        self.client.call(CountJobView {}).await
     }
 }
 
@@ -29,7 +29,7 @@ impl Client {
     /// Gives a workspace's totals to its hub, at its start and whenever they have changed.
     pub(crate) async fn hiring_totals_pass(&self, reported: &mut Option<HiringTotals>) -> Result<(), Error> {
         let Some(tenancy) = &self.tenancy else { return Ok(()) };
-        let totals = self.call(&GetHiringTotals {}).await?;
+        let totals = self.call(GetHiringTotals {}).await?;
         if reported.as_ref() != Some(&totals) {
             tenancy.report_totals(totals.clone()).await?;
             *reported = Some(totals);

@@ -123,7 +123,7 @@ async fn signals_after(client: &Client, seen: Signals) -> Result<Signals, Error>
     {
         return Ok(new);
     }
-    client.call(&AwaitSignals { seen }).await
+    client.call(AwaitSignals { seen }).await
 }
 
 #[knackmesh_macros::boxed]

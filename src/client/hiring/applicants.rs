@@ -34,7 +34,7 @@ impl Hiring<'_> {
     /// # Errors
     /// When somebody has not said yes, or their conversation has ended.
     pub async fn move_to(&self, number: u64, people: Vec<String>, to: Step) -> Result<(), Error> {
-        self.client.call(&MoveCandidates { number, people, to }).await?;
+        self.client.call(MoveCandidates { number, people, to }).await?;
         self.sign("shortlisted", number, Vec::new()).await;
         Ok(())
     }
@@ -51,7 +51,7 @@ impl Hiring<'_> {
         message: Option<&str>,
     ) -> Result<Vec<u64>, Error> {
         let message = normalised(message.unwrap_or(REJECTION));
-        let ended = self.client.call(&TurnDown { number, people, message }).await?;
+        let ended = self.client.call(TurnDown { number, people, message }).await?;
         self.sign("turned-down", number, Vec::new()).await;
         Ok(ended)
     }
@@ -61,7 +61,7 @@ impl Hiring<'_> {
     /// # Errors
     /// When there is no such job.
     pub async fn reopen(&self, number: u64) -> Result<SavedJob, Error> {
-        self.client.call(&ReopenJob { number }).await?;
+        self.client.call(ReopenJob { number }).await?;
         self.sign("job-reopened", number, Vec::new()).await;
         self.search(number).await
     }
@@ -79,7 +79,7 @@ impl Hiring<'_> {
     /// The text and the skills of the CV in a conversation. It is read once, and the reading is erased with it.
     #[doc(hidden)]
     pub async fn read_cv(&self, inquiry: u64) -> Result<CvReading, Error> {
-        if let Some(reading) = self.client.call(&GetCvReading { inquiry }).await? {
+        if let Some(reading) = self.client.call(GetCvReading { inquiry }).await? {
             return Ok(reading);
         }
         let (bytes, home) = (self.client.inquiry().cv(inquiry).await?.bytes, self.client.home()?.clone());
@@ -94,7 +94,7 @@ impl Hiring<'_> {
                 .await
                 .unwrap_or_default();
         }
-        if let Err(error) = self.client.call(&PutCvReading { inquiry, reading: reading.clone() }).await {
+        if let Err(error) = self.client.call(PutCvReading { inquiry, reading: reading.clone() }).await {
             tracing::debug!(%error, "a CV will be read again");
         }
         Ok(reading)
@@ -103,7 +103,7 @@ impl Hiring<'_> {
     /// Reads the CVs of the applicants at a stage, as far as the time allows.
     pub(super) async fn read_new_cvs(&self, number: u64, stage: Stage) -> Result<(), Error> {
         let end = Instant::now() + Duration::from_millis(CV_READING_MS);
-        for inquiry in self.client.call(&ListUnreadCvs { number, stage }).await? {
+        for inquiry in self.client.call(ListUnreadCvs { number, stage }).await? {
             if Instant::now() < end
                 && let Err(error) = self.read_cv(inquiry).await
             {

@@ -65,7 +65,7 @@ impl Hiring<'_> {
     ) -> Result<Exported, Error> {
         let Export { format, job, language, file } = export;
         let language = if format == ExportFormat::Csv { Language::English } else { language };
-        let mut backgrounds = self.client.call(&GetBackgrounds { job }).await?;
+        let mut backgrounds = self.client.call(GetBackgrounds { job }).await?;
         let mut rows = self.client.search().shortlist().await?;
         rows.retain(|row| backgrounds.contains_key(&row.number));
         let trusted = self.client.trust().list().await?.entries;
@@ -89,7 +89,7 @@ impl Hiring<'_> {
         let (entries, extension) =
             (rows.iter().map(|row| row.number).collect(), format.extension().to_owned());
         let order = RecordExport { entries, file: file.clone(), extension };
-        let record = if rows.is_empty() { None } else { Some(self.client.call(&order).await?) };
+        let record = if rows.is_empty() { None } else { Some(self.client.call(order.clone()).await?) };
         let name = record.as_ref().map(|record| record.file.clone()).or(file);
         Ok(Exported {
             file: Attachment::new(name.unwrap_or(format!("shortlist.{}", order.extension)), bytes),

@@ -166,7 +166,7 @@ impl Hiring<'_> {
         let (order, _) = query.into_order();
         let hubs = self.client.hub().search(Subject::Query(order.clone())).await?;
         let asked = ListResults { order, hubs, advert: find.job().cloned() };
-        let listing = self.client.call(&asked).await?;
+        let listing = self.client.call(asked.clone()).await?;
         let mut held = self.presence(&listing).await?;
         held.retain(|(_, presence)| *presence == Presence::Held);
         let is_empty = listing.matches() == 0;
@@ -174,7 +174,7 @@ impl Hiring<'_> {
         for filter in [Filter::Distance, Filter::Country, Filter::Languages, Filter::Level] {
             let Some(wider) = find.without(filter).filter(|_| is_empty) else { continue };
             let count = CountLeads { query: wider.text(vocabulary), advert: wider.job().cloned() };
-            without.extend(Some((filter, self.client.call(&count).await?)).filter(|(_, people)| *people > 0));
+            without.extend(Some((filter, self.client.call(count).await?)).filter(|(_, people)| *people > 0));
         }
         Ok(Findings {
             has_more: (listing.ranked == top || (listing.ranked >= TOP && listing.report.partial))
@@ -206,7 +206,7 @@ impl Hiring<'_> {
         if !elsewhere.is_empty() && crate::clock::age_ms(*at) >= PAGE_RESULT_UNCHECKED_MS {
             let order = findings.order.clone();
             let hubs = self.client.hub().search(Subject::Query(order.clone())).await?;
-            let (found, is_partial) = self.client.call(&ListLeads { order, hubs }).await?;
+            let (found, is_partial) = self.client.call(ListLeads { order, hubs }).await?;
             for view in found {
                 elsewhere.remove(&view);
             }
@@ -226,7 +226,7 @@ impl Hiring<'_> {
         let mut views = Vec::from_iter(listing.entries.iter().map(|entry| entry.view.clone()));
         views.extend(listing.report.withheld.iter().map(|row| row.view.clone()));
         let asked = ListPresence { views };
-        let presence = self.client.call(&asked).await?;
+        let presence = self.client.call(asked.clone()).await?;
         Ok(asked.views.into_iter().zip(presence).collect())
     }
 
@@ -239,7 +239,7 @@ impl Hiring<'_> {
         vocabulary: &Vocabulary,
     ) -> Vec<CandidateProfile> {
         // If the disk refuses, the query is still answered.
-        let _ = self.client.call(&RememberAdvert { advert: advert.clone() }).await;
+        let _ = self.client.call(RememberAdvert { advert: advert.clone() }).await;
         compare(rows, advert, vocabulary)
     }
 
@@ -254,8 +254,8 @@ impl Hiring<'_> {
     ) -> Result<Vec<(Candidate, CandidateProfile)>, Error> {
         let Some(scoring) = listing.scoring.clone() else { return Ok(Vec::new()) };
         let refresh = RefreshResults { entries };
-        self.client.call(&refresh).await?;
-        let mut rows = self.client.call(&ExplainResults { scoring, entries: refresh.entries }).await?;
+        self.client.call(refresh.clone()).await?;
+        let mut rows = self.client.call(ExplainResults { scoring, entries: refresh.entries }).await?;
         let profiles = compare(&mut rows, &find.advert, vocabulary);
         Ok(rows.into_iter().zip(profiles).collect())
     }

@@ -73,7 +73,7 @@ impl Schedule {
 impl Hiring<'_> {
     /// Searches for all open jobs, if that is due.
     pub(crate) async fn search_pass(self, pass: &mut Pass<'_>, schedule: &mut Schedule) -> Result<(), Error> {
-        let activity = self.client.call(&TendJobs {}).await?;
+        let activity = self.client.call(TendJobs {}).await?;
         let present = (pass.events.borrow().host, activity.open_jobs.clone());
         schedule.is_covered = self.client.tenancy.is_some() && schedule.covered == present;
         let scope = schedule.due(&activity, Instant::now());
@@ -123,13 +123,13 @@ impl Hiring<'_> {
     async fn search_in_turn(self, number: u64, tenancy: &Tenancy) -> Result<SavedJob, Error> {
         // First, so that a status list that is fetched unchanged changes no score.
         let refresh = RefreshProofs { job: Some(number) };
-        self.client.call(&refresh).await?;
+        self.client.call(refresh.clone()).await?;
         let hubs = self.client.hub().search(Subject::SavedJob(number)).await?;
         let search = SearchJob { number, is_local: false, hubs, only_news: None };
-        let job = tenancy.in_turn(self.client.call(&search)).await?;
-        match self.client.call(&refresh).await? {
+        let job = tenancy.in_turn(self.client.call(search)).await?;
+        match self.client.call(refresh).await? {
             true => {
-                tenancy.in_turn(self.client.call(&SearchJob { is_local: true, hubs: None, ..search })).await
+                tenancy.in_turn(self.client.call(SearchJob { is_local: true, hubs: None, ..search })).await
             }
             false => Ok(job),
         }

@@ -91,13 +91,13 @@ impl Hubs<'_> {
     /// At the hub: whether an e-mail's token belongs to an alert. With `acts` that ends.
     #[doc(hidden)]
     pub async fn stop_alert(&self, token: &str, acts: bool) -> Result<bool, Error> {
-        self.client.call(&StopAlert { token: token.to_owned(), acts }).await
+        self.client.call(StopAlert { token: token.to_owned(), acts }).await
     }
 
     /// At the hub: settles the due alerts. Each is a call of its own, so that requests are answered between them.
     pub(crate) async fn alerts_pass(self, pass: &mut Pass<'_>) -> Result<(), Error> {
         loop {
-            let due = self.client.call(&ListDueAlerts {}).await?;
+            let due = self.client.call(ListDueAlerts {}).await?;
             if due.members.is_empty() {
                 pass.again_at(due.next);
                 return Ok(());
@@ -105,7 +105,7 @@ impl Hubs<'_> {
             for (member, language) in due.members {
                 let language = Language::of_tag(&language).unwrap_or_default();
                 let endings = pass.or_retry(self.client.lifetimes().lines_for_member(member, language).await);
-                self.client.call(&SettleAlert { member, endings }).await?;
+                self.client.call(SettleAlert { member, endings }).await?;
             }
         }
     }

@@ -91,7 +91,7 @@ impl Hubs<'_> {
         let key = Some(new_key(passphrase.to_owned()).await?);
         let begin =
             BeginBackup { file: sealed.path().to_owned(), passphrase: passphrase.to_owned(), key, folder };
-        let (credentials, issued) = self.client.call(&begin).await?;
+        let (credentials, issued) = self.client.call(begin.clone()).await?;
         self.await_backup(begin.file).await?;
         let keep =
             move || sealed.as_file().sync_all().and_then(|()| Ok(sealed.persist(file)?.metadata()?.len()));
@@ -101,7 +101,7 @@ impl Hubs<'_> {
     }
 
     async fn await_backup(&self, file: PathBuf) -> Result<(), Error> {
-        while !self.client.call(&IsBackupDone { file: file.clone() }).await? {
+        while !self.client.call(IsBackupDone { file: file.clone() }).await? {
             tokio::time::sleep(POLL).await;
         }
         Ok(())
@@ -109,7 +109,7 @@ impl Hubs<'_> {
 
     async fn note_backup(&self) -> Result<(), Error> {
         for home in self.client.home()?.profiles()? {
-            if let Err(error) = self.client.profiles().switch_to(&home).await?.call(&NoteBackedUp {}).await {
+            if let Err(error) = self.client.profiles().switch_to(&home).await?.call(NoteBackedUp {}).await {
                 debug!(%error, "the time of the backup was not recorded");
             }
         }
@@ -119,19 +119,19 @@ impl Hubs<'_> {
     /// The log of endings that a restore of this hub needs, once it has been backed up.
     #[doc(hidden)]
     pub async fn log_file(&self) -> Result<Option<PathBuf>, Error> {
-        Ok(self.client.call(&GetEndingsState {}).await?.file)
+        Ok(self.client.call(GetEndingsState {}).await?.file)
     }
 
     /// How far the hub's replica is; `None` if it has none.
     #[doc(hidden)]
     pub async fn replica(&self) -> Result<Option<ReplicaStatus>, Error> {
-        self.client.call(&GetReplica {}).await
+        self.client.call(GetReplica {}).await
     }
 
     /// Makes the journal follow `[backup]` in `hub.toml`.
     pub(crate) async fn configure_replica(&self) -> Result<(), Error> {
-        if let Some(passphrase) = self.client.call(&ConfigureReplica { key: None }).await? {
-            self.client.call(&ConfigureReplica { key: Some(new_key(passphrase).await?) }).await?;
+        if let Some(passphrase) = self.client.call(ConfigureReplica { key: None }).await? {
+            self.client.call(ConfigureReplica { key: Some(new_key(passphrase).await?) }).await?;
         }
         Ok(())
     }
@@ -169,9 +169,9 @@ impl Hubs<'_> {
     }
 
     async fn back_up(&self, occasion: Occasion) -> Result<(), Error> {
-        self.await_backup(self.client.call(&BeginDailyBackup { occasion }).await?).await?;
+        self.await_backup(self.client.call(BeginDailyBackup { occasion }).await?).await?;
         info!("the hub is backed up");
-        self.client.call(&ProveBackup {}).await?;
+        self.client.call(ProveBackup {}).await?;
         self.note_backup().await
     }
 
@@ -185,7 +185,7 @@ impl Hubs<'_> {
             return Ok(());
         };
         // The hub may have stopped just after a backup.
-        self.client.call(&ProveBackup {}).await?;
+        self.client.call(ProveBackup {}).await?;
         // One that is dated in the future says nothing about its age.
         let is_recent = |made: &Timestamp| *made <= now() && now().since_ms(*made) < HUB_BACKUP_EVERY_MS;
         // If the storage is down the backup fails too, and the checks report that.
@@ -205,7 +205,7 @@ impl Hubs<'_> {
         settings: &HubSettings,
         is_duty: bool,
     ) -> Result<Vec<CheckRow>, Error> {
-        let log = self.client.call(&GetEndingsState {}).await?;
+        let log = self.client.call(GetEndingsState {}).await?;
         let status = self.replica().await?.unwrap_or_default();
         let mut checks = vec![match &settings.backup {
             Some(settings) => self

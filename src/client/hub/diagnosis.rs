@@ -212,13 +212,8 @@ impl Hubs<'_> {
         let found = match HubSettings::load(home) {
             Ok(None) => {
                 // The check `store` says why a home does not answer.
-                let counts = self
-                    .client
-                    .call(&GetTurnedAway {})
-                    .await
-                    .or_log("refused requests")
-                    .unwrap_or_default()
-                    .0;
+                let counts =
+                    self.client.call(GetTurnedAway {}).await.or_log("refused requests").unwrap_or_default().0;
                 checks.extend((!counts.is_empty()).then(|| refusals(&BTreeMap::new(), &counts)));
                 self.allow_https_alone(checks).await;
                 return Ok(());
@@ -271,7 +266,7 @@ impl Hubs<'_> {
             if !hosted.is_closed {
                 let workspace = Client::of_socket(&hosting.home_of(&hosted.id)?);
                 asked.push(async move {
-                    let answer = timeout(SLOW_PROBE_TIMEOUT, workspace.call(&GetTurnedAway {})).await;
+                    let answer = timeout(SLOW_PROBE_TIMEOUT, workspace.call(GetTurnedAway {})).await;
                     (!matches!(answer, Ok(Ok(_)))).then_some(hosted)
                 });
             }

@@ -64,7 +64,7 @@ impl Hubs<'_> {
             mail: Default::default(),
             offers_mail: info.mail,
         };
-        self.client.call(&AddJoinedHub { admission: admission.clone() }).await?;
+        self.client.call(AddJoinedHub { admission: admission.clone() }).await?;
         self.client.associations().introduce_everywhere().await;
         self.client.jobs().follow_hubs().await?;
         Ok(admission.into())
@@ -79,7 +79,7 @@ impl Hubs<'_> {
     }
 
     pub(crate) async fn admissions(&self) -> Result<Vec<Admission>, Error> {
-        self.client.call(&ListAllJoinedHubs {}).await
+        self.client.call(ListAllJoinedHubs {}).await
     }
 
     /// Forgets a joined hub, by its peer id, name or domain. The hub is asked to delete the e-mail address, and told nothing
@@ -94,7 +94,7 @@ impl Hubs<'_> {
         {
             tracing::warn!(%error, "the hub still has the e-mail address; the link in its e-mails deletes it");
         }
-        self.client.call(&RemoveJoinedHub { node: admission.hub.node.clone() }).await?;
+        self.client.call(RemoveJoinedHub { node: admission.hub.node.clone() }).await?;
         self.client.associations().forget_left().await?;
         self.client.jobs().follow_hubs().await?;
         Ok(admission.into())

@@ -28,7 +28,7 @@ use crate::{
         },
     },
     duties::{Pass, Place, Scheduler},
-    mismatch,
+    hub::transport::unexpected,
 };
 
 /// How long a command waits for a fetch before it shows what the home has.
@@ -123,7 +123,7 @@ impl Hubs<'_> {
     async fn fetch_now(&self, waits: bool) {
         // The phone app has fetched before it shows a screen.
         let Some(node) = self.running_node().filter(|_| !crate::system::is_browser()) else { return };
-        if let Err(error) = node.call(&FetchNow { waits }).await {
+        if let Err(error) = node.call(FetchNow { waits }).await {
             debug!(%error, "nothing is fetched");
         }
     }
@@ -144,10 +144,10 @@ impl Hubs<'_> {
             return Ok(());
         }
         // As on a node, so that a hub that is down holds up no other.
-        self.client.call(&ListChannels {}).await?;
+        self.client.call(ListChannels {}).await?;
         tokio::select! {
             () = self.exchange_messages() => {}
-            fetched = timeout(CATCH_UP_WAIT, self.client.call(&FetchNow { waits: true })) => match fetched {
+            fetched = timeout(CATCH_UP_WAIT, self.client.call(FetchNow { waits: true })) => match fetched {
                 Ok(fetched) => fetched?,
                 Err(_) => pass.problems.push(Error::new(Exit::Network, "not every message was fetched and sent in time", "try again")),
             },
@@ -175,7 +175,7 @@ impl Hubs<'_> {
             visits.extend(schedule.start_due(Instant::now()).into_iter().map(|visit| self.visit(visit)));
             if *reported != signals.asked && schedule.has_fetched() {
                 *reported = signals.asked;
-                if let Err(error) = self.client.call(&NoteFetched { asked: *reported }).await {
+                if let Err(error) = self.client.call(NoteFetched { asked: *reported }).await {
                     debug!(%error, "the end of a fetch was not reported");
                 }
             }
@@ -210,11 +210,11 @@ impl Hubs<'_> {
             || state.relist_at.is_some_and(|at| at <= Instant::now())
         {
             state.relist_at = None;
-            state.schedule.update(self.client.call(&ListChannels {}).await?, Instant::now());
+            state.schedule.update(self.client.call(ListChannels {}).await?, Instant::now());
             state.listed = Some(new);
         }
         if is_hosted && (then.is_none() || new.conversations != state.signals.conversations) {
-            state.schedule.apply(self.client.call(&TakeChannelChanges {}).await?, Instant::now());
+            state.schedule.apply(self.client.call(TakeChannelChanges {}).await?, Instant::now());
         }
         Ok(())
     }
@@ -222,7 +222,7 @@ impl Hubs<'_> {
     /// Fetches and sends until nothing more is due.
     async fn exchange_due(&self, schedule: &mut Schedule) -> Result<(), Error> {
         for round in 0..FETCHES_IN_A_ROW {
-            schedule.update(self.client.call(&ListChannels {}).await?, Instant::now());
+            schedule.update(self.client.call(ListChannels {}).await?, Instant::now());
             if round == 0 {
                 schedule.fetch_all(Instant::now());
                 schedule.retry_now();
@@ -297,7 +297,7 @@ impl Hubs<'_> {
                 Err(error) => {
                     warn!(%error, hub = %visit.channel.hub.node, "a hub has not taken a message; it stays queued");
                     if let Some((inquiry, denial)) = visit.channel.inquiry.zip(denial_of(&error)) {
-                        self.client.call(&NoteDenial { inquiry, denial }).await?;
+                        self.client.call(NoteDenial { inquiry, denial }).await?;
                     }
                     stalled.insert(*inquiry);
                     result = Err(error);
@@ -314,7 +314,7 @@ impl Hubs<'_> {
             let Response::Messages { messages, more } =
                 self.order(hub, key, Action::Fetch { member }).await?
             else {
-                return Err(mismatch());
+                return Err(unexpected());
             };
             if messages.is_empty() {
                 return Ok(round > 0);
@@ -322,7 +322,7 @@ impl Hubs<'_> {
             let ids = messages.iter().map(|stored| stored.message.id()).collect();
             let messages = Cbor(messages);
             let take = TakeMessages { hub: hub.node.clone(), inquiry: channel.inquiry, messages };
-            for receipt in self.client.call(&take).await?.0 {
+            for receipt in self.client.call(take).await?.0 {
                 let is_optional = matches!(receipt, Action::Report { .. });
                 match self.order(hub, key, receipt).await {
                     // A full hub must still be emptied.
@@ -348,14 +348,14 @@ impl Hubs<'_> {
     ) -> Result<(), Error> {
         while !progress.is_complete {
             let seal = SealParcel { number, hub: channel.hub.node.clone(), step: progress.steps };
-            let Some((Cbor(action), steps)) = self.client.call(&seal).await? else { break };
+            let Some((Cbor(action), steps)) = self.client.call(seal).await? else { break };
             let is_too_large = match self.order(&channel.hub, key, action).await {
                 Ok(_) => false,
                 Err(error) if error.code == Code::HUB_TOO_LARGE => true,
                 Err(error) => return Err(error),
             };
             if is_too_large || progress.steps + 1 >= steps {
-                self.client.call(&NoteParcel { number, is_too_large }).await?;
+                self.client.call(NoteParcel { number, is_too_large }).await?;
                 progress.is_complete = true;
             }
             progress.steps += 1;

@@ -136,7 +136,7 @@ impl Hubs<'_> {
             mail: Default::default(),
             offers_mail: info.mail,
         };
-        self.client.call(&AddJoinedHub { admission: admission.clone() }).await?;
+        self.client.call(AddJoinedHub { admission: admission.clone() }).await?;
         Ok(admission.into())
     }
 
@@ -175,6 +175,6 @@ impl Hubs<'_> {
     pub(super) async fn note_https_contact(&self, hub: &NodeId, is_reached: bool) {
         let Some(node) = self.running_node() else { return };
         // Without a running node nobody needs to know.
-        let _ = node.call(&NoteHttpsContact { hub: hub.clone(), is_reached }).await;
+        let _ = node.call(NoteHttpsContact { hub: hub.clone(), is_reached }).await;
     }
 }

@@ -42,7 +42,7 @@ impl Hubs<'_> {
     /// The latest result of the checks; `None` just after the start.
     #[doc(hidden)]
     pub async fn health(&self) -> Result<Option<Health>, Error> {
-        self.client.call(&GetHealth {}).await
+        self.client.call(GetHealth {}).await
     }
 }
 
@@ -113,7 +113,7 @@ impl Monitor<'_> {
             info!("the hub has recovered: {}", changes.ended.join(", "));
         }
         let health = Health { recovered: self.incidents.recovered, ..health };
-        if let Err(error) = self.hubs.client.call(&NoteHealth { health }).await {
+        if let Err(error) = self.hubs.client.call(NoteHealth { health }).await {
             debug!(%error, "the result of the checks was not published");
         }
         self.ledger.save(&self.incidents);

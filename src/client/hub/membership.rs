@@ -144,7 +144,7 @@ impl Hubs<'_> {
 
     /// The first hub, the standby, then those that were left.
     pub(crate) async fn memberships(&self) -> Result<Vec<Membership>, Error> {
-        self.client.call(&ListMemberships {}).await
+        self.client.call(ListMemberships {}).await
     }
 
     /// Whether the home uses a hub.
@@ -193,7 +193,7 @@ impl Hubs<'_> {
     }
 
     pub(super) async fn change_membership(&self, hub: &NodeId, change: Change) -> Result<(), Error> {
-        self.client.call(&ChangeMembership { hub: hub.clone(), change }).await
+        self.client.call(ChangeMembership { hub: hub.clone(), change }).await
     }
 
     /// Starts a node that listens nowhere if none runs, so that libp2p can be used. The caller stops it.
@@ -341,7 +341,7 @@ impl Hubs<'_> {
             is_lost: false,
             observed: Default::default(),
         };
-        self.client.call(&AddMembership { membership }).await?;
+        self.client.call(AddMembership { membership }).await?;
         let mut problems = Vec::from_iter(self.observe_all().await.err());
         if let Some(address) = &request.mail {
             problems.extend(
@@ -353,7 +353,7 @@ impl Hubs<'_> {
 
     /// Has the network and the publication follow a change that is saved.
     async fn follow_change(&self, hub: &NodeId, mut problems: Vec<Error>) -> Result<HubChange, Error> {
-        problems.extend(self.client.call(&ApplyMemberships {}).await.err());
+        problems.extend(self.client.call(ApplyMemberships {}).await.err());
         problems.extend(self.client.associations().forget_left().await.err());
         self.client.associations().refresh().await;
         problems.extend(self.client.jobs().follow_hubs().await.err());
@@ -389,7 +389,7 @@ impl Hubs<'_> {
 
     async fn hub_row(&self, hub: &NodeId) -> Result<HubRow, Error> {
         let id = hub.to_string();
-        self.list().await?.hubs.into_iter().find(|row| row.node == id).ok_or_else(crate::mismatch)
+        self.list().await?.hubs.into_iter().find(|row| row.node == id).ok_or_else(crate::inconsistent)
     }
 
     /// The used hub of that name, or the only one.
@@ -409,7 +409,7 @@ impl Hubs<'_> {
 
     /// Waits for nodes that a member's network cannot look up itself, and finds them.
     pub(crate) async fn lookups_pass(self, pass: &mut Pass<'_>) -> Result<(), Error> {
-        let nodes = self.client.call(&AwaitSought {}).await?;
+        let nodes = self.client.call(AwaitSought {}).await?;
         join_all(nodes.into_iter().map(|node| self.locate_node(node))).await;
         pass.again_in(Duration::ZERO);
         Ok(())
@@ -422,7 +422,7 @@ impl Hubs<'_> {
         }
         pass.again();
         if all.iter().any(Membership::is_used) {
-            self.client.call(&VisitCorrespondents {}).await?;
+            self.client.call(VisitCorrespondents {}).await?;
         }
         if let Err(error) = self.pass_erasures_on().await {
             debug!(%error, "a hub is told of an erasure later");
@@ -460,7 +460,7 @@ impl Hubs<'_> {
             self.change_membership(node, Change::Described { addresses, name, contact }).await?;
         }
         if has_moved {
-            self.client.call(&ApplyMemberships {}).await?;
+            self.client.call(ApplyMemberships {}).await?;
         }
         Ok(())
     }
@@ -519,7 +519,7 @@ impl Hubs<'_> {
                 other => debug!(?other, "a hub did not locate a node"),
             }
         }
-        if let Err(error) = self.client.call(&TellLocation { node, addresses }).await {
+        if let Err(error) = self.client.call(TellLocation { node, addresses }).await {
             debug!(%error, "a node's addresses were not passed on");
         }
     }

@@ -22,7 +22,7 @@ use crate::api::{
 impl Hubs<'_> {
     /// Leaves a member's change of address for each searcher who has not confirmed it.
     pub(super) async fn announce_move(&self) -> Result<(), Error> {
-        for one in self.client.call(&ListUnconfirmedMoves {}).await? {
+        for one in self.client.call(ListUnconfirmedMoves {}).await? {
             let (view, topic) = (self.client.home()?.keys()?.view, Id::of(Moved::NAME.as_bytes()));
             let request = NodeRequest {
                 is_quiet: true,
@@ -40,7 +40,7 @@ impl Hubs<'_> {
                 Err(_) => continue,
             }
             if self.await_answer::<Moved>(&request, false).await.is_some() {
-                self.client.call(&ConfirmMove(one)).await?;
+                self.client.call(ConfirmMove(one)).await?;
             }
         }
         Ok(())
@@ -71,13 +71,13 @@ impl Hubs<'_> {
         if gateways.is_empty() || (!self.is_member().await? && !self.connected().await.is_empty()) {
             return Ok(());
         }
-        let views = self.client.call(&ListViewsAtHub { hub: silent.clone() }).await?;
+        let views = self.client.call(ListViewsAtHub { hub: silent.clone() }).await?;
         for own in gateways {
             let key = own.key(self.client.home()?.keys()?);
             for some in views.chunks(HUB_SUMMARIES_MAX) {
                 let answer = self.order(&own.hub, &key, Action::Summaries(some.to_vec())).await;
                 let Ok(Response::Found(found)) = answer else { break };
-                self.client.call(&FollowSummaries { found: Cbor(found) }).await?;
+                self.client.call(FollowSummaries { found: Cbor(found) }).await?;
             }
         }
         Ok(())

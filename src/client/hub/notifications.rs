@@ -64,7 +64,7 @@ impl Hubs<'_> {
         let (_, mailer) = self.require_mailer()?;
         let test = TestMail { from: mailer.name().to_owned(), to: to.map(str::to_owned) };
         let node = self.client.admin().node()?;
-        match node.call(&test).await {
+        match node.call(test).await {
             Err(error) if error.code == Code::NODE_STOPPED => Ok(mailer.test(to, None).await?),
             tested => tested,
         }

@@ -51,7 +51,7 @@ impl Hubs<'_> {
         let clocks = Clocks { own: info.challenge.at.min(now()).max(asked), hub: info.challenge.at };
         let change_ms = |known: Clocks| known.difference().ahead_ms.abs_diff(clocks.difference().ahead_ms);
         if one.observed.clocks.is_none_or(|known| change_ms(known) >= CLOCK_CHANGE_MS)
-            || (!is_browser() && !self.client.call(&GetTrustedTime {}).await?.is_settled())
+            || (!is_browser() && !self.client.call(GetTrustedTime {}).await?.is_settled())
         {
             self.change_membership(&one.hub.node, Change::Clocks(clocks)).await?;
         }
@@ -67,7 +67,7 @@ impl Hubs<'_> {
     }
 
     async fn check_in(&self, one: &Membership) -> Result<(), Error> {
-        let (token, view) = (self.client.call(&GetCheckInToken {}).await?, self.client.home()?.keys()?.view);
+        let (token, view) = (self.client.call(GetCheckInToken {}).await?, self.client.home()?.keys()?.view);
         let asked = now();
         let Response::Preceded { token, ago_ms } =
             self.order(&one.hub, &view, Action::CheckIn { token }).await?
@@ -75,7 +75,7 @@ impl Hubs<'_> {
             return Ok(());
         };
         let at = asked.minus_ms(ago_ms);
-        if self.client.call(&IsForeignToken { token, at }).await? {
+        if self.client.call(IsForeignToken { token, at }).await? {
             self.change_membership(&one.hub.node, Change::OtherComputer(at)).await?;
         }
         Ok(())

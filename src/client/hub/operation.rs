@@ -30,7 +30,7 @@ impl Hubs<'_> {
     pub async fn serve(&self, settings: &HubSettings) -> Result<(), Error> {
         self.require_no_membership().await?;
         settings.save(self.client.home()?)?;
-        self.client.call(&ReloadHub {}).await
+        self.client.call(ReloadHub {}).await
     }
 
     /// Makes this home a hub with the default settings from the next start of its node, unless it is one.
@@ -58,7 +58,7 @@ impl Hubs<'_> {
     /// # Errors
     /// When the home is no hub.
     pub async fn status(&self) -> Result<HubStatus, Error> {
-        self.client.call(&GetHubStatus {}).await
+        self.client.call(GetHubStatus {}).await
     }
 
     /// Creates a code with which `uses` members, or employers, can join.
@@ -72,7 +72,7 @@ impl Hubs<'_> {
         for_employers: bool,
     ) -> Result<Invitation, Error> {
         let valid_ms = u64::try_from(valid_for.as_millis()).unwrap_or(u64::MAX);
-        self.client.call(&CreateInvitation { uses, valid_ms, for_employers }).await
+        self.client.call(CreateInvitation { uses, valid_ms, for_employers }).await
     }
 
     /// Deletes a member's mailbox and leases.
@@ -80,46 +80,46 @@ impl Hubs<'_> {
     /// # Errors
     /// When the home is no hub, or has no such mailbox.
     pub async fn remove(&self, member: PublicKey) -> Result<(), Error> {
-        self.client.call(&RemoveMailbox { member }).await
+        self.client.call(RemoveMailbox { member }).await
     }
 
     /// The response to the body of `POST /hub/2`.
     #[doc(hidden)]
     pub async fn answer(&self, request: &[u8], from: IpAddr) -> Result<Vec<u8>, Error> {
         let asked = AnswerRequest { request: Bytes(request.to_vec()), from };
-        Ok(wire::encode(&self.client.call(&asked).await?.0))
+        Ok(wire::encode(&self.client.call(asked).await?.0))
     }
 
     /// The next e-mails to send, confirmation codes first.
     pub(crate) async fn due_mails(&self) -> Result<Vec<DueMail>, Error> {
-        self.client.call(&ListDueMails {}).await
+        self.client.call(ListDueMails {}).await
     }
 
     pub(crate) async fn settle_mail(&self, number: u64, outcome: MailOutcome) -> Result<(), Error> {
         let is_sent = matches!(outcome, MailOutcome::Sent);
-        self.client.call(&SettleMail { number, is_sent, outcome: Some(outcome) }).await
+        self.client.call(SettleMail { number, is_sent, outcome: Some(outcome) }).await
     }
 
     /// Deletes the address of the member whose e-mail had this token. False for an unknown token.
     #[doc(hidden)]
     pub async fn unsubscribe(&self, token: &str) -> Result<bool, Error> {
-        self.client.call(&Unsubscribe { token: token.to_owned() }).await
+        self.client.call(Unsubscribe { token: token.to_owned() }).await
     }
 
     #[doc(hidden)]
     pub async fn check_hide_token(&self, token: &str) -> Result<HideState, Error> {
-        self.client.call(&CheckHideToken { token: token.to_owned() }).await
+        self.client.call(CheckHideToken { token: token.to_owned() }).await
     }
 
     /// Whether the address of the member whose e-mail had this token also recovers her sign-in key.
     #[doc(hidden)]
     pub async fn has_mail_recovery(&self, token: &str) -> Result<bool, Error> {
-        self.client.call(&HasMailRecovery { token: token.to_owned() }).await
+        self.client.call(HasMailRecovery { token: token.to_owned() }).await
     }
 
     /// Withdraws the leases of the member whose e-mail had this token.
     #[doc(hidden)]
     pub async fn hide(&self, token: &str) -> Result<HideState, Error> {
-        self.client.call(&UseHideToken { token: token.to_owned() }).await
+        self.client.call(UseHideToken { token: token.to_owned() }).await
     }
 }

@@ -49,7 +49,7 @@ impl Hubs<'_> {
         if HubSettings::load(self.client.home()?)?.is_none_or(|own| own.audience == Audience::Members) {
             return Ok(());
         }
-        let peers = self.client.call(&ListPeers {}).await?;
+        let peers = self.client.call(ListPeers {}).await?;
         let partners = self.client.console("").partners().await?;
         let mut nodes: Vec<NodeId> =
             peers.iter().filter(|peer| !peer.relayed).filter_map(|peer| peer.peer_id.parse().ok()).collect();
@@ -83,7 +83,7 @@ impl Hubs<'_> {
         let found = state.found();
         if found != before {
             let hubs = Cbor(found);
-            self.client.call(&SetOutsideHubs { hubs }).await?;
+            self.client.call(SetOutsideHubs { hubs }).await?;
         }
         Ok(())
     }

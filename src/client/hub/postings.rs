@@ -40,7 +40,7 @@ use crate::{
     },
     clock::now,
     duties::Pass,
-    mismatch,
+    inconsistent,
     partial::Partial,
     random,
     system::is_browser,
@@ -73,7 +73,7 @@ impl Hubs<'_> {
     /// Brings the hubs up to date with the home's postings. What a hub answers is saved with them, and is no error.
     /// Returns whether to ask again soon: something is unconfirmed, or a hub would not tell of a change.
     pub(crate) async fn deliver_postings(self) -> Result<bool, Error> {
-        if !self.client.call(&ListHostingDuties {}).await?.has_posted {
+        if !self.client.call(ListHostingDuties {}).await?.has_posted {
             return Ok(false);
         }
         let hubs = self.own_hubs().await?;
@@ -107,7 +107,7 @@ impl Hubs<'_> {
             if let Ok(Response::Postings(page)) = answer {
                 let items =
                     page.items.iter().take(SUGGESTED_JOBS_MAX).map(|item| Bytes(item.encode())).collect();
-                return self.client.call(&TakePostings { items }).await;
+                return self.client.call(TakePostings { items }).await;
             }
         }
         Ok(())
@@ -141,8 +141,7 @@ impl Hubs<'_> {
     pub async fn hosted_postings(&self) -> Result<Vec<HostedPostingRow>, Error> {
         let mut rows: Vec<HostedPostingRow> = Vec::new();
         loop {
-            let page =
-                self.client.call(&ListHostedPostings { after: rows.last().map(|row| row.key) }).await?;
+            let page = self.client.call(ListHostedPostings { after: rows.last().map(|row| row.key) }).await?;
             if page.is_empty() {
                 return Ok(rows);
             }
@@ -155,22 +154,22 @@ impl Hubs<'_> {
     /// # Errors
     /// [`Code::POSTING_NOT_FOUND`]; when the home is no hub.
     pub async fn remove_posting(&self, posting: PublicKey) -> Result<(), Error> {
-        self.client.call(&RemoveHostedPosting { posting }).await
+        self.client.call(RemoveHostedPosting { posting }).await
     }
 
     #[doc(hidden)]
     pub async fn board_page(&self, after: Option<PublicKey>) -> Result<BoardPage, Error> {
-        self.client.call(&GetBoardPage { after }).await
+        self.client.call(GetBoardPage { after }).await
     }
 
     #[doc(hidden)]
     pub async fn board_revision(&self) -> Result<BoardRevision, Error> {
-        self.client.call(&GetBoardRevision {}).await
+        self.client.call(GetBoardRevision {}).await
     }
 
     #[doc(hidden)]
     pub async fn board_job(&self, posting: PublicKey) -> Result<Option<BoardJob>, Error> {
-        self.client.call(&GetBoardJob { posting }).await
+        self.client.call(GetBoardJob { posting }).await
     }
 
     /// Whether the home depends on a hub's list for postings, and has not read it to its end at the last attempt.
@@ -180,7 +179,7 @@ impl Hubs<'_> {
         if hubs.is_empty() {
             return Ok(false);
         }
-        let cursors = self.client.call(&ListCursors {}).await?;
+        let cursors = self.client.call(ListCursors {}).await?;
         let latest = |hub: &OwnHub| cursors.iter().rfind(|one| one.hub == hub.address.node);
         Ok(!hubs.iter().filter_map(latest).any(|cursor| cursor.is_complete))
     }
@@ -189,7 +188,7 @@ impl Hubs<'_> {
     pub(crate) async fn follow_postings(self, pass: &mut Pass<'_>) -> Result<(), Error> {
         if !self.listing_hubs().await?.is_empty() {
             self.read_postings(None, LIST_EVERY_MS).await?;
-            let cursors = self.client.call(&ListCursors {}).await?;
+            let cursors = self.client.call(ListCursors {}).await?;
             let ends = cursors.iter().map(|one| one.asked.plus_ms(LIST_EVERY_MS));
             pass.again_at(ends.filter(|end| now() < *end).chain([now().plus_ms(LIST_EVERY_MS)]).min());
         }
@@ -208,7 +207,7 @@ impl Hubs<'_> {
 
     /// An advert from a hub that the node is connected to. A node that is no hub does not learn what is wanted.
     pub(crate) async fn advert_at_neighbours(&self, request: GetAdvert) -> Option<String> {
-        let Ok(mut peers) = self.client.call(&ListPeers {}).await else { return None };
+        let Ok(mut peers) = self.client.call(ListPeers {}).await else { return None };
         // The nodes that it dialled include those that its owner chose.
         peers.sort_by_key(|peer| !peer.outbound);
         let hubs: Vec<HubAddress> = peers
@@ -229,7 +228,7 @@ impl Hubs<'_> {
     }
 
     async fn own_hubs(&self) -> Result<Vec<OwnHub>, Error> {
-        let (memberships, joined) = (self.memberships().await?, self.client.call(&ListJoinedHubs {}).await?);
+        let (memberships, joined) = (self.memberships().await?, self.client.call(ListJoinedHubs {}).await?);
         if memberships.is_empty() && joined.is_empty() {
             return Ok(Vec::new());
         }
@@ -275,7 +274,7 @@ impl Hubs<'_> {
     /// Reads the list of the first hub that answers, unless that was done in the last `fresh_ms`.
     async fn read_postings(&self, region: Option<Region>, fresh_ms: u64) -> Result<(), Error> {
         for hub in self.listing_hubs().await? {
-            let (at, mut cursors) = (now(), self.client.call(&ListCursors {}).await?);
+            let (at, mut cursors) = (now(), self.client.call(ListCursors {}).await?);
             cursors.retain(|one| {
                 one.hub == hub.address.node && at.unix_ms().abs_diff(one.begun.unix_ms()) < LIST_AGAIN_MS
             });
@@ -315,7 +314,7 @@ impl Hubs<'_> {
                         (!page.more, page.more && page.next <= cursor.after);
                     cursor.after = page.next;
                 }
-                self.client.call(&TakeListed { items, cursor: cursor.clone() }).await?;
+                self.client.call(TakeListed { items, cursor: cursor.clone() }).await?;
                 if cursor.is_complete {
                     return Ok(());
                 }
@@ -336,7 +335,7 @@ impl Hubs<'_> {
             Ok(_) => Err(unexpected()),
             Err(error) => Err(error),
         };
-        let (mut duties, node) = (self.client.call(&ListHostingDuties {}).await?, &hub.address.node);
+        let (mut duties, node) = (self.client.call(ListHostingDuties {}).await?, &hub.address.node);
         let open: Vec<HostingDuty> = duties.open.into_iter().filter(|duty| duty.hub == *node).collect();
         duties.withdrawn.retain(|one| one.hub == *node);
         let mut withdrawn: Vec<PublicKey> = duties.withdrawn.iter().map(|one| one.posting).collect();
@@ -377,13 +376,13 @@ impl Hubs<'_> {
         };
         let is_open = withdrawn.len() < duties.withdrawn.len()
             || receipts.iter().any(|one| one.state == HostingState::Waiting);
-        self.client.call(&NoteHosting { receipts, withdrawn }).await?;
+        self.client.call(NoteHosting { receipts, withdrawn }).await?;
         Ok(is_open || !self.is_host(node))
     }
 
     async fn unhost(&self, hub: &OwnHub, version: Version) -> Result<(), Error> {
         if let Some(action) =
-            self.client.call(&SignUnhosting { hub: hub.address.node.clone(), version }).await?
+            self.client.call(SignUnhosting { hub: hub.address.node.clone(), version }).await?
         {
             Box::pin(self.order(&hub.address, &hub.key, action.0)).await?;
         }
@@ -415,9 +414,9 @@ impl Hubs<'_> {
         let mut receipts: Vec<HostingReceipt> = held.into_iter().map(success).collect();
         for some in missing.chunks(SIGNED_AT_ONCE) {
             let postings = some.iter().map(|version| version.posting).collect();
-            for Cbor(hosting) in self.client.call(&SignHostings { postings, owner: hub.key.public() }).await?
-            {
-                let (mandate, last) = (hosting.mandate.body(), hosting.leases.last().ok_or_else(mismatch)?);
+            for Cbor(hosting) in self.client.call(SignHostings { postings, owner: hub.key.public() }).await? {
+                let (mandate, last) =
+                    (hosting.mandate.body(), hosting.leases.last().ok_or_else(inconsistent)?);
                 let version =
                     Version { posting: mandate.posting, last: last.body().sequence(), board: mandate.board };
                 match Box::pin(self.order(&hub.address, &hub.key, Action::Host(Box::new(hosting)))).await {

@@ -91,11 +91,11 @@ impl Hubs<'_> {
         self.change_membership(node, Change::Moved(origin.clone())).await?;
         for mut admission in self.admissions().await?.into_iter().filter(|one| one.hub.node == *node) {
             admission.hub.url = Some(origin.clone());
-            self.client.call(&AddJoinedHub { admission }).await?;
+            self.client.call(AddJoinedHub { admission }).await?;
         }
-        for one in self.client.call(&ListFolderHubs {}).await?.into_iter().filter(|one| one.hub.node == *node)
+        for one in self.client.call(ListFolderHubs {}).await?.into_iter().filter(|one| one.hub.node == *node)
         {
-            self.client.call(&AddFolderHub { hub: FolderHub { origin: origin.clone(), ..one } }).await?;
+            self.client.call(AddFolderHub { hub: FolderHub { origin: origin.clone(), ..one } }).await?;
         }
         Ok(())
     }
@@ -164,7 +164,7 @@ impl Hubs<'_> {
             let mut admission = known.clone();
             admission.hub.addresses = merged(&known.hub.addresses, &hub.addresses);
             if admission.hub != known.hub {
-                self.client.call(&AddJoinedHub { admission }).await?;
+                self.client.call(AddJoinedHub { admission }).await?;
             }
         }
         let known: Vec<String> = bootstrap.iter().filter(|entry| node_at(entry) == node).cloned().collect();
@@ -172,7 +172,7 @@ impl Hubs<'_> {
         if !known.is_empty() && addresses != known {
             info!(hub = %hub.node, "a hub has new addresses");
             settings::replace_bootstrap(self.client.home()?, &known, &addresses)?;
-            self.client.call(&JoinNetwork { addresses }).await?;
+            self.client.call(JoinNetwork { addresses }).await?;
         }
         Ok(())
     }

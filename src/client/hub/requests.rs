@@ -102,18 +102,18 @@ impl Hubs<'_> {
     /// or no node runs.
     #[doc(hidden)]
     pub async fn is_contract_at_hub(&self, contract: Id) -> Option<bool> {
-        let unanswered = self.client.call(&ListUnanswered {}).await.or_log("unanswered requests")?;
+        let unanswered = self.client.call(ListUnanswered {}).await.or_log("unanswered requests")?;
         let own =
             unanswered.iter().filter(|one| matches!(one.subject, Subject::Team(id, _) if id == contract));
         own.map(|one| one.is_at_hub).reduce(|all, one| all && one)
     }
 
     pub(crate) async fn note_hub_of(&self, node: NodeId, hub: HubAddress) -> Result<(), Error> {
-        self.client.call(&NoteNodeHub { node, hub }).await
+        self.client.call(NoteNodeHub { node, hub }).await
     }
 
     pub(crate) async fn hubs_of(&self, node: &NodeId) -> Result<Vec<HubAddress>, Error> {
-        self.client.call(&GetNodeHubs { node: node.clone() }).await
+        self.client.call(GetNodeHubs { node: node.clone() }).await
     }
 
     /// Whether a hub could carry a request to a node with these hubs.
@@ -227,7 +227,7 @@ impl Hubs<'_> {
         }
         // What follows a failure must not overtake it.
         let mut stalled = BTreeSet::new();
-        let unanswered = self.client.call(&ListUnanswered {}).await;
+        let unanswered = self.client.call(ListUnanswered {}).await;
         for one in pass.or_retry(unanswered) {
             // Nobody answers a contract that waits for its invitees.
             match one.is_at_hub && self.client.tenancy.is_some() {
@@ -285,7 +285,7 @@ impl Hubs<'_> {
                 result => found = found.max(result?),
             }
         }
-        let is_issuer = own.is_used && self.client.call(&GetIssuesCopies {}).await?;
+        let is_issuer = own.is_used && self.client.call(GetIssuesCopies {}).await?;
         Ok(if is_issuer { found.max(self.answer_as(own, &keys.root, None).await?) } else { found })
     }
 
@@ -304,7 +304,7 @@ impl Hubs<'_> {
                 return Ok(if round > 0 { Found::Answered } else { Found::Nothing });
             }
             let messages = Cbor(messages);
-            let Cbor(answers) = self.client.call(&AnswerRequests { messages }).await?;
+            let Cbor(answers) = self.client.call(AnswerRequests { messages }).await?;
             // A collected certificate may be the first of a new status list, which its holder fetches at once.
             if !crate::system::IS_BROWSER_BUILD && !answers.is_empty() {
                 self.client.shares().deliver_at(&own.hub.node).await;
@@ -329,13 +329,13 @@ impl Hubs<'_> {
             Polled::Waiting | Polled::Absent => None,
             Polled::Answered(bytes) => Some(Bytes(bytes)),
         };
-        self.client.call(&NoteResponse { to: one.to.clone(), subject: one.subject, response }).await?;
+        self.client.call(NoteResponse { to: one.to.clone(), subject: one.subject, response }).await?;
         Ok(true)
     }
 
     async fn step_of(&self, one: &Unanswered, step: usize) -> Result<Option<NodeRequest>, Error> {
         let (to, hubs, subject) = (one.to.clone(), one.hubs.clone(), one.subject);
-        let Some(bytes) = self.client.call(&GetRequest { to: to.clone(), subject, step }).await? else {
+        let Some(bytes) = self.client.call(GetRequest { to: to.clone(), subject, step }).await? else {
             return Ok(None);
         };
         let bytes = bytes.to_vec();

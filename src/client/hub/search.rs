@@ -39,7 +39,7 @@ impl Hubs<'_> {
             Subject::Query(order) => (order.top, None),
             Subject::SavedJob(number) => (usize::MAX, Some(*number)),
         };
-        let Cbor(search) = self.client.call(&PrepareHubSearch { subject }).await?;
+        let Cbor(search) = self.client.call(PrepareHubSearch { subject }).await?;
         let _slot = match &self.client.tenancy {
             Some(tenancy) => tenancy.search_slot().await,
             None => None,
@@ -71,7 +71,7 @@ impl Hubs<'_> {
     ) -> Result<Found, HubOutcome> {
         let mut repeated = search.clone();
         if let Some(job) = job {
-            let known = self.client.call(&GetKnownLeads { job, hub: own.hub.node.clone() }).await;
+            let known = self.client.call(GetKnownLeads { job, hub: own.hub.node.clone() }).await;
             repeated.known = known.unwrap_or_default();
         }
         self.search_at(own, &repeated).await

@@ -106,14 +106,14 @@ pub(crate) struct Depositing {
 impl Hubs<'_> {
     /// Signs the publication for the present hubs, deposits it, and withdraws the earlier one.
     pub(crate) async fn sign_anew(&self) -> Result<SignedAnew, Error> {
-        let signed = self.client.call(&SignAnew {}).await?;
+        let signed = self.client.call(SignAnew {}).await?;
         Ok(SignedAnew { hubs: self.deliver_series().await?.of_series(), ..signed })
     }
 
     /// The hubs that have not confirmed a withdrawal, and so may still announce the profile. Nobody is asked.
     #[doc(hidden)]
     pub async fn unconfirmed_withdrawal(&self) -> Result<Vec<HubReceipt>, Error> {
-        let mut duties = self.client.call(&GetDuties {}).await?;
+        let mut duties = self.client.call(GetDuties {}).await?;
         duties.withdrawal.take_if(|_| duties.series.is_some());
         let mut receipts = Delivery { duties, ..Delivery::default() }.of_withdrawal();
         receipts.retain(|receipt| !receipt.confirmed);
@@ -122,14 +122,14 @@ impl Hubs<'_> {
 
     /// Brings every hub up to date. One that cannot be reached is noted in the result.
     pub(crate) async fn deliver_series(&self) -> Result<Delivery, Error> {
-        let before = self.client.call(&GetDuties {}).await?;
+        let before = self.client.call(GetDuties {}).await?;
         if before.hubs.is_empty() && !before.has_ended_claims {
             return Ok(Delivery::default());
         }
         let delivery = self.contact_all(&before).await?;
         if delivery.duties.has_ended_claims && delivery.rules_out_hiding() {
-            self.client.call(&DropEndedClaims {}).await?;
-            return self.contact_all(&self.client.call(&GetDuties {}).await?).await;
+            self.client.call(DropEndedClaims {}).await?;
+            return self.contact_all(&self.client.call(GetDuties {}).await?).await;
         }
         let ceiling = |duties: &Duties| duties.withdrawal.as_ref().map(|withdrawal| withdrawal.ceiling);
         // One hub reported a "Hide me", which the others must learn.
@@ -142,7 +142,7 @@ impl Hubs<'_> {
     /// Takes the claims of revoked and expired credentials out of the publication now, as a running node does by itself.
     #[doc(hidden)]
     pub async fn drop_ended_claims(&self) -> Result<(), Error> {
-        if !self.client.call(&GetDuties {}).await?.has_ended_claims {
+        if !self.client.call(GetDuties {}).await?.has_ended_claims {
             return Ok(());
         }
         let temporary = if self.is_member().await? { self.node_for_a_while().await? } else { None };
@@ -154,7 +154,7 @@ impl Hubs<'_> {
     }
 
     pub(crate) async fn sign_for_present_hubs(self) -> Result<(), Error> {
-        let signed = self.client.call(&SignAnew {}).await.map(drop);
+        let signed = self.client.call(SignAnew {}).await.map(drop);
         signed.inspect_err(
             |error| tracing::warn!(%error, "the publication was not signed for the present hubs"),
         )
@@ -174,7 +174,7 @@ impl Hubs<'_> {
             }
             return Ok(());
         }
-        let duties = self.client.call(&GetDuties {}).await?;
+        let duties = self.client.call(GetDuties {}).await?;
         let is_new = !std::mem::replace(&mut state.was_pending, duties.is_pending()) && state.was_pending;
         if duties.is_unsaved {
             pass.again();
@@ -205,7 +205,7 @@ impl Hubs<'_> {
         for (hub, outcome) in duties.hubs.iter().zip(outcomes) {
             troubles.extend(outcome.err().map(|error| (hub.hub.node.clone(), error.message)));
         }
-        Ok(Delivery { duties: self.client.call(&GetDuties {}).await?, troubles })
+        Ok(Delivery { duties: self.client.call(GetDuties {}).await?, troubles })
     }
 
     async fn contact_hub(&self, hub: &Membership, duties: &Duties) -> Result<(), Error> {
@@ -240,7 +240,7 @@ impl Hubs<'_> {
         if series.and_then(|series| series.first_at(node)).is_none_or(|first| first == mailbox.series) {
             return Ok(mailbox);
         }
-        let Some(Cbor(deposit)) = self.client.call(&GetDeposit { hub: node.clone() }).await? else {
+        let Some(Cbor(deposit)) = self.client.call(GetDeposit { hub: node.clone() }).await? else {
             return Ok(mailbox);
         };
         self.mailbox_after(hub, deposit).await
@@ -263,7 +263,7 @@ impl Hubs<'_> {
         let Response::Mailbox(mailbox) = self.order(&hub.hub, &view, action).await? else {
             return Err(unexpected_answer());
         };
-        self.client.call(&NoteMailbox { hub: hub.hub.node.clone(), mailbox: mailbox.clone() }).await?;
+        self.client.call(NoteMailbox { hub: hub.hub.node.clone(), mailbox: mailbox.clone() }).await?;
         self.check_mail_address(hub, &mailbox.mail).await?;
         Ok(mailbox)
     }
@@ -277,7 +277,7 @@ impl Hubs<'_> {
         {
             return Err(unexpected_answer());
         }
-        self.client.call(&NoteWithdrawn { hub: node.clone(), ceiling: withdrawal.ceiling }).await
+        self.client.call(NoteWithdrawn { hub: node.clone(), ceiling: withdrawal.ceiling }).await
     }
 }
 

@@ -84,7 +84,7 @@ impl Hubs<'_> {
     }
 
     async fn subscribe(&self, hub: &HubAddress, mail: Subscription) -> Result<JoinedHub, Error> {
-        self.client.call(&SetSubscription { node: hub.node.clone(), mail }).await?;
+        self.client.call(SetSubscription { node: hub.node.clone(), mail }).await?;
         self.admission(&hub.node.to_string()).await.map(JoinedHub::from)
     }
 
@@ -93,7 +93,7 @@ impl Hubs<'_> {
         if crate::system::is_browser() {
             return Ok(());
         }
-        let (root, channels) = (self.client.home()?.keys()?.root, self.client.call(&ListChannels {}).await?);
+        let (root, channels) = (self.client.home()?.keys()?.root, self.client.call(ListChannels {}).await?);
         let there = channels.iter().filter(|channel| channel.hub.node == hub.node);
         let keys: Vec<_> =
             there.filter_map(|channel| Some(conversation_key(&root, channel.inquiry?).public())).collect();
@@ -111,10 +111,10 @@ impl Hubs<'_> {
         let all = Vec::from_iter(joined.map(|one| (one.hub, false)).chain(used.map(|one| (one.hub, true))));
         let Some((hub, is_member)) = all.first() else { return Ok(()) };
         let hubs = all.iter().map(|(hub, _)| hub.node.clone()).collect();
-        let Some(until) = self.client.call(&GetUnannouncedReply { hubs }).await? else { return Ok(()) };
+        let Some(until) = self.client.call(GetUnannouncedReply { hubs }).await? else { return Ok(()) };
         let keys = self.client.home()?.keys()?;
         self.order(hub, if *is_member { &keys.view } else { &keys.node }, Action::Announce).await?;
-        self.client.call(&NoteAnnounced { until }).await
+        self.client.call(NoteAnnounced { until }).await
     }
 
     /// Does nothing unless the hub has a confirmed address of this home.

@@ -26,12 +26,12 @@ use crate::{
 impl Hubs<'_> {
     #[doc(hidden)]
     pub async fn partner_jobs(&self, after: Option<(PublicKey, PublicKey)>) -> Result<PartnerJobs, Error> {
-        self.client.call(&GetPartnerJobs { after }).await
+        self.client.call(GetPartnerJobs { after }).await
     }
 
     pub(crate) async fn partner_jobs_pass(self, pass: &mut Pass<'_>) -> Result<(), Error> {
         let mut readings = Vec::new();
-        for (partner, due) in self.client.call(&ListPartnerBoards {}).await? {
+        for (partner, due) in self.client.call(ListPartnerBoards {}).await? {
             pass.again_at(Some(due));
             if due <= now() {
                 readings.push(self.follow_board(partner));
@@ -43,7 +43,7 @@ impl Hubs<'_> {
     async fn follow_board(&self, partner: Partner) -> Result<(), Error> {
         let Some(hub) = partner.key() else { return Ok(()) };
         let jobs = self.read_board(&partner).await;
-        self.client.call(&NotePartnerBoard { hub, jobs }).await
+        self.client.call(NotePartnerBoard { hub, jobs }).await
     }
 
     async fn read_board(&self, partner: &Partner) -> Option<Vec<PublicKey>> {

@@ -342,7 +342,7 @@ impl Hubs<'_> {
         if self.admissions().await?.iter().any(|one| one.hub.node == *node && one.offers_mail != offers_mail)
         {
             self.client
-                .call(&crate::api::hub::employer::NoteOfferOfMail { node: node.clone(), offers_mail })
+                .call(crate::api::hub::employer::NoteOfferOfMail { node: node.clone(), offers_mail })
                 .await?;
         }
         Ok(())

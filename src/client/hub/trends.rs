@@ -27,7 +27,7 @@ impl Hubs<'_> {
     pub(crate) async fn trends(&self, query: TrendQuery) -> Result<Trends, Error> {
         let home = self.client.home()?;
         if !is_browser() && HubSettings::path(home).exists() {
-            return self.client.call(&GetHubTrends { query }).await;
+            return self.client.call(GetHubTrends { query }).await;
         }
         let own = self.gateways().await?.into_iter().next().ok_or_else(|| {
             Error::new(Exit::Usage, "you use no hub", "`knack join LINK` joins one").with_code(Code::HUB_NONE)

@@ -33,7 +33,7 @@ impl Hubs<'_> {
     /// # Errors
     /// [`Code::HUB_TRIAL_CODE`], [`Code::HUB_TRIAL_UNSENT`], or when the home is no hub.
     pub async fn confirm_test_mail(&self, code: &str) -> Result<(), Error> {
-        self.client.call(&ProveMail { code: code.to_owned() }).await
+        self.client.call(ProveMail { code: code.to_owned() }).await
     }
 
     /// Runs the hub without these safeguards. Its trial does not wait for them, and people read that before they join.
@@ -48,7 +48,7 @@ impl Hubs<'_> {
         add_declined(&mut settings, safeguards)?;
         let names: toml_edit::Array = settings.without.iter().map(|one| one.name()).collect();
         HubSettings::file(home).set("without", &names.to_string())?;
-        self.client.call(&ReloadHub {}).await
+        self.client.call(ReloadHub {}).await
     }
 
     /// What is to be read before an invitation, or a certificate's link with one, makes this home a member of a hub that is new to it.

@@ -33,7 +33,7 @@ impl Inquiries<'_> {
     /// The applicants who may not know what this home wrote in the last days.
     #[doc(hidden)]
     pub async fn unreached(&self) -> Result<Vec<Unreached>, Error> {
-        self.client.call(&ListUnreached {}).await
+        self.client.call(ListUnreached {}).await
     }
 
     pub(crate) async fn applicant_mail_pass(self, pass: &mut Pass<'_>) -> Result<(), Error> {
@@ -43,7 +43,7 @@ impl Inquiries<'_> {
                 ApplicantMail::Due => pass.again_in(RETRY),
                 mail => {
                     self.client
-                        .call(&SettleApplicantMail { inquiry: one.inquiry, letters: one.letters, mail })
+                        .call(SettleApplicantMail { inquiry: one.inquiry, letters: one.letters, mail })
                         .await?
                 }
             }
@@ -60,7 +60,7 @@ impl Inquiries<'_> {
         else {
             return Ok(ApplicantMail::Impossible);
         };
-        match tenancy.hub().call(&IsNotified { view: one.view }).await? {
+        match tenancy.hub().call(IsNotified { view: one.view }).await? {
             Some(false) => {}
             None if !one.has_profile => return Ok(ApplicantMail::Impossible),
             _ => return Ok(ApplicantMail::Needless),

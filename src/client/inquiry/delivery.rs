@@ -36,13 +36,13 @@ impl Inquiries<'_> {
     /// The delivery state of inquiries, by number.
     #[doc(hidden)]
     pub async fn track(&self, numbers: Vec<u64>) -> Result<Tracked, Error> {
-        self.client.call(&Track(numbers)).await
+        self.client.call(Track(numbers)).await
     }
 
     /// Which erasure requests wait at a hub.
     #[doc(hidden)]
     pub async fn erasures_at_hub(&self) -> Result<ErasuresAtHub, Error> {
-        self.client.call(&ListErasuresAtHub {}).await
+        self.client.call(ListErasuresAtHub {}).await
     }
 
     /// Waits for the delivery of inquiries that were just sent, and updates their states.
@@ -89,11 +89,11 @@ impl Inquiries<'_> {
 
     /// Unseen inquiries and unreported erasures.
     pub(crate) async fn events(&self) -> Result<Vec<Event>, Error> {
-        self.client.call(&ListEvents).await
+        self.client.call(ListEvents).await
     }
 
     /// Records that the webhook accepted an event.
     pub(crate) async fn acknowledge_event(&self, id: Id) -> Result<(), Error> {
-        self.client.call(&AcknowledgeEvent(id)).await
+        self.client.call(AcknowledgeEvent(id)).await
     }
 }

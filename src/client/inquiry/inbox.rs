@@ -24,24 +24,24 @@ impl Inquiries<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn conversations(&self, sent: bool) -> Result<Vec<Conversation>, Error> {
-        self.client.call(&ListConversations { sent }).await
+        self.client.call(ListConversations { sent }).await
     }
 
     /// One page of those that this home began.
     #[doc(hidden)]
     pub async fn conversation_page(&self, query: ConversationQuery) -> Result<ConversationPage, Error> {
-        self.client.call(&PageConversations(query)).await
+        self.client.call(PageConversations(query)).await
     }
 
     #[doc(hidden)]
     pub async fn conversation(&self, number: u64) -> Result<Conversation, Error> {
-        self.client.call(&GetConversation { number }).await
+        self.client.call(GetConversation { number }).await
     }
 
     /// The pseudonyms that have conversations, but none about these saved jobs.
     #[doc(hidden)]
     pub async fn people_outside(&self, jobs: Vec<u64>) -> Result<Vec<String>, Error> {
-        self.client.call(&ListPeopleOutside { jobs }).await
+        self.client.call(ListPeopleOutside { jobs }).await
     }
 
     /// The home's templates for messages, by name.
@@ -49,40 +49,31 @@ impl Inquiries<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn templates(&self) -> Result<Vec<Template>, Error> {
-        self.client.call(&ListTemplates {}).await
+        self.client.call(ListTemplates {}).await
     }
 
     /// The name, contact and CV's name with which the form of a reply begins.
     #[doc(hidden)]
     pub async fn kept_reply(&self) -> Result<KeptReply, Error> {
-        self.client.call(&GetKeptReply { only_names: Some(true) }).await
+        self.client.call(GetKeptReply { only_names: Some(true) }).await
     }
 
     /// That CV with its content.
     #[doc(hidden)]
     pub async fn kept_cv(&self) -> Result<Option<super::Attachment>, Error> {
-        Ok(self.client.call(&GetKeptReply { only_names: None }).await?.cv)
+        Ok(self.client.call(GetKeptReply { only_names: None }).await?.cv)
     }
 
     /// Keeps those of a reply.
     #[doc(hidden)]
-    pub async fn keep_reply(&self, mut reply: Acceptance) -> Result<(), Error> {
-        self.keep_reply_in_place(&mut reply).await
-    }
-
-    /// The same without a copy of its CV, for a caller who goes on to send it.
-    #[doc(hidden)]
-    pub async fn keep_reply_in_place(&self, reply: &mut Acceptance) -> Result<(), Error> {
-        let order = KeepReply(std::mem::take(reply));
-        let kept = self.client.call(&order).await;
-        *reply = order.0;
-        kept
+    pub async fn keep_reply(&self, reply: Acceptance) -> Result<(), Error> {
+        self.client.call(KeepReply(reply)).await
     }
 
     /// Deletes them.
     #[doc(hidden)]
     pub async fn forget_reply(&self) -> Result<(), Error> {
-        self.client.call(&ForgetReply {}).await
+        self.client.call(ForgetReply {}).await
     }
 
     /// Adds a template or replaces the one of its name, and returns all.
@@ -90,7 +81,7 @@ impl Inquiries<'_> {
     /// # Errors
     /// [`Code::TEMPLATE_INVALID`](crate::api::Code::TEMPLATE_INVALID).
     pub async fn set_template(&self, template: Template) -> Result<Vec<Template>, Error> {
-        self.client.call(&SetTemplate { name: template.name, text: Some(template.text) }).await
+        self.client.call(SetTemplate { name: template.name, text: Some(template.text) }).await
     }
 
     /// Deletes a template, and returns the others.
@@ -98,7 +89,7 @@ impl Inquiries<'_> {
     /// # Errors
     /// When there is none of this name.
     pub async fn remove_template(&self, name: &str) -> Result<Vec<Template>, Error> {
-        self.client.call(&SetTemplate { name: name.to_owned(), text: None }).await
+        self.client.call(SetTemplate { name: name.to_owned(), text: None }).await
     }
 
     /// The text of a template for one conversation. Nothing is sent.
@@ -130,7 +121,7 @@ impl Inquiries<'_> {
     /// # Errors
     /// When the time has passed, a field is out of bounds, or the conversation is not open.
     pub async fn propose_interview(&self, number: u64, proposal: Proposal) -> Result<InquiryReport, Error> {
-        self.client.call(&ProposeInterview { number, proposal }).await
+        self.client.call(ProposeInterview { number, proposal }).await
     }
 
     /// Accepts the other party's proposal, which `round` names so that a later one is not accepted unseen.
@@ -143,7 +134,7 @@ impl Inquiries<'_> {
         round: u32,
         message: &str,
     ) -> Result<InquiryReport, Error> {
-        self.client.call(&AnswerInterview { number, round, accepts: true, message: message.to_owned() }).await
+        self.client.call(AnswerInterview { number, round, accepts: true, message: message.to_owned() }).await
     }
 
     /// Declines or calls off a proposal of either party.
@@ -156,9 +147,7 @@ impl Inquiries<'_> {
         round: u32,
         message: &str,
     ) -> Result<InquiryReport, Error> {
-        self.client
-            .call(&AnswerInterview { number, round, accepts: false, message: message.to_owned() })
-            .await
+        self.client.call(AnswerInterview { number, round, accepts: false, message: message.to_owned() }).await
     }
 
     /// The interview as an iCalendar file. An employer's is recorded among the [exports](crate::hiring::Hiring::exports).
@@ -169,6 +158,6 @@ impl Inquiries<'_> {
         let (title, retention) =
             (language.say("calendar-interview"), language.say("dossier-column-delete-by"));
         let cancelled = Some(language.say("calendar-cancelled"));
-        self.client.call(&GetCalendar { number, title, cancelled, retention }).await
+        self.client.call(GetCalendar { number, title, cancelled, retention }).await
     }
 }

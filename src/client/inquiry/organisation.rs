@@ -38,13 +38,13 @@ impl Inquiries<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn organisation(&self) -> Result<Option<OrganisationProfile>, Error> {
-        self.client.call(&GetOrganisation { with_logo: true }).await
+        self.client.call(GetOrganisation { with_logo: true }).await
     }
 
     /// Its name alone.
     #[doc(hidden)]
     pub async fn organisation_name(&self) -> Result<Option<String>, Error> {
-        let profile = self.client.call(&GetOrganisation { with_logo: false }).await?;
+        let profile = self.client.call(GetOrganisation { with_logo: false }).await?;
         Ok(profile.map(|profile| profile.name))
     }
 
@@ -53,7 +53,7 @@ impl Inquiries<'_> {
     /// # Errors
     /// When the name or the contact is empty, or a field is out of bounds.
     pub async fn set_organisation(&self, profile: OrganisationProfile) -> Result<OrganisationProfile, Error> {
-        let profile = self.client.call(&SetOrganisation { profile }).await?;
+        let profile = self.client.call(SetOrganisation { profile }).await?;
         self.client
             .workspace()
             .record("organisation", None, vec![crate::workspace::Topic::Organisation])
@@ -145,7 +145,7 @@ impl Inquiries<'_> {
         };
         let reason = row.reason.map(|reason| shown(&reason.reason));
         let check = WebsiteCheck { domain: row.domain, state, at: now(), reason };
-        self.client.call(&RecordWebsiteCheck { did: did.to_string(), check: check.clone() }).await?;
+        self.client.call(RecordWebsiteCheck { did: did.to_string(), check: check.clone() }).await?;
         Ok(check)
     }
 
@@ -153,17 +153,17 @@ impl Inquiries<'_> {
     #[doc(hidden)]
     pub async fn directory(&self) -> Result<Directory, Error> {
         self.client.associations().look_up(Vec::new()).await;
-        self.client.call(&GetDirectory {}).await
+        self.client.call(GetDirectory {}).await
     }
 
     /// The names that the credentials presented for an inquiry state for their issuers.
     #[doc(hidden)]
     pub async fn issuer_names(&self, number: u64) -> Result<BTreeMap<String, String>, Error> {
-        self.client.call(&GetIssuerNames { number }).await
+        self.client.call(GetIssuerNames { number }).await
     }
 
     async fn own_website(&self) -> Result<String, Error> {
-        let profile = self.client.call(&GetOrganisation { with_logo: false }).await?;
+        let profile = self.client.call(GetOrganisation { with_logo: false }).await?;
         profile.map(|profile| profile.website).filter(|website| !website.is_empty()).ok_or_else(|| {
             no_website(
                 "the organisation has no website",

@@ -37,7 +37,7 @@ impl Inquiries<'_> {
         number: u64,
         until: Option<Availability>,
     ) -> Result<InquiryReport, Error> {
-        Ok(self.signed(self.client.call(&RequestExtension { number, until }).await?).await)
+        Ok(self.signed(self.client.call(RequestExtension { number, until }).await?).await)
     }
 
     /// Agrees to [`Retention::requested`], which `until` repeats so that a later request is not agreed to unseen.
@@ -45,13 +45,13 @@ impl Inquiries<'_> {
     /// # Errors
     /// [`Code::EXTENSION_NOT_REQUESTED`].
     pub async fn agree_to_extension(&self, number: u64, until: Availability) -> Result<InquiryReport, Error> {
-        self.client.call(&AgreeToExtension { number, until }).await
+        self.client.call(AgreeToExtension { number, until }).await
     }
 
     /// The conversations that are erased within the warning period, the earliest first.
     #[doc(hidden)]
     pub async fn expiring(&self) -> Result<Vec<Expiring>, Error> {
-        self.client.call(&ListExpiring {}).await
+        self.client.call(ListExpiring {}).await
     }
 
     /// Has the owner's hubs keep her mailbox for as long as an employer may write, or as her vault.
@@ -66,7 +66,7 @@ impl Inquiries<'_> {
         if hubs.is_empty() {
             return Ok(());
         }
-        let last = self.client.call(&GetLastRetention {}).await?;
+        let last = self.client.call(GetLastRetention {}).await?;
         let Some(until) = last.filter(|until| until.since_ms(now()) > MAILBOX_IDLE_MS) else { return Ok(()) };
         hubs.retain(|one| kept.get(&one.hub.node) != Some(&until));
         for one in hubs {

@@ -27,7 +27,7 @@ impl Issuer<'_> {
     /// E-mails the code for the link with this id, unless it was just sent.
     #[doc(hidden)]
     pub async fn send_address_code(&self, id: &str) -> Result<(), Error> {
-        self.client.call(&AskForAddressCode { id: id.to_owned() }).await?;
+        self.client.call(AskForAddressCode { id: id.to_owned() }).await?;
         self.do_address_tasks().await.map(drop)
     }
 
@@ -40,7 +40,7 @@ impl Issuer<'_> {
     /// Whose address a personal link of this home's site needs a proof of.
     #[doc(hidden)]
     pub async fn link_recipient(&self, control: ControlKey) -> Result<Option<Recipient>, Error> {
-        self.client.call(&GetLinkRecipient { control }).await
+        self.client.call(GetLinkRecipient { control }).await
     }
 
     /// E-mails the code for that link, within the day's limit.
@@ -51,7 +51,7 @@ impl Issuer<'_> {
         to: &Recipient,
         language: Language,
     ) -> Result<(), Error> {
-        if !self.client.call(&CountLinkCode { control }).await? {
+        if !self.client.call(CountLinkCode { control }).await? {
             return Ok(());
         }
         let Some(sender) = self.code_sender().await? else {
@@ -69,18 +69,18 @@ impl Issuer<'_> {
         let Some(node) = self.client.shares().site().await?.and_then(|site| site.hub) else {
             return Ok(true);
         };
-        Ok(self.client.call(&ListCodeHubs {}).await?.iter().any(|one| one.hub.node == node))
+        Ok(self.client.call(ListCodeHubs {}).await?.iter().any(|one| one.hub.node == node))
     }
 
     /// The hub's invitation that goes with a pickup of its association.
     pub(super) async fn invitation_of(&self, number: u64) -> Result<Option<String>, Error> {
         let Some(tenancy) = &self.client.tenancy else { return Ok(None) };
-        let (to, until) = self.client.call(&GetPickupRecipient { number }).await?;
+        let (to, until) = self.client.call(GetPickupRecipient { number }).await?;
         tenancy.invitation(number, until, (to.address, to.code)).await
     }
 
     async fn tie_earlier_links(&self) -> Result<(), Error> {
-        let Some(mailed) = self.client.call(&TieEarlierLinks {}).await? else { return Ok(()) };
+        let Some(mailed) = self.client.call(TieEarlierLinks {}).await? else { return Ok(()) };
         // A command has opened a workspace, which does the rest once it runs.
         if self.client.tenancy.is_none() && self.client.home()?.host().is_some() {
             return Ok(());
@@ -90,7 +90,7 @@ impl Issuer<'_> {
                 break;
             }
         }
-        self.client.call(&FinishTying {}).await
+        self.client.call(FinishTying {}).await
     }
 
     /// This home with its relay, or with that of the hub that it runs.
@@ -108,7 +108,7 @@ impl Issuer<'_> {
     /// Has the first hub send a code that will. That hub learns the address.
     async fn mail_through_hub(&self, address: &str, language: Language, code: &str) -> Result<(), Error> {
         let (keys, mut sent) = (self.client.home()?.keys()?, Ok(()));
-        for CodeHub { hub, is_member } in self.client.call(&ListCodeHubs {}).await? {
+        for CodeHub { hub, is_member } in self.client.call(ListCodeHubs {}).await? {
             let (address, language, code) = (address.to_owned(), language.tag().to_owned(), code.to_owned());
             let key = if is_member { &keys.view } else { &keys.node };
             sent = self
@@ -127,7 +127,7 @@ impl Issuer<'_> {
     /// Returns when the next is due.
     async fn do_address_tasks(&self) -> Result<Option<Timestamp>, Error> {
         loop {
-            let finished = match self.client.call(&TakeAddressTask {}).await? {
+            let finished = match self.client.call(TakeAddressTask {}).await? {
                 Err(next) => return Ok(next),
                 Ok(AddressTask::SendCode(mail)) => self
                     .mail_code(&mail)
@@ -144,7 +144,7 @@ impl Issuer<'_> {
                 }
             };
             if let Some(finished) = finished {
-                self.client.call(&finished).await?;
+                self.client.call(finished).await?;
             }
         }
     }

@@ -13,7 +13,7 @@ use crate::{
     Client,
     api::{Error, Exit, IssueOrder, PromiseOrder, issuer::PromiseCredential},
     clock::now,
-    mismatch,
+    inconsistent,
     service::names,
     taxonomies,
     writing::absolute,
@@ -76,7 +76,7 @@ impl Issuer<'_> {
     ) -> Result<String, Error> {
         let issue = badge.order(self.client)?;
         let order = PromiseOrder { issue, criteria, assessor, attest_by: now().plus_ms(attest_within_ms) };
-        self.client.call(&PromiseCredential(order)).await
+        self.client.call(PromiseCredential(order)).await
     }
 }
 
@@ -165,8 +165,8 @@ pub fn printed(text: &str) -> Result<String, Error> {
     if is_token(text) {
         return Ok(text.to_owned());
     }
-    let value: serde_json::Value = serde_json::from_str(text).map_err(|_| mismatch())?;
-    serde_json::to_string_pretty(&value).map_err(|_| mismatch())
+    let value: serde_json::Value = serde_json::from_str(text).map_err(|_| inconsistent())?;
+    serde_json::to_string_pretty(&value).map_err(|_| inconsistent())
 }
 
 pub fn is_token(text: &str) -> bool {

@@ -146,7 +146,7 @@ impl Wallet<'_> {
     }
 
     async fn kept_collection(&self, id: &str) -> Result<Option<KeptCollection>, Error> {
-        Ok(self.client.call(&ListCollections {}).await?.into_iter().find(|kept| kept.collection.id == id))
+        Ok(self.client.call(ListCollections {}).await?.into_iter().find(|kept| kept.collection.id == id))
     }
 
     /// Keeps a code, which the duty then collects.
@@ -186,7 +186,7 @@ impl Wallet<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn collections(&self) -> Result<Vec<Collection>, Error> {
-        Ok(self.client.call(&ListCollections {}).await?.into_iter().map(|kept| kept.collection).collect())
+        Ok(self.client.call(ListCollections {}).await?.into_iter().map(|kept| kept.collection).collect())
     }
 
     /// Stops trying a code, or dismisses its refusal. A credential that was collected stays.
@@ -194,7 +194,7 @@ impl Wallet<'_> {
     /// # Errors
     /// When the home cannot be written.
     pub async fn forget_collection(&self, id: &str) -> Result<(), Error> {
-        self.client.call(&SetCollection { id: id.to_owned(), kept: None }).await
+        self.client.call(SetCollection { id: id.to_owned(), kept: None }).await
     }
 
     /// Tries the waiting codes that are due.
@@ -203,7 +203,7 @@ impl Wallet<'_> {
         pass: &mut Pass<'_>,
         retries: &mut Retries<String>,
     ) -> Result<(), Error> {
-        let all = self.client.call(&ListCollections {}).await;
+        let all = self.client.call(ListCollections {}).await;
         let mut waiting = pass.or_retry(all);
         waiting.retain(|kept| kept.code.is_some() && kept.collection.state != CollectionState::NeedsCode);
         for KeptCollection { collection, code, address_code } in
@@ -248,7 +248,7 @@ impl Wallet<'_> {
             }
             _ => {
                 settings::add_bootstrap(self.client.home()?, &addresses)?;
-                self.client.call(&JoinNetwork { addresses }).await?;
+                self.client.call(JoinNetwork { addresses }).await?;
             }
         }
         Ok(collection)
@@ -280,7 +280,7 @@ impl Wallet<'_> {
             Ok(Fetched::AtHub) if !is_hopeless => {
                 let collection = Collection { at_hub: true, error: None, ..waiting.clone() };
                 if !waiting.at_hub {
-                    self.client.call(&NoteCollectionAtHub { id: waiting.id }).await?;
+                    self.client.call(NoteCollectionAtHub { id: waiting.id }).await?;
                 }
                 return Ok(collection);
             }
@@ -393,7 +393,7 @@ impl Wallet<'_> {
         // The lists are files, so the store does not signal a revocation.
         if pass.repeats() && !collected.is_empty() {
             pass.again();
-            self.client.call(&Wake { conversations: Vec::new(), is_for_node: true }).await?;
+            self.client.call(Wake { conversations: Vec::new(), is_for_node: true }).await?;
         }
         Ok(())
     }
@@ -472,7 +472,7 @@ impl Wallet<'_> {
         let (code, address_code) =
             (code.map(ToString::to_string), address_code.map(|given| given.to_string()));
         let kept = Some(KeptCollection { collection: collection.clone(), code, address_code });
-        self.client.call(&SetCollection { id: collection.id.clone(), kept }).await
+        self.client.call(SetCollection { id: collection.id.clone(), kept }).await
     }
 }
 

@@ -33,7 +33,7 @@ impl Issuer<'_> {
     pub async fn relay(&self) -> Result<Option<MailSettings>, Error> {
         match HubSettings::of_host(self.client.home()?)? {
             Some(host) => Ok(host.mail.filter(|mail| mail.smtp.is_some())),
-            None => self.client.call(&GetRelay {}).await,
+            None => self.client.call(GetRelay {}).await,
         }
     }
 
@@ -66,7 +66,7 @@ impl Issuer<'_> {
                 Error::new(Exit::Network, shown(&error.to_string()), hint).with_code(code)
             })?;
         }
-        self.client.call(&SetRelay { relay }).await
+        self.client.call(SetRelay { relay }).await
     }
 
     /// Queues the e-mails of waiting pickups that were not sent or have failed; with `again`, also of the others.
@@ -79,7 +79,7 @@ impl Issuer<'_> {
         let mut queued = 0;
         for some in numbers.chunks(ISSUE_AT_ONCE_MAX) {
             let is_german = MailLanguage::of_tag(language.tag());
-            queued += self.client.call(&QueueMails { numbers: some.to_vec(), is_german, again }).await?;
+            queued += self.client.call(QueueMails { numbers: some.to_vec(), is_german, again }).await?;
         }
         Ok(queued)
     }
@@ -90,17 +90,17 @@ impl Issuer<'_> {
     /// When the home cannot be written.
     pub async fn send_queued(&self) -> Result<(), Error> {
         let mut keep_alive = None;
-        while let Some((number, language)) = self.client.call(&NextMail {}).await? {
+        while let Some((number, language)) = self.client.call(NextMail {}).await? {
             let Some(sender) = self.client.mail_sender().await? else { break };
             keep_alive.get_or_insert_with(|| sender.owner.keep_alive());
             let language = Language::of_tag(language.tag()).unwrap_or_default();
-            self.client.call(&self.send_one(sender, number, language).await?).await?;
+            self.client.call(self.send_one(sender, number, language).await?).await?;
         }
         Ok(())
     }
 
     pub(crate) async fn mail_pass(self, pass: &mut Pass<'_>) -> Result<(), Error> {
-        let due = self.client.call(&GetMailDue {}).await?;
+        let due = self.client.call(GetMailDue {}).await?;
         if due.is_none_or(|at| now() < at) {
             pass.again_at(due);
             return Ok(());
@@ -113,7 +113,7 @@ impl Issuer<'_> {
     /// Whether an e-mail is due now.
     #[doc(hidden)]
     pub async fn is_sending(&self) -> Result<bool, Error> {
-        Ok(self.client.call(&NextMail {}).await?.is_some())
+        Ok(self.client.call(NextMail {}).await?.is_some())
     }
 
     /// Sends one e-mail, and returns what to record of it.
@@ -188,7 +188,7 @@ impl Issuer<'_> {
             Ok(transaction) => transaction,
             Err(error) => return count(after(Queued, error)).await,
         };
-        if !self.client.call(&moved(Queued, HandedOver, None)).await? {
+        if !self.client.call(moved(Queued, HandedOver, None)).await? {
             // Another process has taken it. From `Sent` to `Sent` changes nothing of what that one records.
             transaction.abandon().await;
             return Ok(moved(Sent, Sent, None));

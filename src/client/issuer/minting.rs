@@ -25,7 +25,7 @@ use crate::{
         share::WorkEvidence,
     },
     clock::now,
-    mismatch,
+    inconsistent,
     readers::evidence::{EvidenceReport, EvidenceRow, NAMED_IN, Scan, Tally, names_did},
     service::random_id,
 };
@@ -211,7 +211,7 @@ impl Minted {
         if earlier.iter().any(|earlier| earlier.file == file) {
             file = format!("{name}.{}.json", earlier.len());
         }
-        let tier = Credential::parse(&text).map_err(|_| mismatch())?.tier();
+        let tier = Credential::parse(&text).map_err(|_| inconsistent())?.tier();
         Ok(Minted { label: row.label.clone(), level, tier, file, text })
     }
 }
@@ -225,11 +225,11 @@ impl Issuer<'_> {
         let mut minted = Vec::new();
         for (row, level) in &minting.ticked {
             let (mut names, order) = (minting.names(row, *level), minting.order(&attestor, row, *level)?);
-            let known = self.client.call(&FindSigned { names: names.clone() }).await?;
+            let known = self.client.call(FindSigned { names: names.clone() }).await?;
             // The first one goes under its name, so that a later unattended run knows of it.
             let text = match known.first() {
                 Some(known) if known.text.is_none() => {
-                    self.client.call(&SignOnce { name: names.remove(0), order }).await?
+                    self.client.call(SignOnce { name: names.remove(0), order }).await?
                 }
                 _ => self.sign(order).await?,
             };

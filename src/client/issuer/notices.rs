@@ -27,7 +27,7 @@ const RETRY: Duration = Duration::from_secs(600);
 impl Issuer<'_> {
     /// A home without a relay drops its notices, so that it keeps no address for them.
     pub(crate) async fn notices_pass(self, pass: &mut Pass<'_>) -> Result<(), Error> {
-        let due = self.client.call(&ListNotices {}).await?;
+        let due = self.client.call(ListNotices {}).await?;
         if due.is_empty() {
             return Ok(());
         }
@@ -40,7 +40,7 @@ impl Issuer<'_> {
             };
             match outcome {
                 Sending::Later => pass.again_in(RETRY),
-                _ => self.client.call(&SettleNotice { key, kind: notice.kind }).await?,
+                _ => self.client.call(SettleNotice { key, kind: notice.kind }).await?,
             }
         }
         Ok(())

@@ -75,18 +75,18 @@ impl Issuer<'_> {
     /// What the link with this id leads to.
     #[doc(hidden)]
     pub async fn offered(&self, id: &str) -> Result<Offered, Error> {
-        self.client.call(&GetOffered { id: id.to_owned() }).await
+        self.client.call(GetOffered { id: id.to_owned() }).await
     }
 
     /// Checks that the pickup waits, and that `pin` is its transaction code or it has none.
     #[doc(hidden)]
     pub async fn check_pin(&self, id: &str, pin: Option<String>) -> Result<(), Error> {
-        self.client.call(&CheckPin { id: id.to_owned(), pin }).await?
+        self.client.call(CheckPin { id: id.to_owned(), pin }).await?
     }
 
     /// Issues a pickup's credential, once.
     #[doc(hidden)]
     pub async fn hand_over(&self, claim: WalletClaim) -> Result<String, Error> {
-        self.client.call(&HandOverToWallet { claim }).await
+        self.client.call(HandOverToWallet { claim }).await
     }
 }

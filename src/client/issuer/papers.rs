@@ -62,7 +62,7 @@ impl Issuer<'_> {
         let hub =
             self.client.shares().site().await?.filter(|site| site.hub.is_some()).map(|site| site.origin);
         let host = crate::hub_settings::HubSettings::of_host(self.client.home()?)?;
-        let replaced = self.client.call(&crate::api::key_replacement::GetReplacement {}).await?;
+        let replaced = self.client.call(crate::api::key_replacement::GetReplacement {}).await?;
         let is_recent =
             crate::clock::now().since_ms(replaced.at) < knackmesh_protocol::limits::PICKUP_CODE_TTL_MS;
         Ok(Papers {

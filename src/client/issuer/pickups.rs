@@ -19,7 +19,7 @@ use crate::{
             ResultReceipt,
         },
     },
-    mismatch,
+    inconsistent,
     network::{Audience, audience},
     wallet_settings::WalletSettings,
 };
@@ -65,8 +65,8 @@ impl Issuer<'_> {
         // For each name, whether it was listed without an address.
         let mut names = BTreeMap::new();
         for some in certificates.chunks(ISSUE_AT_ONCE_MAX) {
-            for one in self.client.call(&CheckPickups { certificates: some.to_vec(), award_revoked }).await? {
-                let asked = certificates.get(checked.len()).ok_or_else(mismatch)?;
+            for one in self.client.call(CheckPickups { certificates: some.to_vec(), award_revoked }).await? {
+                let asked = certificates.get(checked.len()).ok_or_else(inconsistent)?;
                 checked.push(one.and_then(|(mut prepared, has_pickups)| {
                     let row = &prepared.pickup.row;
                     let (award, has_none) =
@@ -107,7 +107,7 @@ impl Issuer<'_> {
                 award_revoked: plan.award_revoked,
                 addresses: addresses.clone(),
             };
-            for (at, prepared) in some.iter().zip(self.client.call(&create).await?) {
+            for (at, prepared) in some.iter().zip(self.client.call(create).await?) {
                 all[*at] = prepared;
             }
         }
@@ -118,9 +118,8 @@ impl Issuer<'_> {
             .collect::<Vec<_>>()
         {
             let numbers = some.iter().map(|at| all[*at].pickup.row.number).collect();
-            for (at, pickup) in some
-                .iter()
-                .zip(self.client.call(&GetPickups { numbers, addresses: addresses.clone() }).await?)
+            for (at, pickup) in
+                some.iter().zip(self.client.call(GetPickups { numbers, addresses: addresses.clone() }).await?)
             {
                 all[*at].pickup = pickup;
             }
@@ -134,7 +133,7 @@ impl Issuer<'_> {
     /// As [`Issuer::create_pickups`], and when an earlier badge of the person rules it out.
     pub async fn create_pickup(&self, certificate: Certificate) -> Result<Pickup, Error> {
         let plan = self.check_pickups(vec![certificate], false).await?;
-        self.create_pickups(&plan).await?.pop().ok_or_else(mismatch)?.granted()
+        self.create_pickups(&plan).await?.pop().ok_or_else(inconsistent)?.granted()
     }
 
     /// One page of pickups, newest first.
@@ -142,7 +141,7 @@ impl Issuer<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn pickups(&self, filter: &PickupFilter) -> Result<PickupPage, Error> {
-        self.client.call(&ListPickups { filter: filter.clone() }).await
+        self.client.call(ListPickups { filter: filter.clone() }).await
     }
 
     /// A pickup with its code, which names the node's current addresses. One from before the home had a site or a hub gets its
@@ -152,7 +151,7 @@ impl Issuer<'_> {
     /// [`Code::PICKUP_NOT_FOUND`]; [`Code::PICKUP_NO_ADDRESS`] when it waits and the node does not run.
     pub async fn pickup(&self, number: u64) -> Result<Pickup, Error> {
         let row = self.pickup_row(number).await?;
-        self.with_codes(&[row]).await?.pop().ok_or_else(mismatch)
+        self.with_codes(&[row]).await?.pop().ok_or_else(inconsistent)
     }
 
     /// Makes a new code, which voids the old one. `email` corrects the address, or if empty removes it; `valid_for_ms` defaults to 30 days.
@@ -166,7 +165,7 @@ impl Issuer<'_> {
         valid_for_ms: Option<u64>,
     ) -> Result<Pickup, Error> {
         let addresses = self.code_addresses().await?;
-        self.client.call(&ResendPickup { number, email, code_valid_for_ms: valid_for_ms, addresses }).await?;
+        self.client.call(ResendPickup { number, email, code_valid_for_ms: valid_for_ms, addresses }).await?;
         self.pickup(number).await
     }
 
@@ -176,7 +175,7 @@ impl Issuer<'_> {
     /// # Errors
     /// [`Code::PICKUP_NOT_FOUND`], [`Code::PICKUP_NAME`]; [`Code::PICKUP_CLOSED`] once it is revoked.
     pub async fn correct_name(&self, number: u64, name: &str) -> Result<PickupRow, Error> {
-        self.client.call(&CorrectName { number, name: name.to_owned() }).await?;
+        self.client.call(CorrectName { number, name: name.to_owned() }).await?;
         self.client.shares().deliver().await;
         self.pickup_row(number).await
     }
@@ -188,7 +187,7 @@ impl Issuer<'_> {
     pub async fn renew_check_link(&self, number: u64) -> Result<Pickup, Error> {
         self.client.shares().confirm_site().await?;
         self.client.shares().synchronise().await;
-        self.client.call(&AddCheckLinks { numbers: vec![number], renew: true }).await?;
+        self.client.call(AddCheckLinks { numbers: vec![number], renew: true }).await?;
         self.pickup(number).await
     }
 
@@ -204,7 +203,7 @@ impl Issuer<'_> {
                 "join a hub, or set up revocation, before you issue; ask its holder to delete this one";
             return Err(Error::new(Exit::Refused, message, hint).with_code(Code::NO_STATUS));
         }
-        let row = self.client.call(&RevokePickup { number, reason }).await?;
+        let row = self.client.call(RevokePickup { number, reason }).await?;
         self.client.shares().deliver().await;
         Ok(row)
     }
@@ -214,23 +213,22 @@ impl Issuer<'_> {
     /// # Errors
     /// [`Code::PICKUP_NOT_FOUND`].
     pub async fn erase_pickup(&self, number: u64) -> Result<PickupRow, Error> {
-        let row = self.client.call(&crate::api::issuer::pickup::ErasePickup { number }).await?;
+        let row = self.client.call(crate::api::issuer::pickup::ErasePickup { number }).await?;
         self.client.shares().deliver().await;
         Ok(row)
     }
 
     #[doc(hidden)]
     pub async fn pickup_row(&self, number: u64) -> Result<PickupRow, Error> {
-        let mut found =
-            self.client.call(&GetPickups { numbers: vec![number], addresses: Vec::new() }).await?;
-        Ok(found.pop().ok_or_else(mismatch)?.row)
+        let mut found = self.client.call(GetPickups { numbers: vec![number], addresses: Vec::new() }).await?;
+        Ok(found.pop().ok_or_else(inconsistent)?.row)
     }
 
     /// Whether others learn of its revocation without an export: it has a check link, and no list on another website.
     #[doc(hidden)]
     pub async fn is_status_served(&self, row: &PickupRow) -> Result<bool, Error> {
         let (true, Some(id)) = (row.check.is_some(), &row.credential) else { return Ok(row.check.is_some()) };
-        match self.client.call(&GetStatusUrl { id: id.clone() }).await? {
+        match self.client.call(GetStatusUrl { id: id.clone() }).await? {
             Some(url) => self.client.shares().serves_list(&url).await,
             None => Ok(false),
         }
@@ -239,9 +237,8 @@ impl Issuer<'_> {
     /// The links of a waiting pickup, if the home has a wallet server.
     #[doc(hidden)]
     pub async fn wallet_links(&self, number: u64) -> Result<Option<WalletLinks>, Error> {
-        let mut found =
-            self.client.call(&GetPickups { numbers: vec![number], addresses: Vec::new() }).await?;
-        Ok(found.pop().ok_or_else(mismatch)?.wallet)
+        let mut found = self.client.call(GetPickups { numbers: vec![number], addresses: Vec::new() }).await?;
+        Ok(found.pop().ok_or_else(inconsistent)?.wallet)
     }
 
     /// Every pickup that matches, oldest first.
@@ -270,33 +267,33 @@ impl Issuer<'_> {
             rows.iter().filter(|row| row.check.is_none()).map(|row| row.number).collect();
         if !unlinked.is_empty() && self.client.shares().site().await?.is_some() {
             for some in unlinked.chunks(ISSUE_AT_ONCE_MAX) {
-                self.client.call(&AddCheckLinks { numbers: some.to_vec(), renew: false }).await?;
+                self.client.call(AddCheckLinks { numbers: some.to_vec(), renew: false }).await?;
             }
         }
         self.client.shares().deliver().await;
         let mut pickups = Vec::new();
         for some in rows.chunks(ISSUE_AT_ONCE_MAX) {
             let numbers = some.iter().map(|row| row.number).collect();
-            pickups.extend(self.client.call(&GetPickups { numbers, addresses: addresses.clone() }).await?);
+            pickups.extend(self.client.call(GetPickups { numbers, addresses: addresses.clone() }).await?);
         }
         Ok(pickups)
     }
 
     #[doc(hidden)]
     pub async fn classes(&self, skip: u64, most: u64) -> Result<Vec<Class>, Error> {
-        self.client.call(&ListClasses { skip, most }).await
+        self.client.call(ListClasses { skip, most }).await
     }
 
     /// The students who have enrolled in posted courses and have no result.
     #[doc(hidden)]
     pub async fn enrolled_classes(&self) -> Result<Vec<EnrolledClass>, Error> {
-        self.client.call(&ListEnrolledClasses {}).await
+        self.client.call(ListEnrolledClasses {}).await
     }
 
     /// How many they are.
     #[doc(hidden)]
     pub async fn open_enrolments(&self) -> Result<usize, Error> {
-        self.client.call(&CountOpenEnrolments {}).await
+        self.client.call(CountOpenEnrolments {}).await
     }
 
     /// Records the result of enrolled students. Those who passed get a pickup, whose numbers are returned.
@@ -305,7 +302,7 @@ impl Issuer<'_> {
         self.client.shares().confirm_site().await?;
         let mut pickups = Vec::new();
         for some in students.chunks(ISSUE_AT_ONCE_MAX) {
-            pickups.extend(self.client.call(&MarkResults { students: some.to_vec(), passed }).await?);
+            pickups.extend(self.client.call(MarkResults { students: some.to_vec(), passed }).await?);
         }
         self.client.shares().deliver().await;
         Ok(pickups)
@@ -317,7 +314,7 @@ impl Issuer<'_> {
         self.client.shares().confirm_site().await?;
         let mut receipts = Vec::new();
         for some in results.chunks(ISSUE_AT_ONCE_MAX) {
-            receipts.extend(self.client.call(&RecordResults(some.to_vec())).await?);
+            receipts.extend(self.client.call(RecordResults(some.to_vec())).await?);
         }
         self.client.shares().deliver().await;
         Ok(receipts)
@@ -331,7 +328,7 @@ impl Issuer<'_> {
         before: Option<u64>,
         most: usize,
     ) -> Result<IssuedPage, Error> {
-        self.client.call(&ListIssuedDirectly { text: text.to_owned(), before, most }).await
+        self.client.call(ListIssuedDirectly { text: text.to_owned(), before, most }).await
     }
 
     /// The addresses that codes name. Without a node there are no codes, which a home with a wallet server can do without.

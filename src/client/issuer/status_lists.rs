@@ -24,7 +24,7 @@ use crate::{
     clock::now,
     fetch::{FetchConfig, FetchError, Fetcher, Freshness, Kind},
     home::Home,
-    mismatch,
+    inconsistent,
     verify::{Asker, Question},
     wallet::{File, source},
     writing::{absolute, folder, write_whole},
@@ -78,7 +78,7 @@ impl Issuer<'_> {
     /// [`Code::STATUS_URL_NEEDED`](crate::api::Code::STATUS_URL_NEEDED) for `None` while pickups with a status are open.
     pub async fn set_status_url(&self, url: Option<&str>) -> Result<(), Error> {
         let whole = |url: &str| if url.contains("://") { url.to_owned() } else { format!("https://{url}") };
-        self.client.call(&SetStatusUrl { url: url.map(str::trim).map(whole) }).await
+        self.client.call(SetStatusUrl { url: url.map(str::trim).map(whole) }).await
     }
 
     /// Signs every status list, and writes each as a file for a web server. A list is valid for 30 days.
@@ -125,7 +125,7 @@ impl Issuer<'_> {
     pub async fn export_status_list(&self, name: &str) -> Result<String, Error> {
         let text = self.status_list(name.to_owned(), Format::Jcs).await?;
         let list = document(&text).unwrap_or_default();
-        let url = list["id"].as_str().or(list["sub"].as_str()).ok_or_else(mismatch)?;
+        let url = list["id"].as_str().or(list["sub"].as_str()).ok_or_else(inconsistent)?;
         self.record_export(url, &text, None).await?;
         Ok(text)
     }
@@ -146,9 +146,9 @@ impl Issuer<'_> {
     async fn record_export(&self, url: &str, text: &str, file: Option<&Path>) -> Result<(), Error> {
         if let Ok(signed) = Credential::parse(text) {
             let file = file.map(absolute).unwrap_or_default();
-            self.client.call(&EnterInLog { credential: signed.id(), file }).await?;
+            self.client.call(EnterInLog { credential: signed.id(), file }).await?;
         }
-        self.client.call(&ExportedLists { add: vec![url.to_owned()] }).await.map(drop)
+        self.client.call(ExportedLists { add: vec![url.to_owned()] }).await.map(drop)
     }
 
     /// Asks the issuer's website for each of its lists, in the order of [`Issuer::status_lists`].
@@ -170,7 +170,7 @@ impl Issuer<'_> {
     /// The state of the issuer's transparency log.
     #[doc(hidden)]
     pub async fn log_state(&self) -> Result<LogState, Error> {
-        self.client.call(&GetLogState {}).await
+        self.client.call(GetLogState {}).await
     }
 
     /// The lists, signed after what is published now was read: what `out` has, and what is at `from`.
@@ -182,7 +182,7 @@ impl Issuer<'_> {
     ) -> Result<Vec<StatusListRow>, Error> {
         let StatusExport { ref out, ref from, allow_missing, format } = *export;
         let mut lists = self.status_lists(format, Vec::new()).await?;
-        let exported = self.client.call(&ExportedLists::default()).await?;
+        let exported = self.client.call(ExportedLists::default()).await?;
         let (mut rounds, mut missing) = (vec![Vec::new(); from.len() + 1], Vec::new());
         for list in lists.iter().filter(|list| !list.is_token()) {
             let mut copies = Vec::new();

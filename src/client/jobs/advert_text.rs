@@ -43,7 +43,7 @@ impl Jobs<'_> {
             return Ok(PostedAdvert { title, text });
         }
         let text = self.fetch_advert(GetAdvert::new(digest), details.hub_node, node).await?;
-        self.client.call(&StoreAdvert { digest, text: text.clone() }).await?;
+        self.client.call(StoreAdvert { digest, text: text.clone() }).await?;
         Ok(PostedAdvert { title, text })
     }
 
@@ -63,7 +63,7 @@ impl Jobs<'_> {
             && let Ok(Some(fetched)) =
                 timeout(SCREEN_PATIENCE, hubs.advert_at_own_hubs(GetAdvert::new(digest))).await
         {
-            self.client.call(&StoreAdvert { digest, text: fetched.clone() }).await?;
+            self.client.call(StoreAdvert { digest, text: fetched.clone() }).await?;
             text = Some(fetched);
         }
         let advert = Advert::posted(job.role, &details, text.as_deref().unwrap_or_default());
@@ -113,7 +113,7 @@ impl Jobs<'_> {
     /// The text with this digest, if the home has it. Nobody is asked.
     #[doc(hidden)]
     pub async fn stored_advert(&self, digest: Id) -> Result<Option<String>, Error> {
-        self.client.call(&GetStoredAdvert(digest)).await
+        self.client.call(GetStoredAdvert(digest)).await
     }
 }
 

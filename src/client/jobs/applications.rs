@@ -91,7 +91,7 @@ impl Jobs<'_> {
         if let Some(hub) = hub {
             self.client.hub().note_hub_of(vacancy.node.clone(), hub).await?;
         }
-        let queued = self.client.call(&QueueApplication { vacancy, reply, seen }).await?;
+        let queued = self.client.call(QueueApplication { vacancy, reply, seen }).await?;
         let mut attempt = Box::pin(self.attempt(posting));
         while tokio::time::timeout(FIRST_ATTEMPT, &mut attempt).await.is_err() {
             // A phone sends nothing in the background, so it finishes the upload of a large CV.
@@ -143,7 +143,7 @@ impl Jobs<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn applications(&self) -> Result<Vec<ApplicationRow>, Error> {
-        self.client.call(&ListApplications { only_waiting: false }).await
+        self.client.call(ListApplications { only_waiting: false }).await
     }
 
     /// Deletes an application that is waiting or was refused, and returns it. [`ApplicationRow::at_hub`] is then set if the hub
@@ -152,13 +152,13 @@ impl Jobs<'_> {
     /// # Errors
     /// [`Code::APPLICATION_NOT_WAITING`] when there is none, or it was sent.
     pub async fn cancel_application(&self, posting: PublicKey) -> Result<ApplicationRow, Error> {
-        let sending = self.client.call(&GetCompleteApplication(posting)).await?;
+        let sending = self.client.call(GetCompleteApplication(posting)).await?;
         // The employer may have it already.
         if sending.as_ref().is_some_and(|one| one.at_hub) {
             self.attempt(posting).await;
         }
-        let waiting = self.client.call(&GetApplication(posting)).await?;
-        let mut row = self.client.call(&CancelApplication(posting)).await?;
+        let waiting = self.client.call(GetApplication(posting)).await?;
+        let mut row = self.client.call(CancelApplication(posting)).await?;
         let Some((node, apply)) = waiting.filter(|_| row.at_hub) else { return Ok(row) };
         let requests = match sending {
             Some(mut sending) => self.sealed_whole(&node, &mut sending).await?,
@@ -178,7 +178,7 @@ impl Jobs<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn applicants(&self, posting: Option<PublicKey>) -> Result<Vec<Applicant>, Error> {
-        self.client.call(&ListApplicants { posting }).await
+        self.client.call(ListApplicants { posting }).await
     }
 
     /// Attempts the waiting applications that are due.
@@ -187,7 +187,7 @@ impl Jobs<'_> {
         pass: &mut Pass<'_>,
         retries: &mut Retries<PublicKey>,
     ) -> Result<(), Error> {
-        let waiting = self.client.call(&ListApplications { only_waiting: true }).await;
+        let waiting = self.client.call(ListApplications { only_waiting: true }).await;
         let waiting = pass.or_retry(waiting);
         let due = retries.due(pass, waiting, |row| row.posting);
         for some in due.chunks(AT_ONCE) {
@@ -200,10 +200,10 @@ impl Jobs<'_> {
     /// Both nodes take a repeated attempt for the same application, so one may be abandoned at any point.
     async fn attempt(&self, posting: PublicKey) {
         let attempt = async {
-            let Some((node, apply)) = self.client.call(&GetApplication(posting)).await? else {
+            let Some((node, apply)) = self.client.call(GetApplication(posting)).await? else {
                 return Ok(());
             };
-            let sent = match self.client.call(&GetCompleteApplication(posting)).await? {
+            let sent = match self.client.call(GetCompleteApplication(posting)).await? {
                 Some(sending) => self.send_whole(&node, sending).await,
                 None => self.send_stored(&node, &apply).await.map(|answer| (answer, false)),
             };
@@ -212,9 +212,7 @@ impl Jobs<'_> {
                 Err(error) if error.code == Code::PEER_UNSUPPORTED => (None, false),
                 sent => sent?,
             };
-            self.client
-                .call(&SettleApplication { posting, summary: apply.summary.id(), answer, has_cv })
-                .await
+            self.client.call(SettleApplication { posting, summary: apply.summary.id(), answer, has_cv }).await
         };
         if let Err(error) = attempt.await {
             debug!(%error, "an application is not sent yet");
@@ -264,7 +262,7 @@ impl Jobs<'_> {
     ) -> Result<Option<(Applied, bool)>, Error> {
         let hubs = self.client.hub();
         let note =
-            async || drop(self.client.call(&NoteApplicationAtHub(sending.complete.apply.posting)).await);
+            async || drop(self.client.call(NoteApplicationAtHub(sending.complete.apply.posting)).await);
         let mut has_cv = false;
         if let Some((last, others)) = parts.split_last() {
             let is_new = hubs.leave_request(first).await?;
@@ -285,7 +283,7 @@ impl Jobs<'_> {
         // An inquiry that expired at the hub cannot be accepted, and the employer makes another.
         let is_final =
             |answer: &Applied| !matches!(answer, Applied::Inquiry(asked) if !is_in_time(asked.body()));
-        let note = async { drop(self.client.call(&NoteApplicationAtHub(apply.posting)).await) };
+        let note = async { drop(self.client.call(NoteApplicationAtHub(apply.posting)).await) };
         let directly = hubs.ask_directly::<Apply>(&request, Vec::new());
         hubs.send(&request, hubs.ask_node::<Apply>(&request, is_final, note), directly).await
     }
@@ -315,7 +313,7 @@ impl Jobs<'_> {
         role: &Role,
         vocabulary: &Vocabulary,
     ) -> Result<ApplicationPreview, Error> {
-        let mut preview = self.client.call(&PreviewApplication(vacancy)).await?;
+        let mut preview = self.client.call(PreviewApplication(vacancy)).await?;
         for row in &mut preview.showable {
             row.asked = is_asked_for(&row.skill, role, vocabulary);
         }

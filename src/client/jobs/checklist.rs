@@ -93,12 +93,12 @@ impl Jobs<'_> {
         if self.client.is_home_missing() {
             return Ok(Answered::default());
         }
-        Ok(Answered(self.client.call(&ListAnswered {}).await?))
+        Ok(Answered(self.client.call(ListAnswered {}).await?))
     }
 
     #[doc(hidden)]
     pub async fn save_answers(&self, answers: &SaveAnswers) -> Result<(), Error> {
-        self.client.call(answers).await
+        self.client.call(answers.clone()).await
     }
 
     /// The unanswered requirements of each job. An assumed occupation stands for another person, who has none.

@@ -23,7 +23,7 @@ use crate::{
     clock::now,
     duties::{Pass, Retries},
     hub::outbox::{Dial, NodeRequest},
-    mismatch,
+    inconsistent,
 };
 
 /// How long the caller waits for the school before the enrolment is left to the duty.
@@ -58,7 +58,7 @@ impl Jobs<'_> {
                 .with_code(Code::COURSE_CLOSED)
         })?;
         let details = board.details(notice);
-        let node = details.node.clone().ok_or_else(mismatch)?;
+        let node = details.node.clone().ok_or_else(inconsistent)?;
         if let Some(hub) = details.hub() {
             self.client.hub().note_hub_of(node.clone(), hub).await?;
         }
@@ -72,14 +72,14 @@ impl Jobs<'_> {
             publishes,
             collection: None,
         };
-        self.client.call(&AddEnrolment(enrolment)).await?;
+        self.client.call(AddEnrolment(enrolment)).await?;
         self.attempt_enrolment(course).await
     }
 
     /// The owner's enrolments, oldest first.
     #[doc(hidden)]
     pub async fn enrolments(&self) -> Result<Vec<Enrolment>, Error> {
-        self.client.call(&ListEnrolments {}).await
+        self.client.call(ListEnrolments {}).await
     }
 
     /// The same for a screen: whether a certificate is published is read from the present publication.
@@ -119,7 +119,7 @@ impl Jobs<'_> {
         let Some(mut one) = self.enrolment(course).await? else { return Ok(()) };
         let from = std::mem::replace(&mut one.state, EnrolmentState::Cancelling);
         (one.request.cancels, one.request.name, one.request.email) = (true, String::new(), String::new());
-        self.client.call(&ChangeEnrolment { course, from, to: from.is_open().then_some(one) }).await?;
+        self.client.call(ChangeEnrolment { course, from, to: from.is_open().then_some(one) }).await?;
         self.attempt_enrolment(course).await
     }
 
@@ -187,7 +187,7 @@ impl Jobs<'_> {
             _ => return Ok(None),
         };
         let to = next.map(|state| Enrolment { state, ..one });
-        self.client.call(&ChangeEnrolment { course, from, to: to.clone() }).await?;
+        self.client.call(ChangeEnrolment { course, from, to: to.clone() }).await?;
         Ok(to)
     }
 
@@ -217,7 +217,8 @@ impl Jobs<'_> {
         let (wallet, id) = (self.client.wallet(), secret.id().short());
         if wallet.collections().await?.iter().all(|known| known.id != id) {
             let code = one.node.key().and_then(|node| CollectionCode::new(node, &[], secret));
-            let (code, waiting) = wallet.expect_collection(&code.ok_or_else(mismatch)?.to_string()).await?;
+            let (code, waiting) =
+                wallet.expect_collection(&code.ok_or_else(inconsistent)?.to_string()).await?;
             wallet.try_collecting(&code, waiting).await?;
         }
         Ok(id)

@@ -23,7 +23,7 @@ use crate::{
         jobs::selection::{CountDemand, ListJobDigests, Selection, job_digest},
         wallet::{ListHoldings, ShowCredentials},
     },
-    mismatch,
+    inconsistent,
     readers::job_file::occupation,
     taxonomies,
 };
@@ -70,7 +70,7 @@ impl Jobs<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn holdings(&self) -> Result<(Vec<Holding>, Vec<String>), Error> {
-        self.client.call(&ListHoldings {}).await
+        self.client.call(ListHoldings {}).await
     }
 
     /// The holder's claims with what is assumed. `on_note` is told what was left out or guessed.
@@ -176,7 +176,7 @@ impl Jobs<'_> {
         vocabulary: &Vocabulary,
     ) -> Result<DemandReport, Error> {
         let asked = CountDemand { seeker: self.empty_board().await?.seeker(region, holdings, vocabulary) };
-        let counts = if self.client.is_home_missing() { None } else { self.client.call(&asked).await? };
+        let counts = if self.client.is_home_missing() { None } else { self.client.call(asked).await? };
         let Some(counts) = counts else {
             return Ok(self.board().await?.demand(region, holdings, vocabulary));
         };
@@ -188,7 +188,7 @@ impl Jobs<'_> {
     /// The titles of others' jobs that match the holder and are not `seen` yet.
     #[doc(hidden)]
     pub async fn new_matches(&self, seen: &mut BTreeSet<u64>) -> Result<Vec<String>, Error> {
-        let alive = BTreeSet::from_iter(self.client.call(&ListJobDigests {}).await?);
+        let alive = BTreeSet::from_iter(self.client.call(ListJobDigests {}).await?);
         if alive.is_subset(seen) {
             return Ok(Vec::new());
         }
@@ -241,7 +241,7 @@ impl Jobs<'_> {
     }
 
     async fn present(&self, order: ShowOrder) -> Result<ShownRow, Error> {
-        let (rows, _) = self.client.call(&ShowCredentials(order)).await?;
-        rows.into_iter().next().ok_or_else(mismatch)
+        let (rows, _) = self.client.call(ShowCredentials(order)).await?;
+        rows.into_iter().next().ok_or_else(inconsistent)
     }
 }

@@ -17,7 +17,7 @@ use crate::{
     },
     clock::now,
     duties::Pass,
-    mismatch,
+    inconsistent,
 };
 
 /// How often a workspace compares its postings with its hub, which rings when it changes one.
@@ -37,7 +37,7 @@ impl Jobs<'_> {
         options: PostingOptions,
     ) -> Result<Posted, Error> {
         let (listings, announced) =
-            self.delivered(self.client.call(&Post { contents, options }).await).await?;
+            self.delivered(self.client.call(Post { contents, options }).await).await?;
         Ok(Posted { notices: listings.into_iter().map(|listing| listing.row).collect(), announced })
     }
 
@@ -77,7 +77,7 @@ impl Jobs<'_> {
         self.post_until(vec![Announced::Role(Box::new(advert.role()?))], options)
             .await?
             .pop()
-            .ok_or_else(mismatch)
+            .ok_or_else(inconsistent)
     }
 
     /// Posts courses until their closing date, or for 30 days: all of them, or none.
@@ -109,7 +109,7 @@ impl Jobs<'_> {
         mut options: PostingOptions,
     ) -> Result<Vec<OwnPosting>, Error> {
         options.closes.get_or_insert_with(PostingOptions::usual_closing_date);
-        let (listings, _) = self.delivered(self.client.call(&Post { contents, options }).await).await?;
+        let (listings, _) = self.delivered(self.client.call(Post { contents, options }).await).await?;
         let own = self.own_listings().await?;
         let at_hub = |key| own.iter().find(|one| one.key == key).and_then(|one| one.hub.clone());
         Ok(listings
@@ -123,7 +123,7 @@ impl Jobs<'_> {
     /// # Errors
     /// When the home cannot be written to.
     pub async fn withdraw_posting(&self, key: PublicKey) -> Result<(), Error> {
-        self.delivered(self.client.call(&WithdrawPosting(key)).await).await
+        self.delivered(self.client.call(WithdrawPosting(key)).await).await
     }
 
     /// Has the job board of the home's hub show a posted job, or stop showing it. The result says whether the hub did.
@@ -131,8 +131,8 @@ impl Jobs<'_> {
     /// # Errors
     /// [`Code::POSTING_NOT_FOUND`], [`Code::BOARD_UNAVAILABLE`], [`Code::BOARD_INCOMPLETE`].
     pub async fn set_on_board(&self, key: PublicKey, is_on: bool) -> Result<OwnPosting, Error> {
-        self.delivered(self.client.call(&SetOnBoard { posting: key, is_on }).await).await?;
-        self.own_postings().await?.into_iter().find(|own| own.key == key).ok_or_else(mismatch)
+        self.delivered(self.client.call(SetOnBoard { posting: key, is_on }).await).await?;
+        self.own_postings().await?.into_iter().find(|own| own.key == key).ok_or_else(inconsistent)
     }
 
     /// The titles of withdrawn postings that a hub may still renew and show, because it has not been reached. Nobody is asked.
@@ -143,7 +143,7 @@ impl Jobs<'_> {
         if self.client.is_home_missing() {
             return Ok(Vec::new());
         }
-        let duties = self.client.call(&ListHostingDuties {}).await?;
+        let duties = self.client.call(ListHostingDuties {}).await?;
         Ok(duties.withdrawn.into_iter().filter(|one| !one.is_confirmed).map(|one| one.title).collect())
     }
 
@@ -169,25 +169,25 @@ impl Jobs<'_> {
         if self.client.is_home_missing() {
             return Ok(Vec::new());
         }
-        self.client.call(&ListOwnPostings).await
+        self.client.call(ListOwnPostings).await
     }
 
     /// Signs the postings again after the home's hubs have changed, and moves them.
     pub(crate) async fn follow_hubs(&self) -> Result<(), Error> {
-        self.delivered(self.client.call(&RenewPostings).await).await.map(drop)
+        self.delivered(self.client.call(RenewPostings).await).await.map(drop)
     }
 
     /// Renews postings, and compares them with what the hubs have. Only a running node renews.
     pub(crate) async fn postings_pass(self, pass: &mut Pass<'_>) -> Result<(), Error> {
         // By a clock that is far ahead, open postings would end, and new leases would outrank those of the right one.
-        let ahead_ms = self.client.call(&crate::api::admin::GetTrustedTime {}).await?.ahead_ms();
+        let ahead_ms = self.client.call(crate::api::admin::GetTrustedTime {}).await?.ahead_ms();
         if ahead_ms > knackmesh_protocol::limits::HOME_CLOCK_JUMP_MS {
             return Ok(());
         }
         if !pass.repeats() {
             return self.client.hub().deliver_postings().await.map(drop);
         }
-        let renewed = self.client.call(&RenewPostings).await;
+        let renewed = self.client.call(RenewPostings).await;
         let next =
             renewed.inspect_err(|error| tracing::warn!(%error, "postings were not renewed; trying again"))?;
         if let Some(next) = next {

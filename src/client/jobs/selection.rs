@@ -27,7 +27,7 @@ impl Jobs<'_> {
     pub async fn postings_of_kind(&self, are_jobs: bool, only_own: bool) -> Result<Board, Error> {
         // A hub may have renewed them while no node ran.
         if only_own && self.own_listings().await?.iter().any(|own| own.hub.is_some()) {
-            self.client.call(&RenewPostings).await?;
+            self.client.call(RenewPostings).await?;
         }
         let mut board = self.board_of_kind(are_jobs, only_own).await?;
         board.notices.retain(|row| row.content.is_role() == are_jobs && (row.own || !only_own));
@@ -105,7 +105,7 @@ impl Jobs<'_> {
         }
         let mut asked = SelectPostings { selection, skip, most };
         while !self.client.is_home_missing() {
-            let Some(page) = self.client.call(&asked).await? else { break };
+            let Some(page) = self.client.call(asked.clone()).await? else { break };
             board.add(page.listings);
             (asked.skip, asked.most) = (asked.skip.saturating_add(PAGE), asked.most.saturating_sub(PAGE));
             if asked.skip >= page.total || asked.most == 0 {

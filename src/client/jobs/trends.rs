@@ -58,7 +58,7 @@ impl Jobs<'_> {
         if self.counts_postings() {
             let local = source.filter(|source| *source != TrendSource::Hub);
             let report =
-                self.client.call(&GetTrends { since, region: region.clone(), source: local, top }).await?;
+                self.client.call(GetTrends { since, region: region.clone(), source: local, top }).await?;
             let suffices = report.has_enough_data || report.source == TrendSource::Imported;
             if local.is_some() || (suffices && source.is_none() && !needs_hub) {
                 return Ok(report);
@@ -91,7 +91,7 @@ impl Jobs<'_> {
         jobs.sort_by_key(|(_, job)| job.day);
         for batch in jobs.chunks(BATCH) {
             let asked = CountImported { jobs: batch.iter().map(|(_, job)| job.clone()).collect() };
-            for ((name, job), counted) in batch.iter().zip(self.client.call(&asked).await?) {
+            for ((name, job), counted) in batch.iter().zip(self.client.call(asked).await?) {
                 let mut skip = |why: &str| report.skipped.push(format!("{name}: {why}"));
                 match counted {
                     Counted::Added => {
@@ -115,7 +115,7 @@ impl Jobs<'_> {
 
     /// Deletes the counts of all imported postings. Those from the network stay.
     pub async fn forget_imported_postings(&self) -> Result<(), Error> {
-        self.client.call(&ForgetImported {}).await
+        self.client.call(ForgetImported {}).await
     }
 }
 

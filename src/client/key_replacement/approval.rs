@@ -78,14 +78,14 @@ impl Hosting<'_> {
     /// The DID under which the directory knows a workspace.
     pub async fn did_of(&self, id: &str) -> Result<Did, Error> {
         let (own, approved) =
-            (self.home_of(id)?.keys()?.root.did(), self.client.call(&ListApprovedKeys {}).await?);
+            (self.home_of(id)?.keys()?.root.did(), self.client.call(ListApprovedKeys {}).await?);
         let latest = succession::latest(&approved, &own).map(|one| one.new.clone());
         Ok(latest.unwrap_or(own))
     }
 
     /// The open workspace that has a DID, or gets it at its next start, with those keys.
     pub async fn workspace_of(&self, did: &Did) -> Result<Option<(Hosted, Keys)>, Error> {
-        let approved = self.client.call(&ListApprovedKeys {}).await?;
+        let approved = self.client.call(ListApprovedKeys {}).await?;
         Ok(self.all().await?.into_iter().filter(|one| !one.is_closed).find_map(|hosted| {
             let keys = self.key_chain(&hosted.id, &approved).ok()?.pop()?;
             (keys.root.did() == *did).then_some((hosted, keys))
@@ -103,7 +103,7 @@ impl Hosting<'_> {
     ) -> Result<Decided, Error> {
         let (own, console) = (self.client.home()?.keys()?, self.client.console(by));
         // A key that was thought lost can turn out to be stolen.
-        let approved = self.client.call(&ListApprovedKeys {}).await?;
+        let approved = self.client.call(ListApprovedKeys {}).await?;
         if let Some(known) = approved.into_iter().find(|one| one.old == *old) {
             let again = Succession::new(known.old, known.new, known.node, known.folder, is_lost);
             return console.decide(Measure::ReplaceKey(again), reason, "", None).await;
@@ -126,7 +126,7 @@ impl Hosting<'_> {
         let succession = Succession::new(old.clone(), next.root.did(), next.node, next.folder, is_lost);
         let decided = console.decide(Measure::ReplaceKey(succession), reason, &name, None).await?;
         if let Some((hosted, _)) = hosted {
-            self.client.call(&SetKeyRequest { id: hosted.id, request: None }).await?;
+            self.client.call(SetKeyRequest { id: hosted.id, request: None }).await?;
         }
         Ok(decided)
     }
@@ -138,14 +138,14 @@ impl Hosting<'_> {
         let measure = Measure::Record("decline_key".to_owned());
         let decided = self.client.console(by).decide(measure, reason, &hosted.name, None).await?;
         let own = Client::open(self.home_of(&hosted.id)?.dir())?;
-        self.client.call(&SetKeyRequest { id: hosted.id, request: None }).await?;
+        self.client.call(SetKeyRequest { id: hosted.id, request: None }).await?;
         own.key_replacement().tell_owners("key-declined", reason).await?;
         Ok(decided)
     }
 
     /// The approved keys that a workspace's home lacks, oldest first.
     pub(crate) async fn pending_keys(&self, id: &str) -> Result<Vec<Keys>, Error> {
-        let approved = self.client.call(&ListApprovedKeys {}).await?;
+        let approved = self.client.call(ListApprovedKeys {}).await?;
         Ok(if approved.is_empty() { Vec::new() } else { self.key_chain(id, &approved)?.split_off(1) })
     }
 
@@ -157,7 +157,7 @@ impl Hosting<'_> {
         }
         if home.former_keys()?.iter().any(|old| NodeId::of(&old.node.public()) == hosted.node) {
             hosted.node = NodeId::of(&home.keys()?.node.public());
-            self.client.call(&SetHostedNode { id: hosted.id.clone(), node: hosted.node.clone() }).await?;
+            self.client.call(SetHostedNode { id: hosted.id.clone(), node: hosted.node.clone() }).await?;
         }
         Ok(())
     }

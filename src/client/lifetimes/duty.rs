@@ -67,10 +67,10 @@ impl Lifetimes<'_> {
         pass.again_in(EVERY);
         pass.problems.extend(self.client.hub().renew_guests().await.err());
         pass.problems.extend(self.read_linkage().await.err());
-        pass.problems.extend(self.client.call(&EraseExpiredStaff {}).await.err());
-        pass.problems.extend(self.client.call(&QueueExpiryMails {}).await.err());
+        pass.problems.extend(self.client.call(EraseExpiredStaff {}).await.err());
+        pass.problems.extend(self.client.call(QueueExpiryMails {}).await.err());
 
-        let before = self.client.call(&GetWarned {}).await?;
+        let before = self.client.call(GetWarned {}).await?;
         let mut ledger = Ledger { sent: before.clone(), current: BTreeSet::new() };
         let mut outcome = self.warn_team(&self.ending_soon().await?, &mut ledger).await;
         if HubSettings::load(self.client.home()?)?.is_some_and(|hub| hub.mail.is_some()) {
@@ -80,7 +80,7 @@ impl Lifetimes<'_> {
         let Ledger { mut sent, current } = ledger;
         sent.retain(|digest| outcome.is_err() || current.contains(digest));
         if sent != before {
-            self.client.call(&SetWarned { digests: sent }).await?;
+            self.client.call(SetWarned { digests: sent }).await?;
         }
         outcome
     }
@@ -88,11 +88,11 @@ impl Lifetimes<'_> {
     /// Reads the file that is published, since one that was only downloaded proves nothing.
     async fn read_linkage(&self) -> Result<(), Error> {
         let (home, profile) =
-            (self.client.home()?, self.client.call(&GetOrganisation { with_logo: false }).await?);
+            (self.client.home()?, self.client.call(GetOrganisation { with_logo: false }).await?);
         let config = home.config()?;
         let website = profile.and_then(|own| origin_of(&own.website).ok());
         let Some(origin) = website.or_else(|| web::origin_of(config.issuer.did.as_ref()?).ok()) else {
-            return self.client.call(&SetLinkage { found: None }).await;
+            return self.client.call(SetLinkage { found: None }).await;
         };
         let fetcher = Fetcher::new(&FetchConfig::from(&config.fetch), None)
             .map_err(|e| Error::new(Exit::Failed, e.to_string(), e.hint()))?;
@@ -109,7 +109,7 @@ impl Lifetimes<'_> {
             );
         }
         let found = ends.into_iter().min().map(|end| (domain_of(&origin).to_owned(), end));
-        self.client.call(&SetLinkage { found }).await
+        self.client.call(SetLinkage { found }).await
     }
 
     async fn warn_members(&self, ledger: &mut Ledger) -> Result<(), Error> {
@@ -120,7 +120,7 @@ impl Lifetimes<'_> {
                 Kind::DatedStatus => MailEvent::StatusEnds(one.label, one.at),
                 _ => MailEvent::ShareEnds(one.at),
             };
-            if self.client.call(&WarnMember { view, digest, event }).await? {
+            if self.client.call(WarnMember { view, digest, event }).await? {
                 ledger.sent.insert(digest);
             }
         }
@@ -202,7 +202,7 @@ impl Lifetimes<'_> {
 
     /// Who is warned. Without a team, that is its contact.
     async fn readers(&self) -> Result<Vec<Account>, Error> {
-        let own = self.client.call(&GetOrganisation { with_logo: false }).await?.unwrap_or_default();
+        let own = self.client.call(GetOrganisation { with_logo: false }).await?.unwrap_or_default();
         let mut readers = self.client.workspace().team().await?.accounts;
         readers.retain(|one| one.is_active() && (one.roles.owner || !one.is_quiet));
         if readers.is_empty() && is_mail_address(&own.contact) {

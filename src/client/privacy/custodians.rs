@@ -33,7 +33,7 @@ impl Privacy<'_> {
     /// Who has this profile's data besides its [recipients](Privacy::recipients).
     #[doc(hidden)]
     pub async fn custodians(&self) -> Result<Vec<Custodian>, Error> {
-        self.client.call(&ListCustodians { hosted: Vec::new() }).await
+        self.client.call(ListCustodians { hosted: Vec::new() }).await
     }
 
     /// The same with the issuers that her hubs host, and of which this home may know nothing. Also returns the hubs that
@@ -57,7 +57,7 @@ impl Privacy<'_> {
                 incomplete.push(one);
             }
         }
-        Ok((self.client.call(&ListCustodians { hosted }).await?, incomplete))
+        Ok((self.client.call(ListCustodians { hosted }).await?, incomplete))
     }
 
     /// With whether that is all of them.
@@ -94,13 +94,13 @@ impl Privacy<'_> {
     /// At an issuer: the pickups whose people have asked for erasure, and wait for a decision.
     #[doc(hidden)]
     pub async fn register_requests(&self) -> Result<Vec<u64>, Error> {
-        self.client.call(&ListErasureRequests {}).await
+        self.client.call(ListErasureRequests {}).await
     }
 
     /// At an issuer: answers such a request by keeping the entry. Its check link stays ended.
     #[doc(hidden)]
     pub async fn keep_register_entry(&self, number: u64) -> Result<(), Error> {
-        self.client.call(&KeepRegisterEntry { number }).await
+        self.client.call(KeepRegisterEntry { number }).await
     }
 
     /// Sends a custodian the request unless a hub has it, and says whether it is confirmed.

@@ -225,7 +225,7 @@ impl ProfileErasure {
         }
         let postings = client.jobs().own_postings().await?;
         let is_member = client.hub().is_member().await?;
-        let is_listed = client.call(&MayBeListed {}).await?
+        let is_listed = client.call(MayBeListed {}).await?
             || client.admin().status().await?.published_elsewhere_until.is_some();
         let end = Instant::now() + CONNECTING;
         let needs_peer = !is_member && (is_listed || !postings.is_empty());

@@ -156,7 +156,7 @@ impl Privacy<'_> {
     /// [`Code::CANDIDATE_UNKNOWN`].
     pub async fn export_candidate(&self, who: &str) -> Result<DataExport, Error> {
         let client = self.client;
-        let record = client.call(&FindCandidate { who: who.to_owned() }).await?;
+        let record = client.call(FindCandidate { who: who.to_owned() }).await?;
         let scope = "All that this employer's Knack holds on the candidate from recruiting, notes and scores included. It leaves \
                      out certificates that the employer issued, and copies outside Knack.";
         let mut export = DataExport::new("Data on a candidate", scope);
@@ -175,7 +175,7 @@ impl Privacy<'_> {
         for &number in &record.inquiries {
             let mut shown = conversation(client, number).await?;
             export.labels.extend(client.inquiry().issuer_names(number).await?);
-            let texts = client.call(&GetPresented { inquiry: number }).await?;
+            let texts = client.call(GetPresented { inquiry: number }).await?;
             let named = |(at, text)| export.add_document(format!("credentials/inquiry-{number}-{at}"), text);
             let mut files: Vec<String> = (1..).zip(texts).map(named).collect();
             if let Ok(cv) = client.inquiry().cv(number).await {
@@ -308,7 +308,7 @@ async fn add_section(
             }
             export.add("Projects", contracts)
         }
-        S::Surveys => export.add("Workforce surveys", client.call(&ListJoinedSurveys {}).await?),
+        S::Surveys => export.add("Workforce surveys", client.call(ListJoinedSurveys {}).await?),
         S::StaffMaps => export.add("Staff maps", client.workforce().staff_consents().await?),
         S::Hubs => {
             export.add("Hubs", Vec::from_iter(client.hub().memberships().await?.iter().map(membership)))
@@ -322,7 +322,7 @@ async fn add_section(
         S::Trust => export.add("Recognised issuers", client.trust().list().await?),
         S::Organisation => export.add("My organisation", client.inquiry().organisation().await?),
         S::Postings => export.add("My postings", client.jobs().own_postings().await?),
-        S::Preferences => export.add("Preferences", Value::Object(client.call(&GetPreferences {}).await?)),
+        S::Preferences => export.add("Preferences", Value::Object(client.call(GetPreferences {}).await?)),
     }
 }
 
@@ -353,7 +353,7 @@ async fn add_applications(export: &mut DataExport, client: &Client) -> Result<()
     let mut applications = Vec::new();
     for row in client.jobs().applications().await? {
         let mut shown = encode(&row)?;
-        if let Some(reply) = client.call(&GetWaitingReply { posting: row.posting }).await? {
+        if let Some(reply) = client.call(GetWaitingReply { posting: row.posting }).await? {
             let cv = reply.cv.map(|cv| export.add_cv(cv));
             shown["form"] =
                 json!({ "name": reply.name, "contact": reply.contact, "text": reply.text, "cv": cv });

@@ -35,7 +35,7 @@ impl Profiles<'_> {
     async fn recover(self) -> Result<(), Error> {
         let home = self.client.home()?.main();
         let main = self.switch_to(&home).await?;
-        let numbers = main.call(&GetProfileNumbers {}).await?.unwrap_or_default();
+        let numbers = main.call(GetProfileNumbers {}).await?.unwrap_or_default();
         let Some(first) = numbers.lost_from else { return Ok(()) };
         let (keys, hubs) = (home.parent_keys()?, main.publication().hubs().await?);
         let known: Vec<_> =
@@ -53,13 +53,13 @@ impl Profiles<'_> {
             main.hub().deliver_series().await.map(|_| found)
         };
         let found = if hubs.is_empty() { Vec::new() } else { main.hub().with_node(Box::pin(search)).await? };
-        let made = main.call(&GetRecordGap).await?;
+        let made = main.call(GetRecordGap).await?;
         main.release().await;
         for (number, hubs) in &found {
             Box::pin(self.adopt(&home, made, *number, hubs)).await?;
         }
         let next = found.last().map_or(0, |(number, _)| number + 1);
-        main.call(&NoteProfiles { next, has_searched: true }).await
+        main.call(NoteProfiles { next, has_searched: true }).await
     }
 
     async fn adopt(

@@ -16,7 +16,7 @@ impl Publication<'_> {
     #[doc(hidden)]
     pub async fn titles(&self, claims: Vec<SkillId>) -> Result<BTreeMap<SkillId, String>, Error> {
         let names: BTreeSet<SkillId> = claims.into_iter().filter(licence::is_named_credential).collect();
-        if names.is_empty() { Ok(BTreeMap::new()) } else { self.client.call(&GetTitles(names)).await }
+        if names.is_empty() { Ok(BTreeMap::new()) } else { self.client.call(GetTitles(names)).await }
     }
 
     /// The same for all claims of these summaries.
@@ -29,17 +29,17 @@ impl Publication<'_> {
 
     /// The skills whose credential states a lower level than the profile.
     pub async fn level_choices(&self) -> Result<Vec<LevelChoice>, Error> {
-        self.client.call(&GetLevelChoices).await
+        self.client.call(GetLevelChoices).await
     }
 
     /// The skills whose self-declared level the owner prefers.
     #[doc(hidden)]
     pub async fn own_levels(&self) -> Result<BTreeSet<SkillId>, Error> {
-        self.client.call(&GetOwnLevels).await
+        self.client.call(GetOwnLevels).await
     }
 
     /// Chooses the level for later publications.
     pub async fn choose_level(&self, choice: ChooseLevel) -> Result<(), Error> {
-        self.client.call(&choice).await
+        self.client.call(choice).await
     }
 }

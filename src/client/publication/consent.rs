@@ -19,7 +19,7 @@ use crate::{
             GetConsent, ListConsents, ListDeletions, RequestErasure, RequestUnrecordedErasure,
         },
     },
-    mismatch,
+    inconsistent,
 };
 
 /// The JSON-LD type of a consent record.
@@ -32,7 +32,7 @@ impl Publication<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn consents(&self, most: usize, shown: bool) -> Result<Vec<ConsentRow>, Error> {
-        self.client.call(&ListConsents { most, shown }).await
+        self.client.call(ListConsents { most, shown }).await
     }
 
     /// One entry, with its signed record.
@@ -40,7 +40,7 @@ impl Publication<'_> {
     /// # Errors
     /// When there is no such entry.
     pub async fn consent(&self, number: u64) -> Result<ConsentRow, Error> {
-        self.client.call(&GetConsent { number }).await
+        self.client.call(GetConsent { number }).await
     }
 
     /// The signed record of one entry, as JSON-LD.
@@ -48,7 +48,7 @@ impl Publication<'_> {
     /// # Errors
     /// When there is no such entry.
     pub async fn consent_record(&self, number: u64) -> Result<Value, Error> {
-        self.consent(number).await?.record.ok_or_else(mismatch)
+        self.consent(number).await?.record.ok_or_else(inconsistent)
     }
 
     /// The signed records of all entries, newest first.
@@ -58,12 +58,12 @@ impl Publication<'_> {
     pub async fn consent_records(&self) -> Result<Vec<Value>, Error> {
         let mut records = Vec::new();
         loop {
-            let page = self.client.call(&ConsentRecords { skip: records.len() }).await?;
+            let page = self.client.call(ConsentRecords { skip: records.len() }).await?;
             if page.is_empty() {
                 return Ok(records);
             }
             for text in page {
-                records.push(serde_json::from_str(&text).map_err(|_| mismatch())?);
+                records.push(serde_json::from_str(&text).map_err(|_| inconsistent())?);
             }
         }
     }
@@ -90,9 +90,9 @@ impl Publication<'_> {
 
     /// The same for this profile alone.
     pub(crate) async fn request_own_erasure(&self, from: Option<String>) -> Result<ErasureReport, Error> {
-        let report = self.client.call(&RequestErasure { from }).await?;
+        let report = self.client.call(RequestErasure { from }).await?;
         if report.unrecorded_since.is_some() {
-            self.client.call(&RequestUnrecordedErasure {}).await?;
+            self.client.call(RequestUnrecordedErasure {}).await?;
         }
         self.client.shares().deliver().await;
         Ok(report)
@@ -103,13 +103,13 @@ impl Publication<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn deletions(&self) -> Result<DeletionsReport, Error> {
-        self.client.call(&ListDeletions {}).await
+        self.client.call(ListDeletions {}).await
     }
 
     /// The date of the backup that this home was restored from, while recipients unknown to it may hold data.
     #[doc(hidden)]
     pub async fn unrecorded_since(&self) -> Result<Option<Timestamp>, Error> {
-        self.client.call(&GetRecordGap).await
+        self.client.call(GetRecordGap).await
     }
 }
 

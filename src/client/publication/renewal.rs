@@ -13,12 +13,12 @@ use crate::api::{
 impl Publication<'_> {
     /// The owner's choices, and whether there is anything to renew.
     pub async fn renewal(&self) -> Result<Renewal, Error> {
-        self.client.call(&GetRenewal {}).await
+        self.client.call(GetRenewal {}).await
     }
 
     /// What [`Publication::renew`] would publish.
     pub async fn preview_renewal(&self) -> Result<Option<Content>, Error> {
-        self.client.call(&PreviewRenewal {}).await
+        self.client.call(PreviewRenewal {}).await
     }
 
     /// Publishes the last series again, without later edits and without the claims of credentials that have ended.
@@ -27,13 +27,13 @@ impl Publication<'_> {
         let hubs = self.client.hub();
         Box::pin(hubs.observe_all()).await?;
         hubs.deliver_series().await?;
-        let is_signed = self.client.call(&Renew {}).await?;
+        let is_signed = self.client.call(Renew {}).await?;
         hubs.deliver_series().await.map(|_| is_signed)
     }
 
     /// Has the phone app renew a visible profile whenever it is opened.
     pub async fn renew_at_every_visit(&self, is_on: bool) -> Result<(), Error> {
-        self.client.call(&RenewAtEveryVisit { is_on }).await
+        self.client.call(RenewAtEveryVisit { is_on }).await
     }
 
     /// The names of the other profiles whose publication is about to expire, or has expired.

@@ -71,7 +71,7 @@ impl Publication<'_> {
         for claims in [ClaimsOrder { show, leave_out: Vec::new() }, everything()] {
             match self
                 .client
-                .call(&PreviewProofs {
+                .call(PreviewProofs {
                     present,
                     proofs: ProofsOrder::default(),
                     claims,
@@ -135,7 +135,7 @@ impl Publication<'_> {
         ) else {
             return Ok(false);
         };
-        self.client.call(&AddIssuer(issuer.clone())).await?;
+        self.client.call(AddIssuer(issuer.clone())).await?;
         self.announce(Publish { lease_ms, ..Publish::default() }).await?;
         Ok(true)
     }
@@ -184,7 +184,7 @@ impl Publication<'_> {
     /// The claims that the owner holds, and for which the draft has no room.
     #[doc(hidden)]
     pub async fn over_limit(&self) -> Result<Vec<SkillId>, Error> {
-        self.client.call(&ListOverLimit {}).await
+        self.client.call(ListOverLimit {}).await
     }
 
     /// The edits that are not published yet. Empty if nothing is published.

@@ -16,7 +16,7 @@ impl Wallet<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn place(&self) -> Result<Place, Error> {
-        self.client.call(&GetPlace).await
+        self.client.call(GetPlace).await
     }
 
     /// Replaces them. Others see the area and the hours after the next publication.
@@ -24,6 +24,6 @@ impl Wallet<'_> {
     /// # Errors
     /// When the travel distance is above 200 km, or the home cannot be written.
     pub async fn set_place(&self, place: Place) -> Result<Place, Error> {
-        self.client.call(&SetPlace(place)).await
+        self.client.call(SetPlace(place)).await
     }
 }

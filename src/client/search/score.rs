@@ -20,7 +20,7 @@ impl Search<'_> {
     /// # Errors
     /// When there was no query, or it has no such rank.
     pub async fn score(&self, rank: usize) -> Result<ScoreFile, Error> {
-        self.client.call(&GetScoreFile { rank }).await
+        self.client.call(GetScoreFile { rank }).await
     }
 
     /// Computes a signed score again from its inputs.

@@ -16,8 +16,8 @@ impl Search<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn shortlist(&self) -> Result<Vec<ListedRow>, Error> {
-        self.client.call(&RefreshShortlist {}).await?;
-        self.client.call(&ListShortlist {}).await
+        self.client.call(RefreshShortlist {}).await?;
+        self.client.call(ListShortlist {}).await
     }
 
     /// Adds candidates by their ranks in the last query, and returns the shortlist.
@@ -25,7 +25,7 @@ impl Search<'_> {
     /// # Errors
     /// When a rank does not exist, or its candidate has proven nothing.
     pub async fn shortlist_ranks(&self, ranks: Vec<usize>, note: &str) -> Result<Vec<ListedRow>, Error> {
-        self.client.call(&ShortlistRanks { ranks, note: note.to_owned() }).await
+        self.client.call(ShortlistRanks { ranks, note: note.to_owned() }).await
     }
 
     /// Adds the candidate who accepted an inquiry, and returns the shortlist.
@@ -33,7 +33,7 @@ impl Search<'_> {
     /// # Errors
     /// When the inquiry is not accepted, or its presentation does not verify.
     pub async fn shortlist_accepted(&self, inquiry: u64, note: &str) -> Result<Vec<ListedRow>, Error> {
-        self.client.call(&ShortlistAccepted { inquiry, note: note.to_owned() }).await
+        self.client.call(ShortlistAccepted { inquiry, note: note.to_owned() }).await
     }
 
     /// Removes a candidate by their number on the shortlist, and returns the rest.
@@ -41,6 +41,6 @@ impl Search<'_> {
     /// # Errors
     /// When there is no such number.
     pub async fn remove_from_shortlist(&self, number: u64) -> Result<Vec<ListedRow>, Error> {
-        self.client.call(&RemoveFromShortlist { number }).await
+        self.client.call(RemoveFromShortlist { number }).await
     }
 }

@@ -23,7 +23,7 @@ use crate::{
         },
     },
     duties::Pass,
-    mismatch,
+    hub::transport::unexpected,
     partial::Partial,
     wallet_settings::WalletSettings,
 };
@@ -43,7 +43,7 @@ impl<'a> Shares<'a> {
     /// A hub is asked once, before anything names it.
     #[doc(hidden)]
     pub async fn site(self) -> Result<Option<ShareSite>, Error> {
-        let hubs = match self.client.call(&GetShareSite {}).await? {
+        let hubs = match self.client.call(GetShareSite {}).await? {
             Some(Err(hubs)) => hubs,
             site => return Ok(site.and_then(Result::ok)),
         };
@@ -51,8 +51,8 @@ impl<'a> Shares<'a> {
             if let Ok(Response::Folder(_)) =
                 self.order(&hub, |folder| Action::Folder { folder, after: None }).await
             {
-                self.client.call(&AddFolderHub { hub }).await?;
-                return Ok(self.client.call(&GetShareSite {}).await?.and_then(Result::ok));
+                self.client.call(AddFolderHub { hub }).await?;
+                return Ok(self.client.call(GetShareSite {}).await?.and_then(Result::ok));
             }
         }
         Ok(None)
@@ -60,11 +60,11 @@ impl<'a> Shares<'a> {
 
     /// Makes sure of the site before a new link names it: its hub may have another domain by now.
     pub(crate) async fn confirm_site(self) -> Result<(), Error> {
-        let site = self.client.call(&GetShareSite {}).await?;
+        let site = self.client.call(GetShareSite {}).await?;
         let hubs = match site {
             Some(Ok(ShareSite { hub: Some(node), .. })) => self
                 .client
-                .call(&ListFolderHubs {})
+                .call(ListFolderHubs {})
                 .await?
                 .into_iter()
                 .filter(|one| one.hub.node == node)
@@ -84,7 +84,7 @@ impl<'a> Shares<'a> {
     /// When the home has no site. A hub that is not reached is no error: a running node delivers them.
     pub async fn move_here(self) -> Result<MovedShares, Error> {
         self.confirm_site().await?;
-        let moved = self.client.call(&MoveShares {}).await?;
+        let moved = self.client.call(MoveShares {}).await?;
         self.deliver().await;
         Ok(moved)
     }
@@ -103,10 +103,10 @@ impl<'a> Shares<'a> {
     /// Whether Knack publishes the status list at a URL by itself.
     #[doc(hidden)]
     pub async fn serves_list(self, url: &str) -> Result<bool, Error> {
-        let (home, hubs) = (self.client.home()?, self.client.call(&ListFolderHubs {}).await?);
+        let (home, hubs) = (self.client.home()?, self.client.call(ListFolderHubs {}).await?);
         let keys = home.keys()?;
         let secret = home.folder_secret(&keys.root, &keys.view);
-        let own = self.client.call(&GetShareSite {}).await?.and_then(Result::ok);
+        let own = self.client.call(GetShareSite {}).await?.and_then(Result::ok);
         let bases = hubs.iter().map(|one| FolderKey::new(secret, &one.hub.node).status_url(&one.origin));
         Ok(bases.chain(own.map(|site| site.status_url)).any(|base| url.starts_with(&base))
             || WalletSettings::load(home)?.is_some_and(|server| server.serves_list(url)))
@@ -115,8 +115,8 @@ impl<'a> Shares<'a> {
     /// Whether a hub lacks a link or a status list. Nobody is asked.
     #[doc(hidden)]
     pub async fn is_behind(self) -> Result<bool, Error> {
-        for FolderHub { hub, .. } in self.client.call(&ListFolderHubs {}).await? {
-            let due = self.client.call(&ListDueUploads { hub: hub.node }).await?;
+        for FolderHub { hub, .. } in self.client.call(ListFolderHubs {}).await? {
+            let due = self.client.call(ListDueUploads { hub: hub.node }).await?;
             if !(due.uploads.is_empty() && due.outdated.is_empty()) {
                 return Ok(true);
             }
@@ -141,12 +141,12 @@ impl<'a> Shares<'a> {
     /// Whether links or status lists may name the hub with this peer id.
     #[doc(hidden)]
     pub async fn has_folder_at(self, hub: &str) -> Result<bool, Error> {
-        Ok(self.client.call(&ListFolderHubs {}).await?.iter().any(|one| one.hub.node.to_string() == hub))
+        Ok(self.client.call(ListFolderHubs {}).await?.iter().any(|one| one.hub.node.to_string() == hub))
     }
 
     /// Uploads what is due at one hub. What fails is left to the next pass, which reports it.
     pub(crate) async fn deliver_at(self, node: &NodeId) {
-        for hub in self.client.call(&ListFolderHubs {}).await.or_log("hubs").unwrap_or_default() {
+        for hub in self.client.call(ListFolderHubs {}).await.or_log("hubs").unwrap_or_default() {
             if hub.hub.node == *node {
                 let _ = self.upload(&hub).await;
             }
@@ -159,7 +159,7 @@ impl<'a> Shares<'a> {
         pass: &mut Pass<'_>,
         compared: &mut Option<Instant>,
     ) -> Result<(), Error> {
-        if pass.repeats() && self.client.call(&ListFolderHubs {}).await?.is_empty() {
+        if pass.repeats() && self.client.call(ListFolderHubs {}).await?.is_empty() {
             return Ok(());
         }
         let is_hosted = self.client.tenancy.is_some();
@@ -177,7 +177,7 @@ impl<'a> Shares<'a> {
     }
 
     async fn at_each_hub(self, compares: bool) -> Vec<Error> {
-        let hubs = match self.client.call(&ListFolderHubs {}).await {
+        let hubs = match self.client.call(ListFolderHubs {}).await {
             Ok(hubs) => hubs,
             Err(error) => return vec![error],
         };
@@ -199,10 +199,10 @@ impl<'a> Shares<'a> {
             let Response::Folder(entries) =
                 self.order(hub, |folder| Action::Folder { folder, after }).await?
             else {
-                return Err(mismatch());
+                return Err(unexpected());
             };
             let next = entries.last().filter(|_| entries.len() >= FOLDER_PAGE_MAX).map(|last| last.id);
-            self.client.call(&CompareFolder { hub: hub.hub.node.clone(), after, entries }).await?;
+            self.client.call(CompareFolder { hub: hub.hub.node.clone(), after, entries }).await?;
             after = next;
             if after.is_none() {
                 break;
@@ -214,7 +214,7 @@ impl<'a> Shares<'a> {
     async fn upload(self, hub: &FolderHub) -> Result<(), Error> {
         let mut has_read = false;
         loop {
-            let due = self.client.call(&ListDueUploads { hub: hub.hub.node.clone() }).await?;
+            let due = self.client.call(ListDueUploads { hub: hub.hub.node.clone() }).await?;
             if due.uploads.is_empty() {
                 match (due.outdated.is_empty(), has_read) {
                     (true, _) => return Ok(()),
@@ -226,10 +226,10 @@ impl<'a> Shares<'a> {
             }
             let uploads = due.uploads.into_iter().map(|Cbor(upload)| upload).collect();
             if self.order(hub, |folder| Action::Upload { folder, uploads }).await? != Response::Done {
-                return Err(mismatch());
+                return Err(unexpected());
             }
             self.client
-                .call(&NoteUploaded {
+                .call(NoteUploaded {
                     hub: hub.hub.node.clone(),
                     shares: due.shares,
                     lists: due.lists,

@@ -23,9 +23,9 @@ impl Team<'_> {
         if awards.is_empty() || self.client.privacy().is_discreet().await? {
             return Ok(false);
         }
-        self.client.call(&AddIssuer(report.sponsor.clone())).await?;
+        self.client.call(AddIssuer(report.sponsor.clone())).await?;
         for pause in COPY_PAUSES {
-            let uncopied = self.client.call(&ListUncopied {}).await?;
+            let uncopied = self.client.call(ListUncopied {}).await?;
             if !uncopied.iter().any(|one| report.awarded.contains(&one.id)) {
                 break;
             }

@@ -35,7 +35,7 @@ impl Team<'_> {
     /// Returns whether a contract has arrived. One that no hub has still comes from the node that invited.
     pub(crate) async fn collect_awaited(self, pass: &mut Pass<'_>) -> bool {
         let mut has_arrived = false;
-        let awaited = self.client.call(&ListAwaited {}).await;
+        let awaited = self.client.call(ListAwaited {}).await;
         for (contract, hubs) in pass.or_retry(awaited) {
             for hub in &hubs {
                 pass.again();
@@ -58,7 +58,7 @@ impl Team<'_> {
             _ => None,
         });
         let requests: Vec<Bytes> = requests.collect();
-        Ok(!requests.is_empty() && self.client.call(&TakeAwaited { contract, requests }).await?)
+        Ok(!requests.is_empty() && self.client.call(TakeAwaited { contract, requests }).await?)
     }
 
     /// Fetches the outdated status lists of the owner's credentials, without which they fill no seat.
@@ -72,14 +72,14 @@ impl Team<'_> {
         if crate::system::is_browser() {
             return Ok(());
         }
-        self.client.call(&RefreshSeats {}).await.map(drop)
+        self.client.call(RefreshSeats {}).await.map(drop)
     }
 
     /// Suspends the seats whose credentials were revoked, and closes the contracts that are over.
     pub(crate) async fn seats_pass(self, pass: &mut Pass<'_>) -> Result<(), Error> {
         if self.has_any().await? {
             self.refresh_seats().await?;
-            if self.client.call(&ReviewContracts {}).await? {
+            if self.client.call(ReviewContracts {}).await? {
                 pass.again();
             }
         }
@@ -89,7 +89,7 @@ impl Team<'_> {
     /// What the sponsor's recruiters are e-mailed about.
     #[doc(hidden)]
     pub async fn waiting(&self) -> Result<Vec<Waiting>, Error> {
-        self.client.call(&ListWaitingInContracts {}).await
+        self.client.call(ListWaitingInContracts {}).await
     }
 
     /// An award that can be revoked proves nothing without a recent status list. `fetched` says when each was asked for.
@@ -99,7 +99,7 @@ impl Team<'_> {
         fetched: &mut BTreeMap<Id, Instant>,
     ) -> Result<(), Error> {
         fetched.retain(|_, at| at.elapsed() < Duration::from_millis(STATUS_LIST_TTL_MS));
-        for text in self.client.call(&ListRevocableAwards {}).await? {
+        for text in self.client.call(ListRevocableAwards {}).await? {
             let id = Id::of(text.as_bytes());
             if fetched.contains_key(&id) {
                 continue;

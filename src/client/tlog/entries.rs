@@ -7,7 +7,7 @@ use knackmesh_protocol::log::{Hash, SignedCheckpoint, Tree, VerifierKey, copy::P
 use super::Tlog;
 use crate::{
     api::{Error, Exit, tlog::ListLogEntries},
-    mismatch,
+    inconsistent,
     wallet::source::File,
     writing::{folder, write_copy, write_whole},
 };
@@ -34,9 +34,9 @@ impl Entries {
     /// Reads those of the home's log up to `size` that are not here yet.
     pub async fn read(&mut self, tlog: &Tlog<'_>, size: u64) -> Result<(), Error> {
         while self.size() < size {
-            let page = tlog.client.call(&ListLogEntries { from: self.size() }).await?;
+            let page = tlog.client.call(ListLogEntries { from: self.size() }).await?;
             if page.0.is_empty() {
-                return Err(mismatch());
+                return Err(inconsistent());
             }
             self.extend(&page.0, size);
         }

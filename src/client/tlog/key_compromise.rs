@@ -22,7 +22,7 @@ use crate::{
         tlog::{DisavowLog, GetCosignedBefore, GetLogState, outcome::DisavowReport},
     },
     clock::now,
-    mismatch,
+    inconsistent,
     wallet::source::File,
     writing::write_new,
 };
@@ -45,7 +45,7 @@ impl Tlog<'_> {
         last: Option<&Path>,
         since: Option<Timestamp>,
     ) -> Result<Draft, Error> {
-        let log = self.client.call(&GetLogState {}).await?;
+        let log = self.client.call(GetLogState {}).await?;
         let cosigners = Cosigners::new(self.client.home()?, &log)?;
         let last = self.last_state(last, since, &cosigners).await?;
         let entries = Entries::own(self, log.size).await?;
@@ -78,14 +78,14 @@ impl Tlog<'_> {
         progress: &Observer<'_>,
     ) -> Result<DisavowReport, Error> {
         let Draft { mut report, last, path, cosigners } = draft;
-        let disavowal = Disavowal::sign(recovery_key, last, path.ok_or_else(mismatch)?);
+        let disavowal = Disavowal::sign(recovery_key, last, path.ok_or_else(inconsistent)?);
         disavowal.check(&cosigners.log).map_err(|_| {
             let hint =
                 "use the words that `knack issuer log start` printed, and not those of `knack node backup`";
             Error::new(Exit::Refused, format!("these are not the 24 words of {}", report.log), hint)
         })?;
         write_new(out, disavowal.to_string().as_bytes())?;
-        self.client.call(&DisavowLog(disavowal.to_string())).await?;
+        self.client.call(DisavowLog(disavowal.to_string())).await?;
         report.file = Some(out.display().to_string());
         for (cosigner, answer) in
             cosigners.call_all(&Call::Tell(vec![format!("{}\n{disavowal}", cosigners.log)])).await
@@ -121,8 +121,8 @@ impl Tlog<'_> {
             ));
         }
         let since = since.unwrap_or(Timestamp::from_unix_ms(u64::MAX));
-        match self.client.call(&GetCosignedBefore(since)).await? {
-            Some(state) => SignedCheckpoint::parse(&state).map_err(|_| mismatch()),
+        match self.client.call(GetCosignedBefore(since)).await? {
+            Some(state) => SignedCheckpoint::parse(&state).map_err(|_| inconsistent()),
             _ => Err(Error::new(
                 Exit::Refused,
                 "this home has no checkpoint that was cosigned by then",

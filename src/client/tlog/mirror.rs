@@ -16,7 +16,7 @@ use super::{
 };
 use crate::{
     api::{Error, Exit, tlog::GetMirroredCheckpoint},
-    mismatch,
+    inconsistent,
 };
 
 #[knackmesh_macros::boxed]
@@ -28,17 +28,17 @@ impl Tlog<'_> {
     pub async fn export(&self, key: &VerifierKey, out: impl AsRef<Path>) -> Result<ExportReport, Error> {
         let out = out.as_ref();
         let (log, name) = (key.to_string(), shown(key.name()));
-        let Some(state) = self.client.call(&GetMirroredCheckpoint { log: log.clone() }).await? else {
+        let Some(state) = self.client.call(GetMirroredCheckpoint { log: log.clone() }).await? else {
             let hint = "after `knack issuer log cosign VKEY --copy`, the mirror is filled with the log's next publication";
             return Err(Error::new(Exit::Failed, format!("this home has no mirror of {name}"), hint));
         };
-        let state = SignedCheckpoint::parse(&state).map_err(|_| mismatch())?;
+        let state = SignedCheckpoint::parse(&state).map_err(|_| inconsistent())?;
         let (size, mut entries) = (state.state().size, Entries::default());
         while entries.size() < size {
             let call = Call::Entries { log: log.clone(), from: entries.size() };
             match self.answer(call).await? {
                 Answer::Entries(page) if !page.0.is_empty() => entries.extend(&page.0, size),
-                _ => return Err(mismatch()),
+                _ => return Err(inconsistent()),
             }
         }
         let there = published(out, key)?;

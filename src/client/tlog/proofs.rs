@@ -13,7 +13,7 @@ use crate::{
         tlog::{EraseLogEntry, FindLogEntry, GetLogState},
     },
     files::Found,
-    mismatch,
+    inconsistent,
     node::id_of,
     wallet::source::{File, proof_beside},
     writing::write_whole,
@@ -23,12 +23,12 @@ use crate::{
 impl Tlog<'_> {
     /// Writes the proof of the credential in each file beside it. Returns the files written.
     pub async fn write_proofs(&self, files: &[String]) -> Result<Vec<String>, Error> {
-        let size = self.client.call(&GetLogState {}).await?.size;
+        let size = self.client.call(GetLogState {}).await?.size;
         let tree = Entries::own(self, size).await?.tree;
         let mut written = Vec::new();
         for file in files {
             let id = credential(file)?.id();
-            let found = self.client.call(&FindLogEntry { credential: id }).await?;
+            let found = self.client.call(FindLogEntry { credential: id }).await?;
             let refuse = |what: &str, hint: &str| Error::new(Exit::Failed, format!("{file}: {what}"), hint);
             let (opening, checkpoint) = found.ok_or_else(|| {
                 refuse("it has no entry in the log", "issue it, then `knack issuer log publish`")
@@ -50,7 +50,7 @@ impl Tlog<'_> {
     /// Forgets to whom the credential in a file was issued. Returns whether there was anything to erase.
     pub async fn erase(&self, file: &str) -> Result<bool, Error> {
         let credential = credential(file)?;
-        self.client.call(&EraseLogEntry { credential: credential.id(), id: id_of(&credential) }).await
+        self.client.call(EraseLogEntry { credential: credential.id(), id: id_of(&credential) }).await
     }
 }
 
@@ -70,7 +70,7 @@ pub(super) fn credential(file: &str) -> Result<Credential, Error> {
 
 /// The proof of an entry in a signed state.
 pub(super) fn prove(entry: u64, salt: &Id, checkpoint: &str, tree: &Tree) -> Result<Proof, Error> {
-    let checkpoint = SignedCheckpoint::parse(checkpoint).map_err(|_| mismatch())?;
-    let path = tree.inclusion(entry, checkpoint.state().size).ok_or_else(mismatch)?;
+    let checkpoint = SignedCheckpoint::parse(checkpoint).map_err(|_| inconsistent())?;
+    let path = tree.inclusion(entry, checkpoint.state().size).ok_or_else(inconsistent)?;
     Ok(Proof { salt: salt.0, index: entry, path, checkpoint })
 }

@@ -20,7 +20,7 @@ use crate::{
         tlog::{GetLogState, GrowLog, ListOpenings, NoteProven, TakeCosignatures},
     },
     clock::now,
-    mismatch,
+    inconsistent,
     wallet::source::{File, proof_beside},
     writing::write_copy,
 };
@@ -38,7 +38,7 @@ impl Tlog<'_> {
         progress: impl Fn(Progress) + Sync,
     ) -> Result<PublishReport, Error> {
         let (out, progress) = (out.as_ref(), &progress);
-        let mut log = self.client.call(&GetLogState {}).await?;
+        let mut log = self.client.call(GetLogState {}).await?;
         let cosigners = Cosigners::new(self.client.home()?, &log)?;
         let published = published(out, &cosigners.log)?.map_or(0, |there| there.state().size);
         if published > log.size {
@@ -58,7 +58,7 @@ impl Tlog<'_> {
         log = cosigned(self, &collected).await?;
         // What an interrupted command signed is finished first.
         if log.pending > 0 || old < log.size || log.proven == log.size {
-            log = self.client.call(&GrowLog {}).await?;
+            log = self.client.call(GrowLog {}).await?;
             entries.read(self, log.size).await?;
             collected = cosigners.ask(&signed(&log)?, old, &entries.tree, progress).await;
             log = cosigned(self, &collected).await?;
@@ -78,7 +78,7 @@ impl Tlog<'_> {
         }
         entries.write(out, published, &checkpoint)?;
         let (proofs, moved) = prove_new(self, &log, &checkpoint, &entries.tree).await?;
-        self.client.call(&NoteProven { size: log.size }).await?;
+        self.client.call(NoteProven { size: log.size }).await?;
         Ok(PublishReport {
             log: checkpoint.state().origin.clone(),
             entries: log.size,
@@ -97,7 +97,7 @@ async fn cosigned(tlog: &Tlog<'_>, collected: &Collected) -> Result<LogState, Er
     if let Some(ahead) = collected.ahead.first() {
         return Err(Error::new(Exit::Refused, ahead, LogState::BEHIND));
     }
-    tlog.client.call(&TakeCosignatures { lines: collected.lines.clone() }).await
+    tlog.client.call(TakeCosignatures { lines: collected.lines.clone() }).await
 }
 
 /// Writes a proof beside each credential that has none. Returns how many are not there any more.
@@ -108,9 +108,9 @@ async fn prove_new(
     tree: &Tree,
 ) -> Result<(Vec<String>, usize), Error> {
     let (mut proofs, mut moved, mut from) = (Vec::new(), 0, Some(log.proven));
-    let (checkpoint, key) = (checkpoint.to_string(), log.key.parse().map_err(|_| mismatch())?);
+    let (checkpoint, key) = (checkpoint.to_string(), log.key.parse().map_err(|_| inconsistent())?);
     while let Some(next) = from {
-        let (openings, next) = tlog.client.call(&ListOpenings { from: next }).await?;
+        let (openings, next) = tlog.client.call(ListOpenings { from: next }).await?;
         for opening in openings {
             // A status list is written anew into the same file, and only the proof of the last one belongs beside it.
             let is_replaced =

@@ -22,7 +22,7 @@ use crate::{
         Error, Exit,
         tlog::{GetLogState, RecoverLog},
     },
-    mismatch,
+    inconsistent,
 };
 
 /// Who may have the entries.
@@ -46,7 +46,7 @@ impl Tlog<'_> {
         progress: impl Fn(Progress) + Sync,
     ) -> Result<RecoverReport, Error> {
         let progress = &progress;
-        let log = self.client.call(&GetLogState {}).await?;
+        let log = self.client.call(GetLogState {}).await?;
         let cosigners = Cosigners::new(self.client.home()?, &log)?;
         let (newest, sources) = look(folder, &cosigners, progress).await?;
         let size = newest.state().size;
@@ -66,8 +66,8 @@ impl Tlog<'_> {
         }
         // With nothing lacking, an empty piece tells a restored home that it has the newest state.
         for from in (log.size..=size).step_by(LOG_PAGE) {
-            let piece = entries.piece(from).ok_or_else(mismatch)?;
-            self.client.call(&RecoverLog { state: newest.to_string(), piece }).await?;
+            let piece = entries.piece(from).ok_or_else(inconsistent)?;
+            self.client.call(RecoverLog { state: newest.to_string(), piece }).await?;
         }
         Ok(RecoverReport {
             log: newest.state().origin.clone(),

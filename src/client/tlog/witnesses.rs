@@ -21,7 +21,7 @@ use crate::{
     api::{Code, Error, LogState, tlog::AskWitness},
     fetch::Fetcher,
     home::Home,
-    mismatch, network,
+    inconsistent, network,
     wallet::source,
 };
 
@@ -92,11 +92,15 @@ enum Said {
 #[knackmesh_macros::boxed]
 impl Cosigners {
     pub fn new(home: &Home, state: &LogState) -> Result<Self, Error> {
-        let log = state.key.parse().map_err(|_| mismatch())?;
-        let policy: Policy = state.policy.parse().map_err(|_| mismatch())?;
+        let log = state.key.parse().map_err(|_| inconsistent())?;
+        let policy: Policy = state.policy.parse().map_err(|_| inconsistent())?;
         let cosigner = |(key, place): (&VerifierKey, Option<&str>)| {
             let place = place.map_or_else(|| format!("https://{}", key.name()).parse(), str::parse);
-            Ok(Cosigner { key: key.clone(), place: place.map_err(|_| mismatch())?, name: shown(key.name()) })
+            Ok(Cosigner {
+                key: key.clone(),
+                place: place.map_err(|_| inconsistent())?,
+                name: shown(key.name()),
+            })
         };
         let all = policy.cosigners().map(cosigner).collect::<Result<_, Error>>()?;
         Ok(Cosigners {
@@ -131,7 +135,7 @@ impl Cosigners {
     }
 
     async fn ask_node(&self, asked: AskWitness) -> Result<Answer, String> {
-        self.node.call(&asked).await.map_err(|error| match error.code == Code::NODE_STOPPED {
+        self.node.call(asked).await.map_err(|error| match error.code == Code::NODE_STOPPED {
             true => "no node runs for this home; start one: `knack up`".to_owned(),
             false => format!("{}; {}", error.message, error.hint),
         })

@@ -19,7 +19,7 @@ use crate::{
 impl Trust<'_> {
     /// The home's anchors; none where the node predates them.
     pub async fn anchors(&self) -> Result<Vec<AnchorRow>, Error> {
-        self.client.call(&Anchors::List).await
+        self.client.call(Anchors::List).await
     }
 
     /// Trusts every certificate in `file`, and recognises `subjects` or any subject under each.
@@ -45,12 +45,12 @@ impl Trust<'_> {
             (anchor.subjects, anchor.any_subject) = (subjects.to_vec(), any_subject);
             AnchorRow::new(&anchor)
         };
-        self.client.call(&Anchors::Add(certificates.into_iter().map(row).collect())).await
+        self.client.call(Anchors::Add(certificates.into_iter().map(row).collect())).await
     }
 
     /// Stops trusting the anchor with this fingerprint.
     pub async fn remove_anchor(&self, fingerprint: String) -> Result<Vec<AnchorRow>, Error> {
-        self.client.call(&Anchors::Remove(fingerprint)).await
+        self.client.call(Anchors::Remove(fingerprint)).await
     }
 
     /// The home's trust list with its anchors, as a verifier needs it.

@@ -17,7 +17,7 @@ use crate::{
 impl Trust<'_> {
     #[doc(hidden)]
     pub async fn badge_issuers(&self) -> Result<Vec<BadgeIssuer>, Error> {
-        self.client.call(&ListBadgeIssuers {}).await
+        self.client.call(ListBadgeIssuers {}).await
     }
 
     /// The issuer whose profile is at `url`. A URL without a path means every issuer at that site.
@@ -59,7 +59,7 @@ impl Trust<'_> {
             self.client.console(by).end_badges_of(issuer).await?;
         }
         self.client
-            .call(&SetBadgeIssuer { id: issuer.id.clone(), name: accepts.then(|| issuer.name.clone()) })
+            .call(SetBadgeIssuer { id: issuer.id.clone(), name: accepts.then(|| issuer.name.clone()) })
             .await?;
         if is_hub {
             self.client

@@ -118,7 +118,7 @@ impl Trust<'_> {
                 let Some(state) = logs.state_of(&row.key) else { continue };
                 let seen = NoteCheckpoint { log: row.key.clone(), state };
                 // A home that cannot be written to remembers nothing, and the verification stands.
-                if let Ok(forked) = self.client.call(&seen).await {
+                if let Ok(forked) = self.client.call(seen).await {
                     row.forked = forked;
                 }
             }
@@ -152,7 +152,7 @@ impl Verify {
             _ => Wanted::All,
         });
         if let Some(home) = home.filter(|_| !logs.proofs.is_empty()) {
-            let known = home.client.call(&ListDisavowals(logs.states())).await?;
+            let known = home.client.call(ListDisavowals(logs.states())).await?;
             logs.learn(&known);
         }
         Ok(logs)

@@ -39,7 +39,7 @@ impl Wallet<'_> {
     /// The badges whose titles are in the profile as self-declared.
     #[doc(hidden)]
     pub async fn held_badges(&self) -> Result<Vec<HeldBadge>, Error> {
-        self.client.call(&ListHeldBadges {}).await
+        self.client.call(ListHeldBadges {}).await
     }
 }
 

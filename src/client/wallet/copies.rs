@@ -39,7 +39,7 @@ impl Wallet<'_> {
     /// # Errors
     /// When the home cannot be read or written.
     pub async fn fetch_copies(&self) -> Result<(), Error> {
-        for one in self.client.call(&ListUncopied {}).await?.into_iter().take(AT_ONCE) {
+        for one in self.client.call(ListUncopied {}).await?.into_iter().take(AT_ONCE) {
             self.fetch_copies_of(&one).await?;
         }
         Ok(())
@@ -51,7 +51,7 @@ impl Wallet<'_> {
         pass: &mut Pass<'_>,
         retries: &mut Retries<(Id, bool)>,
     ) -> Result<(), Error> {
-        let all = self.client.call(&ListUncopied {}).await?;
+        let all = self.client.call(ListUncopied {}).await?;
         let due = retries.due(pass, all, |one| (one.id, one.may_dial));
         if due.len() > AT_ONCE {
             pass.again();
@@ -80,8 +80,8 @@ impl Wallet<'_> {
 
     /// Gets the copies of a certificate that was just collected. What fails is left to the duty.
     pub(crate) async fn collect_copies(&self, note: NoteSource, original: Original) -> Result<(), Error> {
-        self.client.call(&note).await?;
-        if self.client.call(&ListUncopied {}).await?.iter().any(|one| one.id == note.id) {
+        self.client.call(note.clone()).await?;
+        if self.client.call(ListUncopied {}).await?.iter().any(|one| one.id == note.id) {
             let request = self.request(&note.source, None, original, note.topic)?;
             self.ask_for_copies(note.id, request, Some(&note.source).filter(|one| one.hubs.is_empty()))
                 .await?;
@@ -190,6 +190,6 @@ impl Wallet<'_> {
                 return Ok(false);
             }
         };
-        self.client.call(&KeepCopies { id, texts }).await.map(|()| true)
+        self.client.call(KeepCopies { id, texts }).await.map(|()| true)
     }
 }

@@ -325,7 +325,7 @@ impl Wallet<'_> {
     /// What the owner has left out of the profile.
     #[doc(hidden)]
     pub async fn declined(&self) -> Result<Declined, Error> {
-        self.client.call(&GetDeclined {}).await
+        self.client.call(GetDeclined {}).await
     }
 
     /// Saves a profile. Nothing is saved if it adds to more claims than can be published.
@@ -357,7 +357,7 @@ impl Wallet<'_> {
         let mut declined = before.clone();
         decided.iter().for_each(|(text, is_declined)| declined.note(text, *is_declined));
         if declined != before {
-            self.client.call(&SetDeclined { declined }).await?;
+            self.client.call(SetDeclined { declined }).await?;
         }
         self.store_words(words).await?;
         self.store_introduction(introduction).await?;

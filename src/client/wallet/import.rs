@@ -226,9 +226,9 @@ impl<'a> Importer<'a> {
         let Some(log) = credential.log() else { return Ok(()) };
         row.credential.checks.log = logs.find(&credential, now());
         if let Some(proof) = logs.proofs.iter().find(|proof| proof.check(credential.id(), &log).is_ok()) {
-            client.call(&KeepLogProof { credential: credential.id(), proof: proof.to_string() }).await?;
+            client.call(KeepLogProof { credential: credential.id(), proof: proof.to_string() }).await?;
             if let Some(state) = logs.state_of(&log.to_string()) {
-                client.call(&NoteCheckpoint { log: log.to_string(), state }).await?;
+                client.call(NoteCheckpoint { log: log.to_string(), state }).await?;
             }
         }
         Ok(())

@@ -134,7 +134,7 @@ impl Wallet<'_> {
                 nonce: source["c_nonce"].as_str().map(str::to_owned),
                 client_id: server.client_id.map(str::to_owned),
             };
-            request["proofs"] = json!({"jwt": [self.client.call(&SignKeyProof { proof }).await?]});
+            request["proofs"] = json!({"jwt": [self.client.call(SignKeyProof { proof }).await?]});
         }
         offer::credentials(
             &web.json(&issuer.credential_endpoint, &bearer, Some((JSON, request.to_string()))).await?,
@@ -167,13 +167,13 @@ impl Wallet<'_> {
 
     /// What would answer a request, of the credentials whose ids begin with one of `only`, or of all.
     pub async fn preview_answer(&self, request: &Request, only: Vec<String>) -> Result<Shared, Error> {
-        self.client.call(&Share { order: ShareOrder { only, ..order(request) } }).await
+        self.client.call(Share { order: ShareOrder { only, ..order(request) } }).await
     }
 
     /// Records the consent and sends the previewed rows that are named. Returns the page at which the verifier goes on, if any.
     pub async fn answer(&self, request: &Request, agreed: Vec<String>) -> Result<Option<String>, Error> {
         let shared =
-            self.client.call(&Share { order: ShareOrder { agreed: Some(agreed), ..order(request) } }).await?;
+            self.client.call(Share { order: ShareOrder { agreed: Some(agreed), ..order(request) } }).await?;
         let rows = shared.rows.iter().map(|row| (row.query.as_str(), row.presentation.as_str()));
         self.respond(request, &rows.collect::<Vec<_>>()).await
     }

@@ -112,7 +112,7 @@ impl Wallet<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn introduction(&self) -> Result<Introduction, Error> {
-        self.client.call(&GetIntroduction {}).await
+        self.client.call(GetIntroduction {}).await
     }
 
     /// `None` if the edit changes nothing.
@@ -128,7 +128,7 @@ impl Wallet<'_> {
 
     pub(super) async fn store_introduction(&self, introduction: Option<Introduction>) -> Result<(), Error> {
         let Some(introduction) = introduction else { return Ok(()) };
-        self.client.call(&SetIntroduction { introduction }).await
+        self.client.call(SetIntroduction { introduction }).await
     }
 
     /// The owner's own job titles and keywords. [`Wallet::edit_profile`] changes them.
@@ -136,7 +136,7 @@ impl Wallet<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn own_words(&self) -> Result<OwnWords, Error> {
-        self.client.call(&GetOwnWords {}).await
+        self.client.call(GetOwnWords {}).await
     }
 
     /// The own words after an edit; `None` if it changes nothing. New titles come first, and new keywords last.
@@ -155,7 +155,7 @@ impl Wallet<'_> {
 
     pub(super) async fn store_words(&self, words: Option<OwnWords>) -> Result<(), Error> {
         match words {
-            Some(words) => self.client.call(&SetOwnWords { words }).await.map(drop),
+            Some(words) => self.client.call(SetOwnWords { words }).await.map(drop),
             None => Ok(()),
         }
     }

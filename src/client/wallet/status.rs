@@ -19,7 +19,7 @@ use crate::{
 #[knackmesh_macros::boxed]
 impl Wallet<'_> {
     pub(crate) async fn status_fetcher(&self) -> Result<Fetcher, Error> {
-        let mirrors = self.client.call(&ListMirrors {}).await?;
+        let mirrors = self.client.call(ListMirrors {}).await?;
         Ok(source::fetcher(Some(self.client.home()?), false)?.with_mirrors(mirrors))
     }
 
@@ -42,7 +42,7 @@ impl Wallet<'_> {
     /// Fetches the lists that a publication lacks. It asks the owner's hubs, and those of issuers that she recognises,
     /// has collected from, or that have issued to her DID.
     pub(crate) async fn refresh_stale(&self) -> Result<(), Error> {
-        let stale = self.client.call(&ListStaleCredentials {}).await?;
+        let stale = self.client.call(ListStaleCredentials {}).await?;
         if stale.is_empty() {
             return Ok(());
         }

@@ -47,7 +47,7 @@ impl Wallet<'_> {
     }
 
     pub(crate) async fn fetch_updates_from(&self, issuer: Option<&NodeId>) -> Result<(), Error> {
-        for check in self.client.call(&ListVersionChecks { age_ms: 0 }).await?.due {
+        for check in self.client.call(ListVersionChecks { age_ms: 0 }).await?.due {
             if issuer.is_none_or(|node| *node == check.source.node) {
                 self.check_versions(check, true).await?;
             }
@@ -63,7 +63,7 @@ impl Wallet<'_> {
         successor: PublicKey,
     ) -> Result<Vec<(String, Option<bool>)>, Error> {
         let mut answers = Vec::new();
-        for mut check in self.client.call(&ListVersionChecks { age_ms: 0 }).await?.due {
+        for mut check in self.client.call(ListVersionChecks { age_ms: 0 }).await?.due {
             // The next check for versions must not replace this request at a hub.
             check.topic = Id::of(&check.topic.0);
             for held in &mut check.request.held {
@@ -84,12 +84,12 @@ impl Wallet<'_> {
     /// The names that a reply can show with the owner's credentials.
     #[doc(hidden)]
     pub async fn checked_names(&self) -> Result<Vec<OwnName>, Error> {
-        self.client.call(&ListOwnNames {}).await
+        self.client.call(ListOwnNames {}).await
     }
 
     pub(crate) async fn versions_pass(self, pass: &mut Pass<'_>, state: &mut Checking) -> Result<(), Error> {
         let age_ms = if pass.repeats() && state.has_caught_up { WHILE_RUNNING_MS } else { AT_VISIT_MS };
-        let checks = self.client.call(&ListVersionChecks { age_ms }).await?;
+        let checks = self.client.call(ListVersionChecks { age_ms }).await?;
         state.has_caught_up |= checks.due.is_empty();
         pass.again_at(checks.next);
         for check in state.retries.due(pass, checks.due, |check| check.topic) {
@@ -107,14 +107,14 @@ impl Wallet<'_> {
             let texts = Vec::from_iter(updates.iter().filter_map(|update| update.credential.clone()));
             if self
                 .client
-                .call(&KeepUpdates { from: check.source.node, request: check.request, updates })
+                .call(KeepUpdates { from: check.source.node, request: check.request, updates })
                 .await?
             {
                 self.publish_versions(texts).await?;
             } else if is_fresh {
                 break;
             }
-            let all = self.client.call(&ListVersionChecks { age_ms: 0 }).await?.due;
+            let all = self.client.call(ListVersionChecks { age_ms: 0 }).await?.due;
             let Some(next) = all.into_iter().find(|next| next.topic == check.topic) else { break };
             check = next;
         }

@@ -25,7 +25,7 @@ use crate::{
     clock::now,
     duties::Pass,
     hub::outbox::NodeRequest,
-    mismatch,
+    inconsistent,
 };
 
 /// A certificate can be revoked, and a hub restored, without a change of the store.
@@ -44,39 +44,40 @@ pub(crate) struct Delivered {
 #[knackmesh_macros::boxed]
 impl Workforce<'_> {
     pub async fn has_staff_consents(&self) -> Result<bool, Error> {
-        self.client.call(&HasStaffConsents {}).await
+        self.client.call(HasStaffConsents {}).await
     }
 
     pub async fn staff_consents(&self) -> Result<Vec<Participation>, Error> {
-        self.client.call(&ListStaffConsents {}).await
+        self.client.call(ListStaffConsents {}).await
     }
 
     /// What the owner can have counted by the sender of a link.
     pub async fn countable(&self, link: &str) -> Result<Countable, Error> {
         self.client.wallet().fetch_collected_statuses().await?;
-        self.client.call(&GetCountable { code: link.to_owned() }).await
+        self.client.call(GetCountable { code: link.to_owned() }).await
     }
 
     /// Gives or changes a consent, and returns its end. The duty delivers it.
     pub async fn give_staff_consent(&self, link: &str, selection: Selection) -> Result<Timestamp, Error> {
-        self.client.call(&GiveStaffConsent { code: link.to_owned(), selection }).await
+        self.client.call(GiveStaffConsent { code: link.to_owned(), selection }).await
     }
 
     pub async fn end_staff_consent(&self, employer: PublicKey) -> Result<(), Error> {
-        self.client.call(&EndStaffConsent { employer: Some(employer) }).await
+        self.client.call(EndStaffConsent { employer: Some(employer) }).await
     }
 
     pub(crate) async fn renew_staff_consent(&self, employer: &str) -> Result<Timestamp, Error> {
         let all = self.staff_consents().await?;
-        let one = all.into_iter().find(|one| one.employer.to_string() == employer).ok_or_else(mismatch)?;
+        let one =
+            all.into_iter().find(|one| one.employer.to_string() == employer).ok_or_else(inconsistent)?;
         self.give_staff_consent(&one.code, one.selection).await
     }
 
     /// Ends all consents before an erasure. It fails unless a hub has each withdrawal.
     pub(crate) async fn withdraw_from_staff_maps(&self) -> Result<(), Error> {
         if self.has_staff_consents().await? {
-            self.client.call(&EndStaffConsent { employer: None }).await?;
-            for (one, request) in self.client.call(&RefreshStaffConsents {}).await? {
+            self.client.call(EndStaffConsent { employer: None }).await?;
+            for (one, request) in self.client.call(RefreshStaffConsents {}).await? {
                 if one.receipt != Some(Receipt::Recorded) {
                     self.tell_employer(&one, request.to_vec()).await?;
                 }
@@ -104,7 +105,7 @@ impl Workforce<'_> {
         if period != state.period {
             *state = Delivered { period, ..Delivered::default() };
         }
-        for (mut one, request) in self.client.call(&RefreshStaffConsents {}).await? {
+        for (mut one, request) in self.client.call(RefreshStaffConsents {}).await? {
             let id = Id::of(&request.to_vec());
             if one.receipt.is_none() || !state.requests.contains(&id) {
                 match self.tell_employer(&one, request.to_vec()).await {
@@ -125,7 +126,7 @@ impl Workforce<'_> {
 
     /// The employer's answer; `None` while the request waits at its hub.
     async fn tell_employer(&self, one: &Participation, bytes: Vec<u8>) -> Result<Option<Receipt>, Error> {
-        let (Invitation { key, node, hub, .. }, _) = Invitation::read(&one.code).ok_or_else(mismatch)?;
+        let (Invitation { key, node, hub, .. }, _) = Invitation::read(&one.code).ok_or_else(inconsistent)?;
         let from = pseudonym(&self.client.home()?.keys()?.root, key, &key.did());
         let (id, hubs) = (Id::of(&bytes), vec![HubAddress::of(NodeId::of(&hub))]);
         let request = NodeRequest::new(NodeId::of(&node), hubs, from, Id::of(b"staff"), bytes);
@@ -137,7 +138,7 @@ impl Workforce<'_> {
             answer => answer?.filter(is_final),
         };
         if let Some(receipt) = receipt {
-            self.client.call(&NoteStaffReceipt { request: id, receipt }).await?;
+            self.client.call(NoteStaffReceipt { request: id, receipt }).await?;
         }
         Ok(receipt)
     }

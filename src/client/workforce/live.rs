@@ -36,8 +36,8 @@ use crate::{
         workforce::SettledName,
     },
     clock::now,
-    hub::gateway::Gateway,
-    mismatch,
+    hub::{gateway::Gateway, transport::unexpected},
+    inconsistent,
     service::workforce::tally::Tally,
 };
 
@@ -157,7 +157,7 @@ impl StaffSources {
 impl Workforce<'_> {
     pub async fn staff_sources(&self) -> Result<StaffSources, Error> {
         let is_status_current = self.check_tickets().await?;
-        let counts = self.client.call(&CountStaff { pools: false }).await?;
+        let counts = self.client.call(CountStaff { pools: false }).await?;
         let (link, settled) = (self.staff_link().await?, self.settled_names().await?);
         Ok(StaffSources { link, counts, settled, is_status_current })
     }
@@ -165,7 +165,7 @@ impl Workforce<'_> {
     /// The map as an input of a what-if, with the lower end of each range. `None` while it counts nobody.
     pub async fn live_census(&self) -> Result<Option<Census>, Error> {
         self.check_tickets().await?;
-        let counts = self.client.call(&CountStaff { pools: true }).await?;
+        let counts = self.client.call(CountStaff { pools: true }).await?;
         let side = Side {
             organisation: counts.organisation.clone(),
             source: Source::Employer,
@@ -204,7 +204,7 @@ impl Workforce<'_> {
         let Some((hub, origin)) = own.and_then(|own| own.hub.node.key().zip(own.hub.url)) else {
             return Ok(None);
         };
-        let code = self.client.call(&GetStaffCode { hub }).await?;
+        let code = self.client.call(GetStaffCode { hub }).await?;
         Ok(code.map(|code| format!("{}{APP_PATH}{CONSENT_PATH}#{code}", origin.trim_end_matches('/'))))
     }
 
@@ -215,7 +215,7 @@ impl Workforce<'_> {
             return Err(Error::new(Exit::Usage, message, "export it without the departments")
                 .with_code(Code::INVALID_STAFF_EXPORT));
         }
-        self.client.call(&ChangeStaffMap(change)).await
+        self.client.call(ChangeStaffMap(change)).await
     }
 
     /// The first hub with a website that has admitted this home. A guest is neither a member nor let in by a code.
@@ -226,7 +226,7 @@ impl Workforce<'_> {
 
     /// Asks the hub which of the consents' certificates are revoked. Returns whether it answered about all.
     async fn check_tickets(&self) -> Result<bool, Error> {
-        let (due, mut answers) = (self.client.call(&ListDueTickets {}).await?, Vec::new());
+        let (due, mut answers) = (self.client.call(ListDueTickets {}).await?, Vec::new());
         for some in due.chunks(STATUS_TICKETS_MAX) {
             match self.ask_about(some).await {
                 Ok(more) => answers.extend(more),
@@ -237,16 +237,16 @@ impl Workforce<'_> {
             }
         }
         let is_complete = answers.len() == due.len();
-        let is_saved = answers.is_empty() || self.client.call(&NoteTickets { answers }).await.is_ok();
+        let is_saved = answers.is_empty() || self.client.call(NoteTickets { answers }).await.is_ok();
         Ok(is_complete && is_saved)
     }
 
     async fn ask_about(&self, some: &[(Id, StatusTicket)]) -> Result<Vec<(Id, Option<bool>)>, Error> {
-        let own = self.staff_hub().await?.ok_or_else(mismatch)?;
+        let own = self.staff_hub().await?.ok_or_else(inconsistent)?;
         let tickets = some.iter().map(|(_, ticket)| ticket.clone()).collect();
         let key = own.key(self.client.home()?.keys()?);
         let response = self.client.hub().order(&own.hub, &key, Action::Tickets(tickets)).await?;
-        let Response::Tickets { revoked, valid } = response else { return Err(mismatch()) };
+        let Response::Tickets { revoked, valid } = response else { return Err(unexpected()) };
         let answer =
             |at| if revoked.contains(&at) { Some(true) } else { valid.contains(&at).then_some(false) };
         Ok(some.iter().enumerate().map(|(at, (id, _))| (*id, answer(at))).collect())

@@ -420,7 +420,7 @@ impl Workforce<'_> {
         if self.client.home().is_ok_and(|home| !home.dir().exists()) {
             return Ok(Vec::new());
         }
-        self.client.call(&ListSettledNames {}).await
+        self.client.call(ListSettledNames {}).await
     }
 
     /// Forgets some names and remembers others. Returns all.
@@ -432,6 +432,6 @@ impl Workforce<'_> {
         if names.is_empty() && forget.is_empty() {
             return self.settled_names().await;
         }
-        self.client.call(&SettleNames { names, forget }).await
+        self.client.call(SettleNames { names, forget }).await
     }
 }

@@ -82,7 +82,7 @@ impl Hosting<'_> {
 
     async fn has_moved_out(&self, hosted: &Hosted) -> Result<bool, Error> {
         let Some(due) = self.deletion_due(hosted).await else { return Ok(false) };
-        Ok(self.client.call(&GetTrustedTime {}).await?.has_reached(due))
+        Ok(self.client.call(GetTrustedTime {}).await?.has_reached(due))
     }
 
     /// When the hub deletes a paused workspace unasked: never, unless a backup was downloaded during the pause and the
@@ -174,7 +174,7 @@ impl Workspace<'_> {
         let team = self.team().await?;
         let language = team.owners().find_map(|owner| Language::of_tag(&owner.language)).unwrap_or_default();
         let numbers =
-            self.client.call(&CloseConversations { message: language.say("workspace-last-message") }).await?;
+            self.client.call(CloseConversations { message: language.say("workspace-last-message") }).await?;
         let inquiries = self.client.inquiry();
         let is_queued = inquiries.track(numbers).await?.0.values().any(Tracking::is_queued);
         Ok(!is_queued && inquiries.unreached().await?.iter().all(|one| one.mail != ApplicantMail::Due))

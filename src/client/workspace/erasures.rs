@@ -51,26 +51,26 @@ impl Workspace<'_> {
 
     async fn erase_members(&self, tenancy: &Tenancy) -> Result<(), Error> {
         let answer = |answers| SettleLookups { id: tenancy.workspace_id().to_owned(), answers };
-        for (view, addresses) in tenancy.hub().call(&answer(Vec::new())).await? {
-            let found = self.client.call(&FindInRegister(addresses)).await?;
-            tenancy.hub().call(&answer(vec![(view, found)])).await?;
+        for (view, addresses) in tenancy.hub().call(answer(Vec::new())).await? {
+            let found = self.client.call(FindInRegister(addresses)).await?;
+            tenancy.hub().call(answer(vec![(view, found)])).await?;
         }
         let settle = |done| SettleErasedMembers { id: tenancy.workspace_id().to_owned(), done };
-        for member in tenancy.hub().call(&settle(Vec::new())).await? {
+        for member in tenancy.hub().call(settle(Vec::new())).await? {
             let done = vec![member.view];
-            self.client.call(&EraseMember(member)).await?;
-            tenancy.hub().call(&settle(done)).await?;
+            self.client.call(EraseMember(member)).await?;
+            tenancy.hub().call(settle(done)).await?;
         }
         Ok(())
     }
 
     async fn forget_withdrawn(&self, tenancy: &Tenancy) -> Result<(), Error> {
-        let found = self.client.call(&ListFoundViews {}).await?;
+        let found = self.client.call(ListFoundViews {}).await?;
         if found.is_empty() {
             return Ok(());
         }
-        let withdrawn = tenancy.hub().call(&FindWithdrawn(found)).await?;
-        self.client.call(&ForgetWithdrawn(withdrawn)).await
+        let withdrawn = tenancy.hub().call(FindWithdrawn(found)).await?;
+        self.client.call(ForgetWithdrawn(withdrawn)).await
     }
 }
 

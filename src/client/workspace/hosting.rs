@@ -77,7 +77,7 @@ impl Hosting<'_> {
 
     /// The register, closed ones included.
     pub async fn all(&self) -> Result<Vec<Hosted>, Error> {
-        Ok(self.client.call(&ListHosted {}).await?.into_values().collect())
+        Ok(self.client.call(ListHosted {}).await?.into_values().collect())
     }
 
     pub async fn registered(&self, id: &str) -> Result<Hosted, Error> {
@@ -124,7 +124,7 @@ impl Hosting<'_> {
     }
 
     pub async fn is_invited(&self, code: &str) -> Result<bool, Error> {
-        self.client.call(&IsEmployerCode { code: code.to_owned() }).await
+        self.client.call(IsEmployerCode { code: code.to_owned() }).await
     }
 
     /// Creates a workspace. Returns its id, and the secret of its owner's invitation.
@@ -171,7 +171,7 @@ impl Hosting<'_> {
         }
         new.clone_into(&mut hosted.name);
         let named = Some(Named { name: new.to_owned(), kind: Kind::Association });
-        self.client.call(&AddHosted { hosted, code: None, named }).await
+        self.client.call(AddHosted { hosted, code: None, named }).await
     }
 
     async fn create_as(&self, founding: &Founding, kind: Kind) -> Result<(String, String), Error> {
@@ -221,7 +221,7 @@ impl Hosting<'_> {
             asks_as_school: founding.is_school && founding.code.is_some(),
             key_request: None,
         };
-        self.client.call(&AddHosted { hosted, code: founding.code.clone(), named }).await?;
+        self.client.call(AddHosted { hosted, code: founding.code.clone(), named }).await?;
         Ok(secret)
     }
 
@@ -236,12 +236,12 @@ impl Hosting<'_> {
     }
 
     pub async fn change(&self, id: &str, change: HostedChange) -> Result<(), Error> {
-        self.client.call(&ChangeHosted { id: id.to_owned(), change }).await
+        self.client.call(ChangeHosted { id: id.to_owned(), change }).await
     }
 
     /// Whether the token of an unsubscribe link is genuine. With `acts`, its e-mails end.
     pub async fn stop_mails(&self, token: &str, acts: bool) -> Result<bool, Error> {
-        self.client.call(&StopMails { token: token.to_owned(), acts }).await
+        self.client.call(StopMails { token: token.to_owned(), acts }).await
     }
 }
 

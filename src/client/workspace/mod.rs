@@ -101,7 +101,7 @@ impl Client {
 
 impl Workspace<'_> {
     pub async fn team(&self) -> Result<Team, Error> {
-        self.client.call(&GetTeam {}).await
+        self.client.call(GetTeam {}).await
     }
 
     /// Changes the team, again if somebody else changed it meanwhile. It must keep an owner.
@@ -128,7 +128,7 @@ impl Workspace<'_> {
                 return Err(error.with_code(Code::LAST_OWNER));
             }
             let former = Vec::from_iter(owners.difference(&owners::numbers(&team)).copied());
-            if self.client.call(&PutTeam { team }).await? {
+            if self.client.call(PutTeam { team }).await? {
                 if !former.is_empty() {
                     self.client.key_replacement().begin_without(&former).await;
                 }
@@ -188,7 +188,7 @@ impl Workspace<'_> {
     pub async fn record(&self, action: &str, subject: Option<Subject>, topics: Vec<Topic>) {
         let Some(account) = self.client.actor.filter(|_| !crate::system::is_browser()) else { return };
         let activity = Activity { at: now(), account, action: action.to_owned(), subject };
-        if let Err(error) = self.client.call(&RecordActivity { activity, topics }).await {
+        if let Err(error) = self.client.call(RecordActivity { activity, topics }).await {
             tracing::warn!(%error, action, "the activity log lacks an entry");
         }
     }
@@ -198,24 +198,24 @@ impl Workspace<'_> {
         before: Option<String>,
         most: usize,
     ) -> Result<Vec<(String, Activity)>, Error> {
-        self.client.call(&ListActivity { before, most }).await
+        self.client.call(ListActivity { before, most }).await
     }
 
     /// The accounts that wrote each last.
     pub async fn authors(&self, topics: Vec<Topic>) -> Result<Vec<Option<u64>>, Error> {
-        self.client.call(&GetAuthors { topics }).await
+        self.client.call(GetAuthors { topics }).await
     }
 
     pub async fn session(&self, digest: String) -> Result<Option<SessionRow>, Error> {
-        self.client.call(&GetSession { digest }).await
+        self.client.call(GetSession { digest }).await
     }
 
     pub async fn put_session(&self, digest: String, row: Option<SessionRow>) -> Result<(), Error> {
-        self.client.call(&PutSession { digest, row }).await
+        self.client.call(PutSession { digest, row }).await
     }
 
     /// Lets colleagues sign in and status lists be served again, after a restore from a backup.
     pub async fn confirm_restore(&self) -> Result<(), Error> {
-        self.client.call(&ConfirmRestore {}).await
+        self.client.call(ConfirmRestore {}).await
     }
 }

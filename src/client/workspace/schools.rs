@@ -12,7 +12,7 @@ use crate::api::{
 impl Hosting<'_> {
     /// The confirmed employers that want to be listed as schools.
     pub async fn school_requests(&self) -> Result<Vec<(Hosted, OrganisationRecord)>, Error> {
-        let mut employers = self.client.call(&ListHostedEmployers {}).await?;
+        let mut employers = self.client.call(ListHostedEmployers {}).await?;
         employers.retain(|(hosted, _)| hosted.asks_as_school);
         Ok(employers)
     }
@@ -20,7 +20,7 @@ impl Hosting<'_> {
     pub async fn dismiss_school_request(&self, did: &Did) -> Result<(), Error> {
         for (hosted, record) in self.school_requests().await? {
             if record.did == *did {
-                self.client.call(&SetSchoolRequest { id: hosted.id, asks: false }).await?;
+                self.client.call(SetSchoolRequest { id: hosted.id, asks: false }).await?;
             }
         }
         Ok(())
@@ -32,7 +32,7 @@ impl Workspace<'_> {
     /// Whether it has asked to be listed as a school; `None` unless its host lists it as an employer only.
     pub async fn school_request(&self) -> Result<Option<bool>, Error> {
         let Some(tenancy) = &self.client.tenancy else { return Ok(None) };
-        let employers = tenancy.hub().call(&ListHostedEmployers {}).await?;
+        let employers = tenancy.hub().call(ListHostedEmployers {}).await?;
         Ok(employers
             .iter()
             .find(|(one, _)| one.id == tenancy.workspace_id())
@@ -41,6 +41,6 @@ impl Workspace<'_> {
 
     pub async fn request_school_listing(&self) -> Result<(), Error> {
         let Some(tenancy) = &self.client.tenancy else { return Ok(()) };
-        tenancy.hub().call(&SetSchoolRequest { id: tenancy.workspace_id().to_owned(), asks: true }).await
+        tenancy.hub().call(SetSchoolRequest { id: tenancy.workspace_id().to_owned(), asks: true }).await
     }
 }

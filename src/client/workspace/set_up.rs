@@ -82,7 +82,7 @@ impl Workspace<'_> {
 
     /// What an own server does before it serves.
     pub async fn begin(&self) -> Result<(), Error> {
-        self.client.call(&crate::api::workspace::BeginWithoutHost {}).await
+        self.client.call(crate::api::workspace::BeginWithoutHost {}).await
     }
 
     /// Invites an owner, or resets one, who keeps her other roles. Returns the invitation's secret.

@@ -94,7 +94,7 @@ impl Host {
     /// Wakes workspaces as messages arrive for them, until the register changes.
     pub async fn relay_arrivals(&self) -> Result<(), Error> {
         loop {
-            let arrivals = self.hub.call(&AwaitArrivals {}).await?;
+            let arrivals = self.hub.call(AwaitArrivals {}).await?;
             for key in arrivals.recipients {
                 if let Some(bell) = lock(&self.listeners).get(&key) {
                     lock(&bell.keys).insert(key);
@@ -162,13 +162,13 @@ impl Host {
     }
 
     async fn prepare(&self, id: &str, client: &Client) -> Result<(), Error> {
-        let (endings, is_complete) = match client.call(&GetNextEnding {}).await? {
-            Some(from) => self.hub.call(&RecallEndings { id: id.to_owned(), from }).await?,
+        let (endings, is_complete) = match client.call(GetNextEnding {}).await? {
+            Some(from) => self.hub.call(RecallEndings { id: id.to_owned(), from }).await?,
             None => (Vec::new(), false),
         };
-        client.call(&ReplayEndings { endings, is_complete }).await?;
+        client.call(ReplayEndings { endings, is_complete }).await?;
         client.workspace().replace_removed_contact().await?;
-        client.call(&crate::api::key_replacement::AdoptKeys {}).await?;
+        client.call(crate::api::key_replacement::AdoptKeys {}).await?;
         // The hub's domain may have changed.
         let info = client.hub().info(&HubAddress::of(self.node.clone())).await?;
         let known = client.hub().admissions().await?.into_iter().find(|known| known.hub.node == self.node);
@@ -181,7 +181,7 @@ impl Host {
                 mail: Default::default(),
                 offers_mail: info.mail,
             };
-            match client.call(&AddJoinedHub { admission }).await {
+            match client.call(AddJoinedHub { admission }).await {
                 // A full disk must not keep a workspace, or the console, from starting.
                 Err(error) if known.is_some() => {
                     tracing::info!(%error, id, "a workspace keeps its hub's earlier address")
@@ -196,7 +196,7 @@ impl Host {
 impl Client {
     /// Has this home's hub answer the workspace with that node.
     pub(crate) async fn answer_hosted(&self, node: NodeId, request: &Request) -> Result<Response, Error> {
-        Ok(self.call(&AnswerHosted { request: Bytes(wire::encode(request)), node }).await?.0)
+        Ok(self.call(AnswerHosted { request: Bytes(wire::encode(request)), node }).await?.0)
     }
 }
 
@@ -247,11 +247,11 @@ impl Tenancy {
     }
 
     pub async fn report_totals(&self, totals: HiringTotals) -> Result<(), Error> {
-        self.host.hub.call(&ReportHiringTotals { id: self.id.clone(), totals }).await
+        self.host.hub.call(ReportHiringTotals { id: self.id.clone(), totals }).await
     }
 
     pub async fn holds_everybody(&self) -> bool {
-        self.host.hub.call(&HoldsEverybody {}).await.or_log("the hub's coverage").unwrap_or(false)
+        self.host.hub.call(HoldsEverybody {}).await.or_log("the hub's coverage").unwrap_or(false)
     }
 
     /// Runs a background search after those of the other workspaces.
@@ -267,13 +267,13 @@ impl Tenancy {
 
     pub async fn permit_mail(&self, pickup: Option<u64>, address: &str) -> Result<MailPermit, Error> {
         let (id, address) = (self.id.clone(), address.to_owned());
-        self.host.hub.call(&PermitMail { id, pickup, address, is_code: false }).await
+        self.host.hub.call(PermitMail { id, pickup, address, is_code: false }).await
     }
 
     /// The same for the code that proves an address.
     pub async fn permit_code(&self, address: &str) -> Result<MailPermit, Error> {
         let (id, address) = (self.id.clone(), address.to_owned());
-        self.host.hub.call(&PermitMail { id, pickup: None, address, is_code: true }).await
+        self.host.hub.call(PermitMail { id, pickup: None, address, is_code: true }).await
     }
 
     /// The member's invitation that goes with a pickup of the association.
@@ -283,15 +283,15 @@ impl Tenancy {
         until: Timestamp,
         (address, code): (String, String),
     ) -> Result<Option<String>, Error> {
-        self.host.hub.call(&InviteWithPickup { id: self.id.clone(), pickup, until, address, code }).await
+        self.host.hub.call(InviteWithPickup { id: self.id.clone(), pickup, until, address, code }).await
     }
 
     pub async fn end_invitation(&self, pickup: u64) -> Result<(), Error> {
-        self.host.hub.call(&EndPickupInvitation { id: self.id.clone(), pickup }).await
+        self.host.hub.call(EndPickupInvitation { id: self.id.clone(), pickup }).await
     }
 
     pub async fn count_mail(&self, pickup: Option<u64>, is_refused: bool) -> Result<(), Error> {
-        self.host.hub.call(&CountMail { id: self.id.clone(), pickup, is_refused }).await
+        self.host.hub.call(CountMail { id: self.id.clone(), pickup, is_refused }).await
     }
 }
 
@@ -304,7 +304,7 @@ impl Workspace<'_> {
             loop {
                 tenancy.bell.notify.notified().await;
                 // It fails only if the node has stopped.
-                let _ = self.client.call(&tenancy.take_arrivals()).await;
+                let _ = self.client.call(tenancy.take_arrivals()).await;
             }
         };
         tokio::select! {
@@ -316,6 +316,6 @@ impl Workspace<'_> {
 
     /// The numbers of the conversations with candidates that have news.
     pub async fn unread(&self) -> Result<Vec<super::Waiting>, Error> {
-        self.client.call(&ListUnread {}).await
+        self.client.call(ListUnread {}).await
     }
 }

@@ -31,7 +31,7 @@ const STATED: &str = "2019-06-30T00:00:00Z";
 
 impl Actor {
     async fn call<M: Method>(&self, method: M) -> Result<M::Output, Error> {
-        self.named(self.client.call(&method).await)
+        self.named(self.client.call(method).await)
     }
 }
 

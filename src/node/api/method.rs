@@ -15,7 +15,7 @@ use super::{Error, Exit};
 use crate::api::Code;
 
 /// The parameters of an operation, tied to the type of its result.
-pub trait Method: Any + Clone + Send + Serialize + DeserializeOwned {
+pub trait Method: Any + Send + Serialize + DeserializeOwned {
     /// Its name on the socket.
     const NAME: &'static str;
     const FLAGS: &'static [Flag];

@@ -77,7 +77,7 @@ fn backdate(copy: &Knack, holder: &Knack, skill: &str) -> String {
     let mut order = IssueOrder::new(holder.did().parse().expect("a DID"), vec![skill.to_owned()], Level::MIN);
     order.awarded = Some(now().minus_ms(365 * 86_400_000));
     let client = Client::open(copy.home()).expect("a home");
-    let credential = world::block_on(client.call(&IssueCredential(order))).expect("issued");
+    let credential = world::block_on(client.call(IssueCredential(order))).expect("issued");
     let mut document: serde_json::Map<String, Value> = serde_json::from_str(&credential).expect("JSON");
     document.retain(|name, _| !["id", "credentialStatus", "proof"].contains(&name.as_str()));
     let order = serde_json::from_value(json!({ "document": document })).expect("an order");
@@ -341,7 +341,7 @@ fn a_school_that_has_lost_its_computer_sends_a_code_and_its_certificates_keep_co
         );
         (order.once, order.status) = (Some("row 1".to_owned()), true);
         let client = Client::open(school.home()).expect("a home");
-        let credential = world::block_on(client.call(&IssueCredential(order))).expect("issued");
+        let credential = world::block_on(client.call(IssueCredential(order))).expect("issued");
         assert!(credential.contains(&school.did()));
         fs::write(school.file("badge.json"), credential).expect("written");
         school.file("badge.json")

@@ -78,7 +78,7 @@ impl Console<'_> {
         let is_reported = earlier.as_ref().is_some_and(|one| one.is_reported);
         feed.failure =
             failure.map(|(code, message)| FeedFailure { since: since(&code), code, message, is_reported });
-        self.client.call(&SaveFeed { feed: feed.clone() }).await?;
+        self.client.call(SaveFeed { feed: feed.clone() }).await?;
         Ok(feed)
     }
 
@@ -87,7 +87,7 @@ impl Console<'_> {
         let mut known = Vec::new();
         for job in self.outside_jobs().await? {
             if job.origin.feed.as_ref() == Some(&feed.id) && !present.contains(&job.origin.id) {
-                self.client.call(&CloseOutsideJob { id: job.origin.id }).await?;
+                self.client.call(CloseOutsideJob { id: job.origin.id }).await?;
             } else {
                 known.push(job);
             }
@@ -104,7 +104,7 @@ impl Console<'_> {
             });
             for draft in reading.await? {
                 let title = draft.advert.title.clone();
-                match self.client.call(&PutOutsideJob { draft }).await? {
+                match self.client.call(PutOutsideJob { draft }).await? {
                     Ok(_) => feed.jobs += 1,
                     Err(reason) => skip(feed, title, reason),
                 }

@@ -19,9 +19,9 @@ use crate::{
         Error,
         issuer::once::{FindSigned, SignOnce},
     },
+    inconsistent,
     issuer::Issuer,
     jobs::inputs,
-    mismatch,
     node::id_of,
     writing::{folder, vacant, write_new},
 };
@@ -64,12 +64,12 @@ impl Issuer<'_> {
             let minted = self.mint(minting).await?;
             return minted.into_iter().map(|one| write(&dir.join(&one.file), one, false)).collect();
         }
-        let attestor: Did = self.client.admin().status().await?.did.parse().map_err(|_| mismatch())?;
+        let attestor: Did = self.client.admin().status().await?.did.parse().map_err(|_| inconsistent())?;
         let held = held(dir);
         let mut written = Vec::new();
         for (row, level) in &minting.ticked {
             let mut names = minting.names(row, *level);
-            let known = self.client.call(&FindSigned { names: names.clone() }).await?;
+            let known = self.client.call(FindSigned { names: names.clone() }).await?;
             // The folder counts too: a CI job may start each time from a backup of the home.
             if known.iter().any(|one| held.contains(&one.id)) {
                 continue;
@@ -82,7 +82,7 @@ impl Issuer<'_> {
                 Some(highest) => highest,
                 None => {
                     let order = minting.order(&attestor, row, *level)?;
-                    (self.client.call(&SignOnce { name: names.remove(0), order }).await?, *level)
+                    (self.client.call(SignOnce { name: names.remove(0), order }).await?, *level)
                 }
             };
             let one = Minted::new(row, level, text, &[])?;

@@ -209,8 +209,8 @@ pub(crate) async fn read(site: &Site, form: &mut Form) -> Result<Acceptance, Err
 }
 
 /// Keeps the details of a reply for the next form. It is sent even if that fails.
-pub(crate) async fn keep(site: &Site, mut reply: Acceptance) -> Acceptance {
-    if let Err(error) = site.client().inquiry().keep_reply_in_place(&mut reply).await {
+pub(crate) async fn keep(site: &Site, reply: Acceptance) -> Acceptance {
+    if let Err(error) = site.client().inquiry().keep_reply(reply.clone()).await {
         tracing::debug!(%error, "the details of a reply are not kept");
     }
     reply

@@ -371,14 +371,14 @@ fn port(address: &str) -> String {
 type Searched = (SearchReport, BTreeSet<PublicKey>);
 type Done = Result<Option<Searched>, Error>;
 
-fn ask<M: Method + Sync>(
+fn ask<M: Method>(
     doing: &mut JoinSet<Done>,
     node: &Running,
     method: M,
     searched: impl FnOnce(M::Output) -> Option<Searched> + Send + 'static,
 ) {
     let client = Client::connected(None, Connection::Node(node.handle.clone()));
-    doing.spawn(async move { client.call(&method).await.map(searched) });
+    doing.spawn(async move { client.call(method).await.map(searched) });
 }
 
 /// Who matches a query, as only somebody who sees all can know.

@@ -31,7 +31,7 @@ async fn suspend(story: &mut Story, set: bool) -> Result<(), Error> {
     let organisation = story.begin(ORGANISATION).await;
     let id = organisation.issuer().pickup_row(1).await?.credential.expect("collected");
     let order = StatusOrder { id, purpose: Purpose::Suspension, set, reason: None };
-    organisation.call(&SetStatus(order)).await?;
+    organisation.call(SetStatus(order)).await?;
     story.end(ORGANISATION, organisation).await;
     // A list is used for an hour. A running node could fetch the old one again before the hub has the new one.
     for party in &story.parties {
