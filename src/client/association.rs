@@ -515,6 +515,6 @@ impl Associations<'_> {
 
     /// The jobs of an owner that wait for a hub's operator.
     pub(crate) async fn held_at(&self, hub: &HubAddress, key: &SecretKey) -> Vec<PublicKey> {
-        self.decisions_at(hub, key).await.map(|answer| answer.held).unwrap_or_default()
+        self.decisions_at(hub, key).await.or_log("held jobs").map(|answer| answer.held).unwrap_or_default()
     }
 }

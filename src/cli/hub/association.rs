@@ -129,7 +129,8 @@ pub(crate) async fn remind(home: &Home, screen: &Screen) {
             screen.say(&lifetimes::sentence(Language::English, &one));
         }
     }
-    for (_, known) in client(home).associations().list().await.map(|(all, _)| all).unwrap_or_default() {
+    let listed = screen.part("the decisions of hubs", client(home).associations().list().await);
+    for (_, known) in listed.map(|(all, _)| all).unwrap_or_default() {
         if let Some(last) = known.unread().last() {
             screen.say(&format!(
                 "{} See `knack hub directory`.",

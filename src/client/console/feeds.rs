@@ -40,6 +40,7 @@ use crate::{
     jobs::{AdvertAnswer, Input, PostingOptions},
     language::{Language, Translate},
     mail_layout::MailLayout,
+    partial::Partial,
     random,
     readers::advert::Reading,
     taxonomies,
@@ -204,6 +205,7 @@ impl Console<'_> {
         let title = self
             .posting(key)
             .await
+            .or_log("a posting's title")
             .map(|(one, _)| shown(one.listing.row.content.title()))
             .unwrap_or_default();
         self.client.call(RetireSource { id: id.to_string() }).await?;

@@ -391,7 +391,8 @@ impl Console<'_> {
         let is_licence =
             self.case(number).await?.row.kind == CaseKind::Licence && reason.len() <= REASON_BYTES_MAX;
         is_licence.then_some(()).ok_or(Objection::Unknown)?;
-        let label = self.licence(number).await.map(|file| file.label).unwrap_or_default();
+        let label =
+            self.licence(number).await.or_log("a licence check").map(|file| file.label).unwrap_or_default();
         self.decide(Measure::Close(Outcome::LicenceDeclined, None), reason, &label, Some(number)).await
     }
 }

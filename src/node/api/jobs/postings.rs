@@ -259,7 +259,6 @@ methods! {
     /// Asks for the home's open postings.
     ListOwnPostings "list_own_postings" () -> Vec<Listing> => |home, _| home.own_postings();
     /// Asks for a page of all postings.
-    /// Output: `None` stands for a node that lacks the method.
     ListPostings "list_postings" { skip: usize, most: usize } -> Vec<Listing> where WithoutIndex
         => |node, p| node.listings(p.skip, p.most);
     /// Asks for the text of an own posting, or one that was fetched, by its digest.

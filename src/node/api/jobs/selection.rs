@@ -114,7 +114,7 @@ pub(crate) fn text_digest(text: &str) -> u64 {
     u64::from_le_bytes(std::array::from_fn(|at| hash[at]))
 }
 
-// `None` stands for a node that lacks the method, or the client's vocabulary.
+// `None` stands for a node that lacks the client's vocabulary.
 methods! {
     /// Asks for a part of a selection, of at most [`PAGE`] postings.
     SelectPostings "select_postings" { selection: Selection, skip: usize, most: usize } -> Option<Selected>
