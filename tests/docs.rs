@@ -125,7 +125,9 @@ fn printed_commands_exist() {
     let mut broken = Vec::new();
     let mut seen = 0;
     for page in pages() {
-        for (line, command) in page.commands() {
+        // From this heading on, the changelog names commands as they were spelled then.
+        let end = page.prose().find(|(_, line)| *line == "## 0.2.0").map_or(usize::MAX, |(at, _)| at);
+        for (line, command) in page.commands().into_iter().filter(|(at, _)| *at < end) {
             seen += 1;
             if let Err(why) = understand(&command) {
                 broken.push(format!("{}:{line}: {}: {why}", page.file.display(), command.text));
