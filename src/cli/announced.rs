@@ -8,7 +8,7 @@ use knackmesh_protocol::{
 
 use super::{
     Outcome, Screen, client,
-    inquiries::names::Names,
+    inquiry::names::Names,
     screen::{WEAK, counted, instant, table},
 };
 use crate::{

@@ -97,7 +97,7 @@ impl Args {
             Some(running) => (running.url, None),
             None => {
                 let settings = client.issuer().plan_wallet_server(options)?;
-                super::serve::announce(&settings, screen);
+                super::node::serve::announce(&settings, screen);
                 let server = WalletServer::start(home, client.clone(), settings, Scope::Asking).await?;
                 (server.settings.url.clone(), Some(server))
             }

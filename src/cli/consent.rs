@@ -9,7 +9,7 @@ use knackmesh_protocol::limits::DISCLOSED_ROWS_MAX;
 
 use super::{
     Outcome, Screen, client,
-    inquiries::names::Names,
+    inquiry::names::Names,
     screen::{instant, table},
     writing::{Written, write_new},
 };

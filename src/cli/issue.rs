@@ -9,6 +9,7 @@ use std::{
 };
 
 use clap::builder::{PossibleValuesParser, TypedValueParser};
+use knackmesh_node::node::id_of;
 use knackmesh_protocol::{
     credential::{Credential, Format},
     key::{Algorithm, Did},
@@ -18,7 +19,9 @@ use knackmesh_protocol::{
 use serde::Serialize;
 
 use super::{
-    Outcome, Screen, client, level, pickup, sound_did,
+    Outcome, Screen, client,
+    issuer::pickup,
+    level, sound_did,
     writing::{self, Reserved},
 };
 pub(super) use crate::client::issuer::{is_token, printed};
@@ -28,7 +31,6 @@ use crate::{
     client::issuer::{Badge, Certificate, PaperLanguage, Verdict},
     clock::now,
     home::Home,
-    node::id_of,
 };
 
 /// Room that is taken for the file of a credential before it is issued.

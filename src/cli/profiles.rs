@@ -6,7 +6,8 @@ use knackmesh_protocol::text::counted;
 use serde_json::json;
 
 use super::{
-    Outcome, Screen, client, erase,
+    Outcome, Screen, client,
+    node::erase,
     screen::{instant, short, table},
 };
 use crate::{

@@ -158,7 +158,7 @@ impl Args {
             screen.say("--explain shows how the advert was read");
         }
         screen.show(&report, || screen::print_compared(&report, &profiles, screen));
-        advert.iter().for_each(|job| super::hiring::say_uncompared(job, screen));
+        advert.iter().for_each(|job| super::job::hiring::say_uncompared(job, screen));
         let is_connected = !is_reached
             && screen
                 .part("the node's state", client(home).admin().status().await)

@@ -324,7 +324,7 @@ pub fn print_compared(
                     .band
                     .map(|band| band.to_string())
                     .into_iter()
-                    .chain([super::hiring::stated(profile)]);
+                    .chain([super::job::hiring::stated(profile)]);
                 Vec::from_iter(parts.filter(|part| !part.is_empty())).join(", ")
             });
             let is_partly_proven = r.claims.iter().any(|claim| claim.proven);
@@ -349,7 +349,7 @@ pub fn print_compared(
             data!("{rows}");
         }
         if !further.is_empty() {
-            data!("{}\n{further}", super::hiring::FURTHER);
+            data!("{}\n{further}", super::job::hiring::FURTHER);
         }
         let weak: Vec<String> =
             report.results.iter().filter(|r| r.weak_match).map(|r| format!("#{}", r.rank)).collect();

@@ -80,7 +80,7 @@ enum Action {
         job: Option<u64>,
 
         /// The language of the headings [default: en]
-        #[arg(long, value_name = "LANGUAGE", value_parser = super::pickup::languages())]
+        #[arg(long, value_name = "LANGUAGE", value_parser = super::issuer::pickup::languages())]
         language: Option<PaperLanguage>,
     },
     /// List the exported files, and which of them you must delete

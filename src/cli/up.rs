@@ -2,13 +2,14 @@
 
 use std::{net::SocketAddr, process::ExitCode, time::Duration};
 
+use knackmesh_node::node::{Node, Running};
 use knackmesh_node::workspace_settings::WorkspaceSettings;
 use knackmesh_protocol::text::counted;
 use serde::Serialize;
 use tempfile::NamedTempFile;
 use tokio::{sync::watch, time::Instant};
 
-use super::{Outcome, Screen, client, ending::Ending, fitting, profile_nodes::ProfileNodes};
+use super::{Outcome, Screen, client, ending::Ending, job::fitting, profile_nodes::ProfileNodes};
 use crate::{
     api::{Error, Exit},
     client::{Client, PATIENCE},
@@ -22,7 +23,6 @@ use crate::{
     hub_settings::HubSettings,
     metrics,
     network::Network,
-    node::{Node, Running},
     system, webhook,
 };
 

@@ -74,8 +74,8 @@ impl Args {
         }
         if self.all || self.from.is_some() {
             let along = client(home).privacy().affected_by_erasure(self.from.as_deref()).await?;
-            super::erase::warn_of(&along, screen);
-            super::erase::confirm(self.yes || along.is_empty(), "yes")?;
+            super::node::erase::warn_of(&along, screen);
+            super::node::erase::confirm(self.yes || along.is_empty(), "yes")?;
         }
         if self.from.is_some() {
             let recalled = client(home).publication().request_erasure(self.from).await?;

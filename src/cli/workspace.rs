@@ -225,7 +225,7 @@ async fn close(hosting: Hosting<'_>, id: &str, is_confirmed: bool, screen: &Scre
             shown(&hosted.name)
         ));
         screen.say(loss);
-        crate::erase::confirm(is_confirmed, "delete")?;
+        crate::node::erase::confirm(is_confirmed, "delete")?;
     }
     if hosted.is_closing { hosting.delete(&hosted).await.map(|()| true) } else { hosting.close(id).await }
 }

@@ -15,7 +15,7 @@ use serde_json::{Map, Value};
 
 use super::{
     super::{
-        Outcome, Screen, client, columns, pickup,
+        Outcome, Screen, client, columns,
         screen::{counted, short, table},
     },
     advise_publishing, expires,
@@ -29,6 +29,7 @@ use crate::{
     },
     files::encoding,
     home::Home,
+    issuer::pickup,
 };
 
 /// Issue credentials to everybody in a table

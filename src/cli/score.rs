@@ -1,0 +1,4 @@
+//! `knack score`.
+
+pub(super) mod show;
+pub(super) mod verify;
