@@ -1,4 +1,4 @@
-//! The command line: one file a command. Data goes to stdout, diagnostics to stderr.
+//! The command line: a folder for each noun, and a file for each command. Data goes to stdout, diagnostics to stderr.
 //!
 //! This crate is internal and promises nothing. The stable API is what `knackmesh` re-exports.
 
