@@ -220,8 +220,7 @@ impl Minted {
 impl Issuer<'_> {
     /// Signs a credential for each skill of `minting`, whether or not it was signed before.
     pub async fn mint(&self, minting: &Minting) -> Result<Vec<Minted>, Error> {
-        let mut client = self.client;
-        let attestor = attestor(&mut client).await?;
+        let attestor = self.attestor().await?;
         let mut minted = Vec::new();
         for (row, level) in &minting.ticked {
             let (mut names, order) = (minting.names(row, *level), minting.order(&attestor, row, *level)?);
@@ -236,5 +235,9 @@ impl Issuer<'_> {
             minted.push(Minted::new(row, *level, text, &minted)?);
         }
         Ok(minted)
+    }
+
+    async fn attestor(&self) -> Result<Did, Error> {
+        self.client.admin().status().await?.did.parse().map_err(|_| inconsistent())
     }
 }

@@ -8,7 +8,6 @@ use std::{
 
 use knackmesh_protocol::{
     credential::Credential,
-    key::Did,
     skill::{Level, Tier},
 };
 use serde::Serialize;
@@ -19,7 +18,6 @@ use crate::{
         Error,
         issuer::once::{FindSigned, SignOnce},
     },
-    inconsistent,
     issuer::Issuer,
     jobs::inputs,
     node::id_of,
@@ -64,7 +62,7 @@ impl Issuer<'_> {
             let minted = self.mint(minting).await?;
             return minted.into_iter().map(|one| write(&dir.join(&one.file), one, false)).collect();
         }
-        let attestor: Did = self.client.admin().status().await?.did.parse().map_err(|_| inconsistent())?;
+        let attestor = self.attestor().await?;
         let held = held(dir);
         let mut written = Vec::new();
         for (row, level) in &minting.ticked {
