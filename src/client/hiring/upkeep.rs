@@ -129,7 +129,8 @@ impl Hiring<'_> {
         let job = tenancy.in_turn(self.client.call(search)).await?;
         match self.client.call(refresh).await? {
             true => {
-                tenancy.in_turn(self.client.call(SearchJob { is_local: true, hubs: None, ..search })).await
+                let local = SearchJob { number, is_local: true, hubs: None, only_news: None };
+                tenancy.in_turn(self.client.call(local)).await
             }
             false => Ok(job),
         }

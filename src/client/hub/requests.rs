@@ -335,10 +335,9 @@ impl Hubs<'_> {
 
     async fn step_of(&self, one: &Unanswered, step: usize) -> Result<Option<NodeRequest>, Error> {
         let (to, hubs, subject) = (one.to.clone(), one.hubs.clone(), one.subject);
-        let Some(bytes) = self.client.call(GetRequest { to: to.clone(), subject, step }).await? else {
+        let Some(Bytes(bytes)) = self.client.call(GetRequest { to: to.clone(), subject, step }).await? else {
             return Ok(None);
         };
-        let bytes = bytes.to_vec();
         let topic = match subject {
             Subject::Parcel(_) => Id::of(&bytes),
             // The hub sees the topic, and whoever knows a contract's id can read it.

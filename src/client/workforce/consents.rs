@@ -79,7 +79,7 @@ impl Workforce<'_> {
             self.client.call(EndStaffConsent { employer: None }).await?;
             for (one, request) in self.client.call(RefreshStaffConsents {}).await? {
                 if one.receipt != Some(Receipt::Recorded) {
-                    self.tell_employer(&one, request.to_vec()).await?;
+                    self.tell_employer(&one, request.0).await?;
                 }
             }
         }
@@ -106,9 +106,9 @@ impl Workforce<'_> {
             *state = Delivered { period, ..Delivered::default() };
         }
         for (mut one, request) in self.client.call(RefreshStaffConsents {}).await? {
-            let id = Id::of(&request.to_vec());
+            let id = Id::of(&request.0);
             if one.receipt.is_none() || !state.requests.contains(&id) {
-                match self.tell_employer(&one, request.to_vec()).await {
+                match self.tell_employer(&one, request.0).await {
                     Ok(None) => pass.again_in(WAITING),
                     Ok(receipt) => {
                         one.receipt = receipt;
