@@ -4,7 +4,7 @@ pub use crate::{
     commands::{Entry, entries},
     groups::{Invocation, grouped},
     log_filter::translated,
-    serve::of_this_machine,
+    node::serve::of_this_machine,
     sim::fault,
     terminal::Terminal,
     warnings::warning_log,
