@@ -124,7 +124,7 @@ impl Admin<'_> {
     pub(crate) async fn checks(&self, state: &mut Diagnosis) -> Result<Vec<CheckRow>, Error> {
         let mut checks = self.blocking(|home| Ok(diagnosis::of_home(home))).await?;
         if checks[0].state != State::Wrong {
-            checks.extend(diagnosis::of_node(&self.condition().await.map_err(Into::into)));
+            checks.extend(diagnosis::of_node(&self.condition().await));
             checks.extend(diagnosis::of_trust(
                 &self
                     .client

@@ -26,7 +26,7 @@ impl Keeper {
     /// # Errors
     /// What the node refuses, or that it has stopped.
     pub async fn trust(&self) -> Result<TrustList, Error> {
-        Ok(self.client(None).trust().verifier_list().await?)
+        self.client(None).trust().verifier_list().await
     }
 
     pub(crate) fn client(&self, home: Option<&Home>) -> Client {

@@ -65,7 +65,7 @@ impl Minting {
     /// # Errors
     /// Where a repository does not show that its author is `to`, or a skill reaches no level.
     pub fn new(report: EvidenceReport, dir: &Path, to: Did, skills: &[String]) -> Result<Self, Error> {
-        Ok(Self::select(report, dir, to, skills)?)
+        Self::select(report, dir, to, skills)
     }
 
     /// [`Minting::new`], with error codes, and with passes and failures in the credentials.
