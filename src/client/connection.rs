@@ -112,7 +112,9 @@ impl Transport for Direct {
             let end = Instant::now() + PATIENCE;
             loop {
                 if let Some(home) = &mut *self.opened.lock().await {
-                    return home.call(call).await;
+                    let answer = home.call(call).await;
+                    home.notice().into_iter().for_each(self.on_repair);
+                    return answer;
                 }
                 match socket::call(&self.home.socket(), call).await {
                     Ok(answer) => return answer,

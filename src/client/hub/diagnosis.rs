@@ -288,13 +288,13 @@ impl Hubs<'_> {
     async fn allow_https_alone(&self, checks: &mut [CheckRow]) {
         let is_failed = |row: &CheckRow, name: &str| row.check == name && row.state == State::Wrong;
         if !checks.iter().any(|row| is_failed(row, "peers"))
-            || !self
+            || self
                 .client
                 .admin()
                 .status()
                 .await
                 .or_log("the node's state")
-                .is_some_and(|status| status.peers > 0)
+                .is_none_or(|status| status.peers == 0)
         {
             return;
         }
