@@ -100,7 +100,7 @@ fn print_details(WholeReport { report, by_advert, through_hub, .. }: &WholeRepor
     query.withheld.clear();
     let name = |key: &str| report.names.get(key).copied().unwrap_or("?");
     data!("\n{STRONG}search by query{STRONG:#} {}", demo::QUERY);
-    print_query(&query.clone().into(), &Screen::VERBOSE);
+    print_query(&query, &Screen::VERBOSE);
     let cast: Vec<String> =
         query.results.iter().map(|r| format!("{} is {}", short(&r.holder), name(&r.holder))).collect();
     data!("{}", cast.join(", "));
@@ -159,7 +159,7 @@ fn print_team(report: &TeamReport) {
         data!("  {:<10} {who} has no seat: {why}", "");
     }
     data!("");
-    print_query(&report.query.clone().into(), &Screen::VERBOSE);
+    print_query(&report.query, &Screen::VERBOSE);
     let cast =
         report.query.results.iter().map(|row| format!("{} is {}", short(&row.holder), name(&row.holder)));
     data!("{}", cast.collect::<Vec<_>>().join(", "));

@@ -35,7 +35,7 @@ pub(super) fn print_hiring(whole: &WholeReport) {
         .collect();
     people.sort_by_key(|(row, _)| row.map_or(usize::MAX, |row| row.rank));
     let header = ["#", "who", "match", "meets", "licence", "matched on"].map(str::to_owned);
-    let first = search.found.results.first().map(|row| matched_on(row));
+    let first = search.found.results.first().map(matched_on);
     let matched = |row: &Candidate| match matched_on(row) {
         skills if row.rank > 1 && Some(&skills) == first.as_ref() => "the same".to_owned(),
         skills => skills,

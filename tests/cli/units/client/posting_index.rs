@@ -106,8 +106,10 @@ impl Sample {
         }
         must.sort();
         must.dedup();
-        let mut details = Details::default();
-        details.organisation = self.of(&[None, Some("Klinikum Süd".to_owned())]);
+        let mut details = Details {
+            organisation: self.of(&[None, Some("Klinikum Süd".to_owned())]),
+            ..Details::default()
+        };
         (details.town, details.posted) = (self.town(), self.of(&[None, Some(now().minus_ms(100 * HOUR_MS))]));
         let modes = self.of(&[vec![], vec![WorkMode::Onsite], vec![WorkMode::Remote, WorkMode::Hybrid]]);
         let draft = RoleDraft {
