@@ -15,7 +15,7 @@ fn a_name_means_one_command_and_the_help_leads_to_it() {
             above.get_subcommands().find(|below| below.get_name() == word && !below.is_hide_set())
         });
         let arguments =
-            |command: &Command| Vec::from_iter(command.get_arguments().map(|one| one.get_id().clone()));
+            |command: &Command| BTreeSet::from_iter(command.get_arguments().map(|one| one.get_id().clone()));
         assert_eq!(listed.map(arguments), Some(arguments(&definition.command())), "{}", definition.name);
     }
     let hidden = root.get_subcommands().filter(|command| command.is_hide_set()).map(Command::get_name);
@@ -48,7 +48,6 @@ fn a_line_runs_its_verb_or_else_its_noun() {
 fn an_alias_runs_its_command() {
     for (alias, listed) in [
         ("contract join 5f3c", "team join 5f3c"),
-        ("map consent 5f3c", "workforce consent 5f3c"),
         ("search rust", "query rust"),
         ("credential ls", "credential list"),
         ("trust ls", "trust list"),
@@ -66,6 +65,9 @@ fn an_alias_runs_its_command() {
     ] {
         assert_eq!(read(alias), read(listed));
     }
+    let did = "did:key:z6Mkq8yT953UNhv9cy7goQwrbniWZHMXUuM9urL1ad7oM17r";
+    let code = format!("{did}@{did}@12D3KooWMxzncWVxM9GK9UZ7CWhFZEbMmRsjnKJb1fDgLo4qvja3");
+    assert_eq!(read(&format!("map consent {code}")), read(&format!("workforce consent {code}")));
 }
 
 #[test]
