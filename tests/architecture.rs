@@ -290,7 +290,9 @@ fn bypasses(sources: &[Source]) -> Vec<String> {
     let mut broken = Vec::new();
     for source in sources {
         let is_in = |module: &str| source.module.first().is_some_and(|own| own == module);
-        let has = |name: &&str| source.tokens.iter().any(|token| token == name);
+        // A variant of that name is another thing.
+        let is_variant = |path: &[String]| path[1] == "::" && path[0].starts_with(char::is_uppercase);
+        let has = |name: &&str| source.tokens.windows(3).any(|path| path[2] == *name && !is_variant(path));
         let mut named: Vec<&str> = Vec::new();
         for (_, modules, types) in UNNAMED.iter().filter(|(module, ..)| is_in(module)) {
             named.extend(
