@@ -375,11 +375,7 @@ fn an_employers_own_node_and_its_applicant_both_get_e_mails() {
         &["inquiry", "accept", "1", "--contact", "sam@example.org"][..],
         &["inquiry", "message", "1", "Any news?"],
     ] {
-        assert_eq!(
-            guild.mails_after(AGENT, || _ = candidate.json(&[&["inquiry"], reply].concat())),
-            1,
-            "{reply:?}"
-        );
+        assert_eq!(guild.mails_after(AGENT, || _ = candidate.json(reply)), 1, "{reply:?}");
     }
 }
 
