@@ -342,6 +342,7 @@ fn a_school_that_has_lost_its_computer_sends_a_code_and_its_certificates_keep_co
         (order.once, order.status) = (Some("row 1".to_owned()), true);
         let client = Client::open(school.home()).expect("a home");
         let credential = world::block_on(client.call(IssueCredential(order))).expect("issued");
+        drop(client);
         assert!(credential.contains(&school.did()));
         fs::write(school.file("badge.json"), credential).expect("written");
         school.file("badge.json")
