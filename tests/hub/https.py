@@ -5,6 +5,7 @@ Every hub that is started is called `localhost`, so nothing here reaches beyond 
 
 import http.client
 import json
+import re
 import shutil
 import socket
 import ssl
@@ -168,14 +169,19 @@ class Hub(Case):
         self.hub.run(*restore, code=1)
         restored = Home(self, "restored")
         restored.run(*restore)
-        restored.up().wait_for("using the saved certificate")
+        node = restored.up()
+        node.wait_for("using the saved certificate")
         self.assertEqual((site.certificate(), site.description()["peer_id"]), (certificate, report["peer_id"]))
-        account = "acme/account.der"
-        self.assertEqual((restored.path / account).read_bytes(), (self.hub.path / account).read_bytes())
         self.assertEqual(pebble.output().count("Added order"), 1)
         self.assertEqual(restored.json("hub", "status")["mailboxes"], 1)
         restored.run("hub", "remove", found[0]["view"])
         self.assertEqual(restored.json("hub", "status")["mailboxes"], 0)
+
+        # The next order is of the same account.
+        node.stop()
+        (restored.path / "acme/certificate.pem").unlink()
+        restored.up().wait_for("obtained a new certificate")
+        self.assertEqual(re.findall(r"There are now (\d+) accounts", pebble.output()), ["1"])
 
     def test_doctor_says_why_an_order_failed(self) -> None:
         self.set_up("--acme-directory", f"https://localhost:{free_port()}/dir")
