@@ -71,6 +71,7 @@ pub mod vault;
 
 pub mod enrolment;
 pub mod forget;
+pub mod former;
 pub mod recovery;
 
 pub mod copies;

@@ -52,6 +52,11 @@ pub trait Statement: Serialize + DeserializeOwned {
     fn decode_kept(bytes: &[u8]) -> Result<Self, WireError> {
         wire::decode_kept(bytes)
     }
+
+    /// Reads a legal body of format 1, for a kind that has changed since. It is implemented in [`crate::former`].
+    fn lift(_bytes: &[u8]) -> Option<Self> {
+        None
+    }
 }
 
 /// A statement and the signature over its canonical bytes, which was verified when this value was made:
@@ -108,7 +113,8 @@ impl Envelope {
 
     /// Only for an envelope that was verified before.
     fn into_kept<T: Statement>(self) -> Result<Signed<T>, WireError> {
-        Ok(Signed::over(T::decode_kept(&self.body)?, self.body, self.signature, self.restricted))
+        let body = T::decode_kept(&self.body).or_else(|error| T::lift(&self.body).ok_or(error))?;
+        Ok(Signed::over(body, self.body, self.signature, self.restricted))
     }
 }
 
@@ -231,7 +237,7 @@ pub(crate) struct Stated<T> {
 impl<T: Statement> Stated<T> {
     fn read(envelope: Envelope) -> Result<Self, SignedError> {
         let Envelope { body: bytes, signature, restricted } = envelope;
-        let body: T = wire::decode(&bytes, T::BYTES_MAX)?;
+        let body: T = wire::decode(&bytes, T::BYTES_MAX).or_else(|error| T::lift(&bytes).ok_or(error))?;
         let hub = body.audience_hub().filter(|_| restricted);
         if restricted && hub.is_none() {
             let reason = format!("a {} cannot be restricted", T::DOMAIN);
