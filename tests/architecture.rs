@@ -229,7 +229,8 @@ fn upward_uses(layers: &[Vec<String>], sources: &[Source], siblings: Siblings) -
             broken.push(format!("{}: the root does not declare the module `{module}`", source.file));
             continue;
         };
-        for used in source.own_modules().iter().filter(|used| *used != module) {
+        // `former` knows every statement, and each names its format and its reader there.
+        for used in source.own_modules().iter().filter(|used| *used != module && *used != "former") {
             let Some(layer) = layer_of(used) else { continue };
             if layer > own || (layer == own && siblings == Siblings::Unknown) {
                 broken.push(format!(

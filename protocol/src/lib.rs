@@ -71,7 +71,6 @@ pub mod vault;
 
 pub mod enrolment;
 pub mod forget;
-pub mod former;
 pub mod recovery;
 
 pub mod copies;
@@ -80,3 +79,4 @@ pub mod peer;
 pub mod reissue;
 
 pub mod application;
+pub mod former;

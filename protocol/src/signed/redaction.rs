@@ -54,6 +54,7 @@ pub fn serialize<T: Statement, S: Serializer>(signed: &Signed<T>, s: S) -> Resul
 pub fn deserialize<'de, T: Statement, D: Deserializer<'de>>(d: D) -> Result<Signed<T>, D::Error> {
     let Stored { body: bytes, signature, restricted, redacted } = Stored::deserialize(d)?;
     let Some(id) = redacted else { return Envelope { body: bytes, signature, restricted }.into_verified() };
-    let body = T::decode_kept(&bytes).map_err(de::Error::custom)?;
+    let body =
+        T::decode_kept(&bytes).or_else(|error| T::lift(&bytes).ok_or(error)).map_err(de::Error::custom)?;
     Ok(Signed(Arc::new(Inner { body, bytes, id, signature, restricted })))
 }
