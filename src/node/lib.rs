@@ -33,17 +33,37 @@ pub mod wallet_settings;
 #[doc(hidden)]
 pub mod workspace_settings;
 
+// Features and the runtime use each other. In a feature, only `node` may use the network, the index or the `Node`.
+pub mod admin;
 pub mod api;
-
 pub mod batch;
-pub mod openid;
-pub mod socket;
-pub mod verify;
-
 pub mod compat;
-
+pub mod events;
+pub mod hiring;
+pub mod hub;
+pub mod inquiry;
+pub mod issuer;
+pub mod jobs;
+pub mod key_replacement;
+pub mod lifetimes;
+pub mod names;
+pub mod openid;
+pub mod openid4vp;
+pub mod place;
+pub mod privacy;
+pub mod profiles;
+pub mod publication;
+pub mod runtime;
+pub mod search;
 pub mod service;
+pub mod share;
+pub mod table;
+pub mod team;
+pub mod tlog;
+pub mod trust;
+pub mod verify;
+pub mod wallet;
+pub mod workforce;
+pub mod workspace;
 
-pub mod node;
-
-pub use self::api::Error;
+pub use self::{api::Error, runtime as node, runtime::socket};

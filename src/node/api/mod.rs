@@ -1,45 +1,16 @@
 //! Requests, reports and errors: plain data with stable names, shared by the client, the node and every front end.
 //!
-//! `--json` and the HTTP API print these types as they are. Each feature has a module of its noun.
+//! `--json` and the HTTP API print these types as they are. A feature declares its own in `NOUN/api`.
 
-pub mod admin;
 pub mod carried;
 pub mod error;
-#[doc(hidden)]
-pub mod events;
 pub mod exports;
-pub mod hiring;
-pub mod hub;
-pub mod inquiry;
-pub mod issuer;
-pub mod jobs;
-pub mod key_replacement;
-pub mod lifetimes;
 pub mod method;
-pub mod openid4vci;
-pub mod openid4vp;
 pub mod party;
-pub mod place;
-pub mod privacy;
-pub mod profiles;
-pub mod publication;
-
 pub mod rfc3339;
 pub mod schemas;
-pub mod search;
-pub mod share;
 pub mod skills;
-#[doc(hidden)]
-pub mod staff_map;
-pub mod table;
-pub mod team;
-pub mod tlog;
-pub mod trust;
 pub mod verification;
-pub mod wallet;
-pub mod workforce;
-#[doc(hidden)]
-pub mod workspace;
 
 pub use self::{
     admin::{
@@ -97,4 +68,13 @@ pub use self::{
         report::{CredentialRow, SkillRow},
     },
     workforce::{JoinedReport, NotASurveyCode, SurveyCode, SurveyReport},
+};
+pub use crate::{
+    admin::api as admin, events::api as events, hiring::api as hiring, hub::api as hub,
+    inquiry::api as inquiry, issuer::api as issuer, issuer::api::openid4vci, jobs::api as jobs,
+    key_replacement::api as key_replacement, lifetimes::api as lifetimes, openid4vp::api as openid4vp,
+    place::api as place, privacy::api as privacy, profiles::api as profiles, publication::api as publication,
+    search::api as search, share::api as share, table::api as table, team::api as team, tlog::api as tlog,
+    trust::api as trust, wallet::api as wallet, workforce::api as workforce, workforce::api::staff_map,
+    workspace::api as workspace,
 };

@@ -10,10 +10,8 @@ use std::borrow::Cow;
 use knackmesh_protocol::{consent, credential, growth, message, ranking, role, skill, team, terms};
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 
-use super::{
-    DocumentReport, Error, LetterRow, PresentationReport,
-    inquiry::delivery::{Delivery, TrackedInquiry},
-};
+use super::{DocumentReport, Error, LetterRow, PresentationReport};
+use crate::api::inquiry::delivery::{Delivery, TrackedInquiry};
 use crate::store;
 
 /// Mirrors enums of unit variants. The names come from the source's `Serialize`, and a missing variant does not compile.
@@ -397,7 +395,7 @@ struct Annotated<T> {
     #[serde(skip_serializing_if = "Option::is_none")]
     erased: Option<DateTime>,
     #[serde(flatten)]
-    details: super::inquiry::delivery::Details,
+    details: crate::api::inquiry::delivery::Details,
 }
 
 impl<T: JsonSchema> JsonSchema for TrackedInquiry<T> {

@@ -2,39 +2,15 @@
 //!
 //! Each feature has a module of its noun, with methods on `OpenHome`.
 
-pub(crate) mod admin;
-mod clock;
-mod events;
-pub mod hiring;
-pub mod hub;
-pub mod inquiry;
-pub mod issuer;
-pub mod jobs;
-mod key_replacement;
-pub(crate) mod knowledge;
-mod lifetimes;
-pub mod methods;
-pub mod names;
-pub(crate) mod open_home;
-mod openid4vp;
-pub(crate) mod place;
-mod privacy;
-pub mod profiles;
-pub mod publication;
-pub(crate) mod search;
-mod share;
-mod table;
-pub(crate) mod team;
-pub(crate) mod tlog;
-pub(crate) mod trust;
-pub(crate) mod wallet;
-pub mod workforce;
-pub(crate) mod workspace;
-
 use knackmesh_protocol::id::Id;
 
-pub(crate) use self::open_home::OpenHome;
 use crate::home::HomeError;
+#[allow(unused_imports)]
+pub(crate) use crate::runtime::open_home::{self, OpenHome, knowledge};
+pub use crate::{
+    admin, events, hiring, hub, inquiry, issuer, jobs, key_replacement, lifetimes, names, openid4vp, place,
+    privacy, profiles, publication, search, share, table, team, tlog, trust, wallet, workforce, workspace,
+};
 
 /// Sixteen random bytes, for the id of a credential.
 ///

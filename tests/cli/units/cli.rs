@@ -130,8 +130,8 @@ fn a_usage_error_keeps_what_it_names_and_its_tips() {
 #[test]
 fn a_module_is_found_in_its_crate() {
     assert_eq!(
-        translated("warn,knackmesh=info,knackmesh::node::hub=debug,knackmesh::network=trace,knackmesh::sim"),
-        "warn,knackmesh=info,knackmesh_node::node::hub=debug,knackmesh_network=trace,knackmesh_lab::sim"
+        translated("warn,knackmesh=info,knackmesh::hub::node=debug,knackmesh::network=trace,knackmesh::sim"),
+        "warn,knackmesh=info,knackmesh_node::hub::node=debug,knackmesh_network=trace,knackmesh_lab::sim"
     );
 }
 

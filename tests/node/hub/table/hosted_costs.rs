@@ -40,7 +40,7 @@ impl Work {
 fn counting(test: impl AsyncFnOnce(Hosted, Work) -> Result<(), Error>) {
     let file = tempfile::NamedTempFile::new().expect("a file");
     let subscribe = || {
-        let filter = "knackmesh_node::service::hiring=debug,knackmesh_node::node::hub::exchange=trace";
+        let filter = "knackmesh_node::hiring=debug,knackmesh_node::hub::node::exchange=trace";
         let writer = Arc::new(file.reopen().expect("opened"));
         tracing_subscriber::fmt().with_env_filter(filter).with_ansi(false).with_writer(writer).set_default()
     };

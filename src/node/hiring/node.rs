@@ -1,0 +1,248 @@
+//! The searches of saved jobs. They ask no holder for anything, and leave the last query alone.
+
+pub(crate) mod job_news;
+
+use knackmesh_protocol::{
+    id::Id,
+    message::Item,
+    peer::{Change, Index, KnownLeads, Outcome, ReplicaOutcome, Reply, SearchTrace, Specification},
+    ranking,
+    retrieval::Tag,
+    signed::Signed,
+    summary::Summary,
+};
+use tracing::{debug, warn};
+
+use crate::node::{Node, NodeError, methods::Sender, read_query, requests::Wait};
+use crate::{
+    api::{
+        Error, Exit,
+        hiring::{
+            SavedJob,
+            methods::{Activity, CountLeads, SearchJob, TendJobs},
+        },
+        hub::search::HubSearch,
+        method::encode,
+    },
+    clock::now,
+    service::hiring::{
+        fit::{Criteria, holdings},
+        matching::{JobQueries, LEADS, Recorded},
+    },
+    shared_index::SharedIndex,
+};
+
+const DEADLINE_MS: u64 = 6_000;
+
+impl Node {
+    pub(crate) async fn search_job(
+        &mut self,
+        order: SearchJob,
+        sender: Sender<SavedJob>,
+    ) -> Result<(), NodeError> {
+        let SearchJob { number, is_local, hubs, only_news } = order;
+        if only_news == Some(true) && self.host.is_none() && matches!(self.has_news(number), Ok(false)) {
+            self.job_news.note_no_news(number);
+            respond(sender, self.own.saved_job(number).map(|(job, _)| job));
+            return Ok(());
+        }
+        let index = self.index_of_host().await;
+        if is_local || ((self.network.is_none() || self.host.is_some()) && hubs.is_none()) {
+            respond(sender, self.update_matches(number, None, &[], index));
+            return Ok(());
+        }
+        match self.job_specification(number) {
+            Ok(specification) => {
+                let answers = hubs.unwrap_or_default();
+                let wait = Wait::Matches { number, hubs: answers.hubs.clone(), index, sender };
+                self.search_after_hubs(specification, &answers, wait);
+            }
+            Err(error) => respond(sender, Err(error)),
+        }
+        Ok(())
+    }
+
+    async fn index_of_host(&mut self) -> Option<SharedIndex> {
+        let index = self.host.as_ref()?.handle.index_for(self.own.identity.node_id.clone()).await;
+        index.inspect_err(|error| debug!(%error, "the hub did not admit a search")).ok()
+    }
+
+    /// Matches a job from scratch, without the network.
+    pub(crate) async fn match_again(&mut self, number: u64) -> Result<(), Error> {
+        let index = self.index_of_host().await;
+        self.own.store.saved_jobs().clear_scores(Some(number))?;
+        self.update_matches(number, None, &[], index).map(drop)
+    }
+
+    pub(crate) fn job_specification(&self, number: u64) -> Result<Specification, Error> {
+        let JobQueries { anywhere, nearby, .. } = self.job_queries(number)?;
+        Ok(Specification::leads_only(nearby.unwrap_or(anywhere), LEADS, DEADLINE_MS))
+    }
+
+    pub(crate) fn finish_job_search(
+        &mut self,
+        number: u64,
+        hubs: &[HubSearch],
+        index: Option<SharedIndex>,
+        sender: Sender<SavedJob>,
+        reply: Reply,
+        trace: SearchTrace,
+    ) {
+        let result = match reply {
+            Reply::Found(Ok(outcome)) => self.update_matches(number, Some((*outcome, trace)), hubs, index),
+            Reply::Found(Err(error)) => {
+                Err(Error::new(Exit::Refused, error.to_string(), "try again in a moment"))
+            }
+            _ => Err(Error::new(Exit::Failed, "unexpected response from the peer", "report this")),
+        };
+        respond(sender, result);
+    }
+
+    fn draft_digest(&self, number: u64) -> Result<Id, Error> {
+        Ok(Id::of(encode(&self.own.open_job(number)?)?.to_string().as_bytes()))
+    }
+
+    pub(crate) fn known_leads(&self, number: u64) -> Result<KnownLeads, Error> {
+        Ok(self.job_news.known(number, self.draft_digest(number)?))
+    }
+
+    /// Whether a summary that has arrived since the job's last search could change its matches.
+    fn has_news(&self, number: u64) -> Result<bool, Error> {
+        let Some(arrivals) = self.job_news.arrivals(number, self.draft_digest(number)?) else {
+            return Ok(true);
+        };
+        let (vocabulary, queries) = (&self.own.vocabulary, self.job_queries(number)?);
+        let fits = |summary: Signed<Summary>| {
+            let stated = ranking::stated_for_anyone(summary.body());
+            queries.all().any(|query| ranking::matches(query, summary.body(), &stated, vocabulary))
+        };
+        for view in arrivals {
+            let was_match = self.own.store.saved_jobs().matched(number, &view.to_string())?.is_some();
+            if was_match || self.shelf.summary(&view).is_some_and(fits) {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+
+    fn job_queries(&self, number: u64) -> Result<JobQueries, Error> {
+        let draft = self.own.open_job(number)?;
+        let text = draft.advert.query(&self.own.vocabulary).map(|job| job.to_string()).unwrap_or_default();
+        let read = |text: &str| read_query(text, &self.own.vocabulary).map(|parsed| parsed.query);
+        let near = |text: &str| draft.within().map(|within| read(&format!("{text} {}", within.term())));
+        let holders = Criteria::new(&draft.advert, &self.own.vocabulary).holders_query();
+        Ok(JobQueries {
+            anywhere: read(&text)?,
+            nearby: near(&text).transpose()?,
+            holders: holders.map(|text| near(&text).unwrap_or_else(|| read(&text))).transpose()?,
+        })
+    }
+
+    fn update_matches(
+        &mut self,
+        number: u64,
+        searched: Option<(Outcome, SearchTrace)>,
+        hubs: &[HubSearch],
+        index: Option<SharedIndex>,
+    ) -> Result<SavedJob, Error> {
+        let revision = self.own.store.revision();
+        let recorded = self.record_search(number, searched, hubs, index.as_ref());
+        self.own.store.mute_since(revision);
+        if let Some((named, Recorded { has_new, matches, .. })) = self.own.commit(recorded)? {
+            self.job_news.note_search(number, self.draft_digest(number)?, named, matches);
+            if has_new {
+                self.tell_change();
+            }
+        }
+        Ok(self.own.saved_job(number)?.0)
+    }
+
+    /// Also returns what other nodes named. `None` for a workspace's job without news.
+    fn record_search(
+        &self,
+        number: u64,
+        searched: Option<(Outcome, SearchTrace)>,
+        hubs: &[HubSearch],
+        index: Option<&SharedIndex>,
+    ) -> Result<Option<(KnownLeads, Recorded)>, Error> {
+        if let Some(index) = index
+            && self.own.confirm_matches(number, index)?
+        {
+            return Ok(None);
+        }
+        let (outcome, trace) = searched.unzip();
+        let SearchTrace { replicas, named, ranked, .. } = trace.unwrap_or_default();
+        let queries @ JobQueries { anywhere, .. } = &self.job_queries(number)?;
+        let mut leads = Vec::new();
+        for query in queries.all() {
+            leads.extend(self.shelf.nominate(query, LEADS, now()).summaries);
+        }
+        // A node that indexes only a part of the network keeps the other matches until the network stops naming them.
+        let was_answered = outcome.as_ref().is_some_and(|outcome| outcome.coverage.answered > 0);
+        let has_everybody = index.is_some_and(|index| index.version.is_some());
+        let earlier = if has_everybody { Vec::new() } else { self.own.matched_summaries(number)? };
+        for former in earlier {
+            let is_named = named.values().any(|tags| tags.contains(&Tag::of(&former.id())));
+            let is_kept = is_named || !was_answered || self.peer.awaits_hub_of(&former);
+            leads.extend(self.shelf.summary(&former.body().view()).or(is_kept.then_some(former)));
+        }
+        // Like a hub, a complete replica names only its best.
+        let mut complete = replicas.iter().filter(|replica| replica.outcome == ReplicaOutcome::Complete);
+        let is_cut = complete.any(|replica| replica.named < replica.matched);
+        let is_partial = outcome.as_ref().map(|outcome| is_cut || self.is_partial(hubs, &outcome.coverage));
+        leads.extend(ranked.into_iter().flat_map(|(_, results)| results).map(|result| result.summary));
+        leads.retain(|lead| !self.peer.has_withdrawn(&lead.body().view()));
+        let recorded = match index {
+            Some(index) => self.own.match_at_hub(number, queries, index, leads, is_partial)?,
+            None if self.host.is_some() => self.own.record_matches(number, anywhere, leads, Some(true))?,
+            None => self.own.record_matches(number, anywhere, leads, is_partial)?,
+        };
+        Ok(Some((named, recorded)))
+    }
+
+    pub(crate) fn count_leads(&self, CountLeads { query, advert }: CountLeads) -> Result<usize, Error> {
+        let query = read_query(&query, &self.own.vocabulary)?.query;
+        let criteria = advert.as_ref().map(|advert| Criteria::new(advert, &self.own.vocabulary));
+        let mut leads = self.shelf.nominate(&query, LEADS, now()).summaries;
+        leads.retain(|lead| {
+            criteria.as_ref().is_none_or(|criteria| criteria.place(&holdings(lead.body()), None).is_match)
+        });
+        Ok(leads.len())
+    }
+
+    pub(crate) fn tend_jobs(&mut self, _: TendJobs) -> Result<Activity, Error> {
+        let (store, time) = (&self.own.store, self.own.trusted_time()?);
+        if !store.is_read_only() && store.saved_jobs().forget_expired(time)? {
+            store.flush_erased()?;
+        }
+        let (admitted, is_connected) = (self.job_news.admitted, self.nodes_reached() > 0);
+        let open_jobs = store.saved_jobs().numbers(true)?;
+        self.job_news.keep_only(&open_jobs);
+        let next_expiry =
+            store.saved_jobs().next_expiry()?.filter(|_| !store.is_read_only()).map(|at| time.on_clock(at));
+        Ok(Activity { open_jobs, admitted, is_connected, next_expiry })
+    }
+
+    /// Counts an arriving summary, and deletes a withdrawn one from all jobs and the last query. If the disk refuses, the next search does.
+    pub(crate) fn note_for_jobs(&mut self, change: &Change) {
+        if matches!(change, Change::Keep(_) | Change::Forget(_)) {
+            self.post.exchange.note_summary();
+        }
+        match change {
+            Change::Keep(Item::Summary(summary)) => self.job_news.note_arrival(summary.body().view()),
+            Change::Keep(Item::Tombstone(tombstone)) => {
+                self.doorbell.note_erasure();
+                let withdrawn = (tombstone.body().view(), tombstone.body().ceiling());
+                if let Err(error) = self.own.forget_withdrawn(&[withdrawn]) {
+                    warn!(%error, "a withdrawn summary is not deleted from saved jobs yet");
+                }
+            }
+            _ => {}
+        }
+    }
+}
+
+pub(crate) fn respond(sender: Sender<SavedJob>, result: Result<SavedJob, Error>) {
+    // A client that hung up does not want the answer.
+    let _ = sender.send(result);
+}

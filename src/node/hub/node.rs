@@ -1,0 +1,36 @@
+//! What a running node does about hubs.
+
+mod alerts;
+pub(crate) mod audience;
+mod bars;
+pub(crate) mod client_mode;
+mod console;
+mod directory;
+mod erasure;
+mod errands;
+pub(crate) mod exchange;
+mod feeds;
+pub(crate) mod forwarding;
+mod hidden;
+mod inbox;
+pub(crate) mod indexing;
+mod mails;
+mod maintenance;
+mod mirror;
+mod moves;
+mod operation;
+mod partners;
+mod passes;
+mod postings;
+mod reports;
+mod requests;
+mod searching;
+mod series;
+pub(crate) mod server;
+mod statistics;
+mod syndication;
+mod trends;
+mod trial;
+mod validity;
+pub(crate) mod withdrawals;
+pub(crate) mod workspaces;

@@ -1,0 +1,188 @@
+//! The jobs that a hub picks for a member: for her weekly e-mail, and for Home on her phone.
+//!
+//! It reads only her published profile and her alert, and selects as her own device does.
+
+use std::collections::BTreeSet;
+
+use knackmesh_protocol::{
+    hub::{
+        alerts::{Alert, Digest, DigestJob},
+        moderation::Approval,
+        request::Response,
+        rules::Work,
+    },
+    key::PublicKey,
+    limits::{ALERT_JOBS_MAX, ALERT_MATCHES_MAX, SUGGESTED_JOBS_MAX},
+    notice::NoticeItem,
+    place::{Town, Within},
+    summary::Summary,
+    text::shown,
+};
+
+use crate::{
+    api::{
+        Error,
+        jobs::{
+            alerts::{DueAlerts, SettleAlert, StopAlert, radius},
+            postings::Listing,
+            selection::{Seeker, Selection, text_digest},
+        },
+        party::{Party, PartyStanding},
+    },
+    clock::now,
+    node::Node,
+    service::{hiring::fit::holdings, jobs::index::Hit},
+};
+
+/// Alerts in one list.
+const STEP: usize = 50;
+/// How far a member travels is not published, so she gets some jobs for each of these distances.
+const SUGGESTION_KM: [Option<u32>; 3] = [Some(20), Some(60), None];
+
+/// A posted job, and how the hub stands to it.
+struct Offer {
+    listing: Listing,
+    party: Party,
+    is_on_board: bool,
+    /// Whether the hub names it in its own e-mails. Anybody in the network can post a job.
+    is_endorsed: bool,
+}
+
+impl Node {
+    pub(crate) fn list_due_alerts(&self) -> Result<DueAlerts, Error> {
+        let Some(server) = &self.hub_server else { return Ok(DueAlerts::default()) };
+        let table = self.own.store.mailboxes();
+        Ok(DueAlerts {
+            members: server.hub.due_alerts(&table, now(), STEP)?,
+            next: server.hub.next_at(&table, Work::Alerts)?,
+        })
+    }
+
+    pub(crate) fn settle_alert(&mut self, params: SettleAlert) -> Result<(), Error> {
+        let SettleAlert { member, endings } = params;
+        let (server, store) = self.operated_hub()?;
+        let Some(subscription) = server.hub.job_alert(&store.mailboxes(), &member)? else { return Ok(()) };
+        let profile = server.hub.lease(&store.mailboxes(), now(), &member)?;
+        let selection = self.alert_selection(&subscription.alert, profile.as_ref().map(|lease| lease.body()));
+        let hits = selection.map(|selection| self.job_hits(&selection)).unwrap_or_default();
+
+        let mut current = Vec::from_iter(endings.iter().map(|line| text_digest(line)));
+        let mut digest = Digest { endings, ..Digest::default() };
+        for hit in hits {
+            if current.contains(&hit.digest) {
+                continue;
+            }
+            if !subscription.reported.contains(&hit.digest) {
+                let Some(offer) = self.job_offer(&hit.key)?.filter(|offer| offer.is_endorsed) else {
+                    continue;
+                };
+                if digest.jobs.len() < ALERT_JOBS_MAX {
+                    digest.jobs.push(offer.into());
+                } else {
+                    digest.more += 1;
+                }
+            }
+            current.push(hit.digest);
+        }
+        let (server, store) = self.operated_hub()?;
+        Ok(server.transact(store, |hub, table| hub.settle_alert(table, now(), &member, current, digest))?)
+    }
+
+    pub(crate) fn stop_alert(&mut self, params: &StopAlert) -> Result<bool, Error> {
+        let (server, store) = self.operated_hub()?;
+        let member = server.hub.alert_of_token(&store.mailboxes(), &params.token)?;
+        if let Some(member) = member.filter(|_| params.acts) {
+            server.transact(store, |hub, table| hub.end_alert(table, &member))?;
+        }
+        Ok(member.is_some())
+    }
+
+    /// Without a published profile these are the newest jobs, which her device then compares.
+    pub(super) fn suggest_jobs(&mut self, member: &PublicKey) -> Result<Response, Error> {
+        let (server, store) = self.operated_hub()?;
+        let alert = server.hub.job_alert(&store.mailboxes(), member)?;
+        let lease = server.hub.lease(&store.mailboxes(), now(), member)?;
+        let profile = lease.as_ref().map(|lease| lease.body());
+        let alerts =
+            alert.map(|one| one.alert).into_iter().chain(SUGGESTION_KM.map(|km| Alert::new("", None, km)));
+        let mut selections = Vec::from_iter(alerts.filter_map(|alert| self.alert_selection(&alert, profile)));
+        if profile.is_none() {
+            selections.push(Selection::Searched { words: String::new(), within: None });
+        }
+        self.first_jobs(&selections)
+    }
+
+    /// The first jobs of each selection, in equal shares.
+    pub(super) fn first_jobs(&mut self, selections: &[Selection]) -> Result<Response, Error> {
+        let mut keys = BTreeSet::new();
+        for selection in selections {
+            let enough = keys.len() + SUGGESTED_JOBS_MAX / selections.len();
+            for hit in self.job_hits(selection) {
+                if keys.len() == enough {
+                    break;
+                }
+                if !keys.contains(&hit.key)
+                    && self
+                        .job_offer(&hit.key)?
+                        .is_some_and(|offer| offer.is_endorsed || !offer.party.is_apart)
+                {
+                    keys.insert(hit.key);
+                }
+            }
+        }
+        let (server, store) = self.operated_hub()?;
+        Ok(server.hub.page_of_postings(&store.mailboxes(), &Vec::from_iter(keys))?)
+    }
+
+    /// `None` for an alert without words while no profile is published.
+    fn alert_selection(&self, alert: &Alert, profile: Option<&Summary>) -> Option<Selection> {
+        if !alert.words.is_empty() {
+            return Some(Selection::Searched { words: alert.words.clone(), within: radius(alert) });
+        }
+        let content = profile?.content();
+        let seeker = Seeker {
+            holdings: holdings(profile?),
+            listed: Vec::new(),
+            region: content.terms().region.clone().filter(|_| alert.town.is_none()),
+            vocabulary: self.own.vocabulary.digest(),
+        };
+        let within = radius(alert).or_else(|| Some(Within::new(content.area()?.town()?, alert.km?)));
+        Some(Selection::Newest { seeker, within })
+    }
+
+    fn job_hits(&mut self, selection: &Selection) -> Vec<Hit> {
+        self.posting_index.of(&self.notices).hits(selection, ALERT_MATCHES_MAX, &self.own.vocabulary)
+    }
+
+    /// `None` for a job that is withdrawn or taken down.
+    fn job_offer(&self, key: &PublicKey) -> Result<Option<Offer>, Error> {
+        let Some(server) = &self.hub_server else { return Ok(None) };
+        let (table, settings) = (self.own.store.mailboxes(), server.hub.settings());
+        let Response::Postings(page) = server.hub.page_of_postings(&table, &[*key])? else { return Ok(None) };
+        let Some(NoticeItem::Notice(lease)) = page.items.first() else { return Ok(None) };
+        let (listing, hosted) = (Listing::new(lease, false), server.hub.hosted_posting(&table, now(), key)?);
+        let is_on_board = match &hosted {
+            Some(hosted) => hosted.is_on_board,
+            None => server.hub.partner_job(&table, now(), key)?.is_some(),
+        };
+        let party = self.own.poster(&listing);
+        let is_known =
+            party.standing == PartyStanding::Confirmed || (settings.members_only && hosted.is_some());
+        let is_endorsed = is_on_board || (is_known && settings.approval != Approval::All);
+        Ok(Some(Offer { listing, party, is_on_board, is_endorsed }))
+    }
+}
+
+impl From<Offer> for DigestJob {
+    fn from(Offer { listing, party, is_on_board, .. }: Offer) -> Self {
+        let details = listing.details();
+        DigestJob {
+            key: listing.key,
+            title: shown(listing.row.content.title()),
+            employer: party.name,
+            town: details.town.map(Town::id),
+            closes: details.closes,
+            is_on_board,
+        }
+    }
+}

@@ -1,0 +1,70 @@
+//! Members-only hubs: the gate before a hub's peer, and an employer's connections to the hubs that it has joined.
+
+use knackmesh_protocol::{
+    id::NodeId,
+    peer::{Input, Peer},
+};
+use tracing::warn;
+
+use crate::{
+    api::{
+        Error,
+        hub::employer::{AddJoinedHub, RemoveJoinedHub},
+    },
+    network,
+    node::Node,
+};
+
+/// Lets a members-only peer answer the search in `input`, if `take_find` finds its sender admitted and within the daily budget.
+pub(crate) fn gate(peer: &mut Peer, input: &Input, take_find: impl FnOnce(&NodeId) -> bool) {
+    if let Input::Request { from, channel, bytes } = input
+        && peer.needs_admission(bytes)
+        && take_find(&from.node)
+    {
+        peer.allow_find(*channel);
+    }
+}
+
+impl Node {
+    pub(crate) async fn add_joined_hub(&mut self, params: AddJoinedHub) -> Result<(), Error> {
+        let added = self.own.add_joined_hub(params.admission);
+        self.own.commit(added)?;
+        self.connect_joined_hubs().await;
+        Ok(())
+    }
+
+    pub(crate) async fn remove_joined_hub(&mut self, params: RemoveJoinedHub) -> Result<(), Error> {
+        let removed = self.own.remove_joined_hub(&params.node);
+        self.own.commit(removed)?;
+        self.connect_joined_hubs().await;
+        Ok(())
+    }
+
+    /// Has every search ask the joined hubs, and the network dial them as it dials bootstrap nodes.
+    pub(crate) async fn connect_joined_hubs(&mut self) {
+        let hubs = match self.own.joined_hubs() {
+            Ok(hubs) => hubs,
+            Err(error) => return warn!(%error, "the joined hubs cannot be read, so searches do not ask them"),
+        };
+        self.peer.set_joined_hubs(hubs.iter().map(|joined| joined.hub.node.clone()));
+        let addresses: Vec<String> = hubs.into_iter().flat_map(|joined| joined.hub.addresses).collect();
+        if !addresses.is_empty()
+            && let Err(error) = self.send(network::Command::Join { addresses }).await
+        {
+            warn!(%error, "the joined hubs are not dialled");
+        }
+    }
+
+    /// Where to dial a node if it is a joined hub, which a search asks also while it is not connected.
+    pub(crate) fn joined_hub_addresses(&self, node: &NodeId) -> Vec<String> {
+        if !self.peer.has_joined(node) {
+            return Vec::new();
+        }
+        // Without them the network looks the hub up.
+        let hubs = self.own.joined_hubs().unwrap_or_default();
+        hubs.into_iter()
+            .filter(|joined| joined.hub.node == *node)
+            .flat_map(|joined| joined.hub.addresses)
+            .collect()
+    }
+}

@@ -1,0 +1,282 @@
+//! A hub's node for its operator: the lists, and what follows from a ruling.
+
+use knackmesh_protocol::{
+    advert,
+    hub::{
+        cases::{Report, Reported},
+        moderation::{
+            Matter, MemberRecord, Objection, OrganisationRecord, Partner, PostingRecord, Ruled, Ruling,
+            Status, Target,
+        },
+        rules::Hub,
+        storage::StorageError,
+    },
+    id::NodeId,
+    key::{Did, PublicKey},
+    limits::DIRECTORY_RENEWAL_MS,
+    notice::NoticeItem,
+    share::ShareKey,
+    time::Timestamp,
+};
+use tracing::warn;
+
+use super::server::contact_at;
+use crate::{
+    api::{
+        Error,
+        carried::Cbor,
+        hub::{
+            confirmations::Requester,
+            console::{CaseFile, CaseRow, Desk, OpenVisitorCase, PassedPosting, RuledReport, Visit},
+        },
+        jobs::postings::Listing,
+        search::number::person,
+    },
+    clock::now,
+    node::Node,
+    store::Mailboxes,
+};
+
+/// Postings in one answer.
+const PAGE: usize = 200;
+/// How often an organisation's website is checked.
+const CHECK_EVERY_MS: u64 = 86_400_000;
+
+impl Node {
+    /// One call of the hub's rules, in one transaction.
+    pub(crate) fn moderate<T>(
+        &mut self,
+        call: impl FnOnce(&Hub, &mut Mailboxes) -> Result<T, StorageError>,
+    ) -> Result<T, Error> {
+        let (server, store) = self.operated_hub()?;
+        let tended = server.transact(store, |hub, table| {
+            table.draw_on_reserve();
+            hub.tend_directory(table, now())
+        });
+        // The console must open on a disk that takes nothing.
+        if let Err(error) = tended {
+            tracing::debug!(%error, "the directory is signed later");
+        }
+        Ok(server.transact(store, |hub, table| call(hub, table))?)
+    }
+
+    pub(crate) async fn rule(&mut self, ruling: &Ruling) -> Result<RuledReport, Error> {
+        let Ruled { entry, letters, effects, restored } = self.record_ruling(ruling)?;
+        self.carry_out_effects(effects);
+        self.change_directories(|_| Ok(true)).await?;
+        if let Some(lease) = restored {
+            self.notices.announce_for(now(), &NoticeItem::Notice(lease.clone()), &lease.body().view());
+            self.settle_notices().await?;
+        }
+        // The listing of a hub that does not run has to follow at once too.
+        while self.has_unlisted_postings() {
+            self.tend_hub_postings()?;
+        }
+        self.ring_workspaces()?;
+        if matches!(ruling.measure, knackmesh_protocol::hub::moderation::Measure::ReplaceKey(_)) {
+            // The supervisor restarts the workspace.
+            self.change_register(|_| Ok(()))?;
+        }
+        Ok(RuledReport { entry, letters })
+    }
+
+    pub(super) fn ring_workspaces(&mut self) -> Result<(), Error> {
+        let nodes: Vec<NodeId> =
+            self.own.hosted_workspaces()?.into_values().map(|hosted| hosted.node).collect();
+        self.doorbell.note(nodes);
+        Ok(())
+    }
+
+    pub(crate) fn desk(&mut self) -> Result<Desk, Error> {
+        let mut desk = self.moderate(|hub, table| {
+            Ok(Desk {
+                organisations: hub.organisations(table)?,
+                cases: hub.open_cases(table)?.iter().map(CaseRow::from).collect(),
+                invitations: hub.invitations(table, now())?,
+                partners: hub.partners(table)?,
+                members: hub.statistics(table)?.mailboxes,
+            })
+        })?;
+        desk.cases.iter_mut().for_each(|case| self.name_signer(case));
+        Ok(desk)
+    }
+
+    fn name_signer(&self, case: &mut CaseRow) {
+        if let Some(Target::Organisation(did)) = &case.target {
+            case.confirmed = Some(self.own.party(did, None)).filter(|party| party.is_backed());
+            if case.kind == crate::api::hub::console::CaseKind::General {
+                case.title = self.own.party(did, None).name.unwrap_or_default();
+            }
+        }
+    }
+
+    pub(crate) fn case_file(&mut self, number: u64) -> Result<Option<CaseFile>, Error> {
+        let mut file = self.moderate(|hub, table| {
+            let Some(case) = hub.case(table, number)? else { return Ok(None) };
+            let mut row = CaseRow::from(&case);
+            if let Some(digest) = case.posting().and_then(|lease| Listing::new(lease, false).details().text) {
+                row.text = hub.advert(table, digest)?.map(|text| advert::plain(&text)).unwrap_or_default();
+            }
+            let summary = if let Some(Reported::Profile(summary)) = case.item() {
+                Some((**summary).clone())
+            } else {
+                None
+            };
+            let sealed = hub.licence_check(table, &case)?.map(Cbor);
+            let requester = requester(hub, table, case.sender.filter(|_| case.matter == Matter::Licence))?;
+            let behind = case.item().map_or(Ok(Vec::new()), |item| hub.hubs_behind(table, item))?;
+            let other_hubs = behind.into_iter().map(|(_, name)| name).collect();
+            Ok(Some(CaseFile {
+                row,
+                summary,
+                other_hubs,
+                sealed,
+                item: case.item().cloned().map(Cbor),
+                requester,
+            }))
+        })?;
+        file.iter_mut().for_each(|file| self.name_signer(&mut file.row));
+        Ok(file)
+    }
+
+    pub(crate) fn licence_cases(&mut self) -> Result<Vec<(u64, Timestamp, Option<Requester>)>, Error> {
+        self.moderate(|hub, table| {
+            let checks = hub.open_cases(table)?.into_iter().filter(|case| case.matter == Matter::Licence);
+            checks.map(|case| Ok((case.number, case.at, requester(hub, table, case.sender)?))).collect()
+        })
+    }
+
+    pub(crate) fn requester(&mut self, view: PublicKey) -> Result<Option<Requester>, Error> {
+        self.moderate(|hub, table| requester(hub, table, Some(view)))
+    }
+
+    pub(super) fn passed(
+        &self,
+        PostingRecord { lease, is_hosted, is_on_board, awaits_approval }: PostingRecord,
+    ) -> PassedPosting {
+        let listing = Listing::new(&lease, false);
+        PassedPosting { party: self.own.poster(&listing), listing, is_hosted, is_on_board, awaits_approval }
+    }
+
+    pub(crate) fn passed_postings(
+        &mut self,
+        after: Option<PublicKey>,
+    ) -> Result<(Vec<PassedPosting>, Option<PublicKey>), Error> {
+        let (records, next) = self.moderate(|hub, table| {
+            let (keys, mut records) = (hub.listed(table, after.as_ref(), PAGE)?, Vec::new());
+            for key in &keys {
+                records.extend(hub.posting(table, now(), key)?);
+            }
+            Ok((records, keys.last().copied().filter(|_| keys.len() == PAGE)))
+        })?;
+        Ok((records.into_iter().map(|record| self.passed(record)).collect(), next))
+    }
+
+    pub(crate) fn passed_posting(
+        &mut self,
+        key: PublicKey,
+    ) -> Result<Option<(PassedPosting, String)>, Error> {
+        let Some(record) = self.moderate(|hub, table| hub.posting(table, now(), &key))? else {
+            return Ok(None);
+        };
+        let posting = self.passed(record);
+        let digest = posting.listing.details().text;
+        let text = self.moderate(|hub, table| digest.map_or(Ok(None), |digest| hub.advert(table, digest)))?;
+        Ok(Some((posting, text.map(|text| advert::plain(&text)).unwrap_or_default())))
+    }
+
+    pub(crate) fn find_members(&mut self, query: &str) -> Result<Vec<MemberRecord>, Error> {
+        let query = query.trim();
+        let (label, key) = (query.rsplit(' ').next().unwrap_or_default(), query.parse::<PublicKey>().ok());
+        let is_meant = |view: &PublicKey, address: Option<&str>| match key {
+            Some(key) => key == *view,
+            None if query.contains('@') => {
+                address.is_some_and(|address| address.to_lowercase() == query.to_lowercase())
+            }
+            None => person(&view.to_string()).eq_ignore_ascii_case(label),
+        };
+        self.moderate(|hub, table| {
+            hub.members(table, |view, address| {
+                is_meant(view, address) || hub.reference_of(view).eq_ignore_ascii_case(query)
+            })
+        })
+    }
+
+    pub(crate) fn open_visitor_case(
+        &mut self,
+        OpenVisitorCase { from, token, visit, email }: OpenVisitorCase,
+    ) -> Result<u64, Error> {
+        let from = contact_at(from).ok_or(Objection::Illegal)?;
+        let opened = self.moderate(|hub, table| {
+            let matter = match visit {
+                Visit::Request { named, website } => Matter::Request { named, website },
+                Visit::Report { ground, note, about } => {
+                    let posting =
+                        about.parse().ok().map(|key| hub.posting(table, now(), &key)).transpose()?.flatten();
+                    let item = match (posting, about.parse::<ShareKey>()) {
+                        (Some(posting), _) => Reported::Posting(Box::new(posting.lease)),
+                        (None, Ok(key)) if hub.share(table, now(), key.id())?.is_some() => {
+                            Reported::Link(key.to_string())
+                        }
+                        _ => Reported::Nothing,
+                    };
+                    Matter::Report(Report::new(ground, note, item))
+                }
+            };
+            hub.visitor_case(table, now(), &from, token, (matter, email))
+        })?;
+        Ok(opened?)
+    }
+
+    pub(crate) async fn tend_directory(&mut self) -> Result<(Vec<(Did, String)>, Vec<Partner>), Error> {
+        let issuers = self.own.trust.own_list().clone();
+        let (fits, organisations, partners, issued) = self.moderate(|hub, table| {
+            Ok((
+                hub.set_issuers(table, now(), &issuers)?,
+                hub.organisations(table)?,
+                hub.partners(table)?,
+                hub.directory_times(table)?,
+            ))
+        })?;
+        let server = self.hub_server.as_mut();
+        let applied = server.map(|server| std::mem::replace(&mut server.applied_directories, issued.clone()));
+        if applied != Some(issued) {
+            if !fits {
+                warn!("the hub's trust list is too long for its directory, which keeps the earlier one");
+            }
+            self.change_directories(|_| Ok(true)).await?;
+            // Not only rulings change them: a named invitation, a proven website and a partner do too.
+            self.ring_workspaces()?;
+        }
+        let is_due = |one: &OrganisationRecord| next_check(one).is_some_and(|at| at <= now());
+        Ok((organisations.into_iter().filter(is_due).map(|one| (one.did, one.website)).collect(), partners))
+    }
+
+    pub(crate) fn directory_due_at(&mut self) -> Result<Option<Timestamp>, Error> {
+        let (organisations, issued) =
+            self.moderate(|hub, table| Ok((hub.organisations(table)?, hub.directory_times(table)?)))?;
+        let renewals = issued.iter().map(|(_, at)| at.plus_ms(DIRECTORY_RENEWAL_MS)).filter(|at| now() < *at);
+        Ok(organisations.iter().filter_map(next_check).chain(renewals).min())
+    }
+}
+
+fn requester(
+    hub: &Hub,
+    table: &Mailboxes,
+    view: Option<PublicKey>,
+) -> Result<Option<Requester>, StorageError> {
+    let Some(view) = view else { return Ok(None) };
+    Ok(hub.owner_of_mailbox(table, &view)?.map(|(address, is_visitor)| Requester {
+        view,
+        address,
+        is_visitor,
+    }))
+}
+
+/// When an organisation's website is checked next.
+fn next_check(one: &OrganisationRecord) -> Option<Timestamp> {
+    // The verification file is uploaded some time after the website is stated.
+    let every_ms = if one.domain.is_some() { CHECK_EVERY_MS } else { CHECK_EVERY_MS / 48 };
+    (!one.website.is_empty() && one.status != Status::Barred)
+        .then(|| one.checked.map_or(Timestamp::EPOCH, |at| at.plus_ms(every_ms)))
+}

@@ -1,0 +1,118 @@
+//! A hub's node and its partners: applying their lists, and joining their network.
+
+use knackmesh_protocol::{
+    hub::{
+        federation::{Greeting, Update},
+        moderation::{Partner, Relation},
+    },
+    key::PublicKey,
+    limits::{PARTNER_ADDRESSES_MAX, PEERS_LOW},
+};
+
+use crate::{
+    api::{Error, carried::Cbor, hub::partners::PartnerChange},
+    clock::now,
+    network::Command,
+    node::Node,
+};
+
+impl Node {
+    /// Only the operator can name an address that is more private than the hub's own.
+    fn guarded(&self, mut partner: Partner) -> Partner {
+        let is_entered = partner.relation == Relation::Direct && partner.address.url.is_none();
+        if let Some(server) = self.hub_server.as_ref().filter(|_| !is_entered) {
+            partner.address.addresses = server.dialable(partner.address.addresses);
+        }
+        partner
+    }
+
+    pub(crate) fn known_hubs(&mut self) -> Result<Vec<Partner>, Error> {
+        let all = self.moderate(|hub, table| hub.known_hubs(table))?;
+        Ok(all.into_iter().map(|one| self.guarded(one)).collect())
+    }
+
+    pub(crate) async fn change_partner(&mut self, change: PartnerChange) -> Result<(), Error> {
+        self.own.store.expedite();
+        self.moderate(|rules, table| match change {
+            PartnerChange::Choose { address, name, terms } => {
+                rules.choose_partner(table, now(), address, &name, terms)
+            }
+            PartnerChange::Readmit { hub } => rules.readmit_partner(table, now(), &hub),
+            PartnerChange::Terms { hub, terms } => rules.set_terms(table, now(), &hub, terms),
+            PartnerChange::Exclude { hub, keeps_partners } => {
+                rules.exclude_partner(table, now(), &hub, keeps_partners)
+            }
+        })??;
+        self.apply_partners().await
+    }
+
+    pub(crate) async fn begin_greetings(
+        &mut self,
+        most: usize,
+        is_start: bool,
+    ) -> Result<Vec<(Partner, Greeting)>, Error> {
+        let all = self.moderate(|hub, table| {
+            if is_start {
+                hub.greet_soon(table, |_| true)?;
+            }
+            hub.begin_greetings(table, now(), most)
+        })?;
+        self.join_partners().await?;
+        Ok(all.into_iter().map(|(partner, greeting)| (self.guarded(partner), greeting)).collect())
+    }
+
+    pub(crate) async fn take_update(
+        &mut self,
+        from: &PublicKey,
+        update: Option<Cbor<Update>>,
+    ) -> Result<(), Error> {
+        let update = update.map(|Cbor(update)| update);
+        let has_lists =
+            update.as_ref().is_some_and(|one| !one.directories.is_empty() || !one.manifests.is_empty());
+        let has_news = self.moderate(|hub, table| {
+            let before = if has_lists { hub.versions(table)? } else { Vec::new() };
+            hub.take_update(table, now(), from, update.as_ref())?;
+            Ok(has_lists && hub.versions(table)? != before)
+        })?;
+        if has_news { self.apply_partners().await } else { Ok(()) }
+    }
+
+    /// A running hub leaves this to the duty that tends its directory, which coalesces the changes of many partners.
+    async fn apply_partners(&mut self) -> Result<(), Error> {
+        if let Some(server) = &mut self.hub_server {
+            server.applied_directories.clear();
+        }
+        if self.network.is_none() {
+            self.tend_directory().await?;
+        }
+        Ok(())
+    }
+
+    /// Has the network dial some partners as it dials bootstrap nodes. Others take the place of silent ones.
+    async fn join_partners(&mut self) -> Result<(), Error> {
+        if self.network.is_none() || self.peer.is_members_only() {
+            return Ok(());
+        }
+        let mut all = self.moderate(|hub, table| hub.partners(table))?;
+        all.retain(|one| !one.awaits_agreement());
+        all.sort_by_key(|one| (one.is_silent(now()), one.relation != Relation::Direct));
+        let guarded = all.into_iter().map(|one| self.guarded(one).address);
+        let chosen = Vec::from_iter(guarded.filter(|hub| !hub.addresses.is_empty()).take(PEERS_LOW));
+        let Some(server) = &mut self.hub_server else { return Ok(()) };
+        let mut addresses = Vec::new();
+        for hub in chosen {
+            let suffix = format!("/p2p/{}", hub.node);
+            let joined = server.joined_partners.entry(hub.node).or_default();
+            for address in hub.addresses {
+                let address = format!("{}{suffix}", address.trim_end_matches(&suffix));
+                if joined.len() < PARTNER_ADDRESSES_MAX && joined.insert(address.clone()) {
+                    addresses.push(address);
+                }
+            }
+        }
+        if !addresses.is_empty() {
+            self.send(Command::Join { addresses }).await?;
+        }
+        Ok(())
+    }
+}

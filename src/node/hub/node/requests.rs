@@ -1,0 +1,286 @@
+//! Requests between nodes that a hub carries: which of this node's can go that way, and answering those of others.
+//!
+//! A sealed request is handled by the code of a direct one. Direct attempts go on beside it, since every handler takes a repeat.
+
+use std::collections::BTreeMap;
+
+use knackmesh_protocol::{
+    copies::{Copies, GetCopies, Original},
+    extension::{self, Envelope},
+    forget::Forget,
+    hub::{
+        request::{Action, Push, Stored},
+        sealed::{Body, Sealed},
+    },
+    id::{Id, NodeId},
+    key::PublicKey,
+    message::{Refusal, Request, Response},
+    peer::{ChannelId, Contact, Group, Identity, Input, Output},
+    reissue::{Reissue, Reissued},
+};
+use tracing::warn;
+
+use crate::{
+    api::{
+        Error, Exit,
+        carried::{Bytes, Cbor},
+        hub::{
+            exchange::NoteParcel,
+            requests::{AnswerRequests, GetRequest, NoteResponse, Subject, Unanswered},
+        },
+    },
+    clock::now,
+    node::Node,
+    service::{OpenHome, inquiry::routing::Way},
+};
+
+/// The extensions that may be sealed. The others are between neighbours.
+const EXTENSIONS: [&str; 9] =
+    ["advert", "application", "apply", "attachment", "enrol", "last-message", "moved", "pickup", "staff"];
+
+/// Whether a request is one between two parties.
+fn is_sealable(request: &[u8]) -> bool {
+    use Request::{Inquire, Letter, Recall, Survey, Team};
+    match Envelope::decode(request) {
+        Ok(envelope) => EXTENSIONS.contains(&envelope.name()),
+        Err(_) => matches!(
+            Request::decode(request),
+            Ok(Inquire(_) | Letter { .. } | Recall(_) | Survey(_) | Team(_))
+        ),
+    }
+}
+
+/// The hub's name for a sender's party, as a group for the rate limits.
+fn group_of(stored: &Stored) -> Group {
+    Group::v6((u128::from(stored.party) << 64).to_be_bytes())
+}
+
+impl Node {
+    /// A member sends everything through a hub, and so does anybody to a member. An employer's hub takes what failed directly,
+    /// and everything while no node is connected.
+    pub(crate) fn unanswered(&mut self) -> Result<Vec<Unanswered>, Error> {
+        let known: BTreeMap<_, _> = self.own.node_hubs()?.into_iter().collect();
+        let (is_member, has_joined) =
+            (!self.own.used_hubs()?.is_empty(), !self.own.all_joined_hubs()?.is_empty());
+        // Behind a firewall, a direct attempt would only wait for its timeout.
+        let is_cut_off = self.peer.peers().is_empty();
+        let mut all = Vec::new();
+        if known.is_empty() && !is_member && !has_joined {
+            return Ok(all);
+        }
+        self.begin_rounds()?;
+        let mut add = |to: NodeId, subject, steps, has_failed| {
+            let hubs = known.get(&to).cloned().unwrap_or_default();
+            if !hubs.is_empty() || is_member || (has_joined && (has_failed || is_cut_off)) {
+                let is_at_hub =
+                    matches!(subject, Subject::Team(contract, _) if self.rounds.is_at_hub(contract, &to));
+                let has_step =
+                    matches!(subject, Subject::Team(contract, _) if self.rounds.has_step(contract, &to));
+                all.push(Unanswered { to, hubs, subject, steps, is_at_hub, has_step });
+            }
+        };
+        let inquiries = &self.own.store.inquiries;
+        let numbers = match self.post.direct().filter(|_| self.host.is_some()) {
+            Some(direct) => direct,
+            None => inquiries.parcels()?.into_iter().map(|(number, _)| number).collect(),
+        };
+        for number in numbers {
+            if let Some(parcel) = inquiries.parcel(number)?
+                && let Way::Direct(to) = self.own.way(&parcel)?
+                && now() < parcel.until
+                && self.is_wanted(&parcel)
+                && is_sealable(&parcel.request)
+            {
+                let has_failed = self.post.has_failed(&to);
+                add(to, Subject::Parcel(number), OpenHome::requests_in(&parcel), has_failed);
+            }
+        }
+        for (contract, node, change, has_failed) in self.rounds.unshared() {
+            add(node, Subject::Team(contract, change), 1, has_failed);
+        }
+        // Only a hub that the invitation names is of any use.
+        if is_member || !self.own.joined_hubs()?.is_empty() {
+            for (contract, invitees) in self.rounds.invitations() {
+                add(invitees.clone(), Subject::Team(*contract, 0), 1, true);
+            }
+        }
+        Ok(all)
+    }
+
+    pub(crate) fn request_about(&mut self, params: &GetRequest) -> Result<Option<Bytes>, Error> {
+        let request = match params.subject {
+            Subject::Parcel(number) => {
+                let parcel = self.own.store.inquiries.parcel(number)?;
+                // A direct delivery may have shortened it meanwhile.
+                let parcel = parcel.filter(|parcel| params.step < OpenHome::requests_in(parcel));
+                parcel.map(|parcel| self.own.request_of(&parcel, params.step)).transpose()?
+            }
+            Subject::Team(contract, _) => self.whole_exchange(contract, &params.to)?,
+        };
+        Ok(request.map(Bytes))
+    }
+
+    pub(crate) fn note_response(&mut self, params: &NoteResponse) -> Result<(), Error> {
+        let is_saved = match (params.subject, params.response.as_ref().map(|Bytes(bytes)| bytes.clone())) {
+            (Subject::Parcel(number), None) => {
+                return self.note_parcel(&NoteParcel { number, is_too_large: false });
+            }
+            (Subject::Parcel(number), Some(bytes)) => self.parcel_fetched(number, &bytes, now()),
+            (Subject::Team(contract, change), Some(bytes)) => {
+                self.note_step(contract, &params.to, change)?;
+                self.shared(contract, &params.to, change, &bytes);
+                true
+            }
+            (Subject::Team(contract, change), None) => {
+                self.left_at_hub(contract, &params.to, change)?;
+                true
+            }
+        };
+        is_saved
+            .then_some(())
+            .ok_or_else(|| Error::new(Exit::Failed, "a response was not saved", "check the disk"))
+    }
+
+    /// What is refused as `busy` stays at the hub, and so does whatever its party sent later.
+    pub(crate) async fn answer_requests(
+        &mut self,
+        params: &AnswerRequests,
+    ) -> Result<Cbor<Vec<Action>>, Error> {
+        self.ask_about_bar().await?;
+        let (mut actions, mut held) = (Vec::new(), Vec::new());
+        for stored in &params.messages.0 {
+            if held.contains(&stored.party) {
+                continue;
+            }
+            match self.answer_sealed(group_of(stored), Some(stored.party), &stored.message).await {
+                Err(Refusal::Busy) => held.push(stored.party),
+                result => {
+                    self.note_party(stored);
+                    let response = extension::response::<Push>(result);
+                    actions.push(Action::Respond { id: stored.message.id(), response });
+                }
+            }
+        }
+        Ok(Cbor(actions))
+    }
+
+    /// Answers a request that a hub brings. Only one of this node's own hubs is believed about the sender's party.
+    pub(crate) async fn answer_push(&mut self, from: &Contact, push: Push) -> Vec<u8> {
+        let stored = push.0;
+        let party = self.is_own_hub(&from.node).then_some(stored.party);
+        let group = if party.is_some() { group_of(&stored) } else { from.group };
+        extension::response::<Push>(self.answer_sealed(group, party, &stored.message).await)
+    }
+
+    pub(crate) fn is_own_hub(&self, node: &NodeId) -> bool {
+        self.peer.has_joined(node) || (self.is_hub_member() && self.mode.may_ask(node))
+    }
+
+    async fn answer_sealed(
+        &mut self,
+        group: Group,
+        party: Option<u64>,
+        sealed: &Sealed,
+    ) -> Result<Sealed, Refusal> {
+        let Identity { root, .. } = &self.own.identity;
+        let opened =
+            self.own.node_keys().chain([root]).find_map(|key| Some((key.clone(), sealed.open(key).ok()?)));
+        let (key, message) = opened.ok_or(Refusal::NotKept)?;
+        let is_to_did = key.public() == root.public();
+        let request = match &message.body {
+            Body::Request(request) => request.as_slice(),
+            _ => &[],
+        };
+        let respond = |bytes| {
+            let body = Body::Response { request: Id::of(request), bytes };
+            Sealed::new(&key, message.from, key.public(), Vec::new(), body).map_err(|_| Refusal::Malformed)
+        };
+        let envelope = Envelope::decode(request).ok();
+        if let Some(asked) = envelope.as_ref().and_then(Envelope::open::<Forget>).filter(|_| !is_to_did) {
+            self.peer.take_turn(now(), &Contact { node: NodeId::of(&message.from), group })?;
+            return respond(extension::response::<Forget>(Ok(self.answer_forget(&asked, message.from))));
+        }
+        if let Some(asked) = envelope.as_ref().and_then(Envelope::open::<Reissue>) {
+            return match self.answer_reissue(&asked, &message.from) {
+                Reissued::Unknown if is_to_did => Err(Refusal::NotKept),
+                answer => respond(extension::response::<Reissue>(Ok(answer))),
+            };
+        }
+        let asked = envelope.and_then(|envelope| envelope.open::<GetCopies>());
+        match asked.map(|asked| self.answer_copies(&asked, &message.from)) {
+            // Only the subject of one of its credentials learns that this node has the DID.
+            None | Some(Copies::Unknown) if is_to_did => return Err(Refusal::NotKept),
+            Some(copies) => return respond(extension::response::<GetCopies>(Ok(copies))),
+            None => {}
+        }
+        if !is_sealable(request) {
+            return Err(Refusal::Malformed);
+        }
+        if let Some(refusal) = self.refusal_by_bar(request) {
+            return respond(refusal);
+        }
+        self.ask_about_pass((message.from, key.public()), party, request).await?;
+        let from = Contact { node: NodeId::of(&message.from), group };
+        let bytes = match Envelope::decode(request) {
+            Ok(envelope) => self.extension(&from, &envelope).await.ok_or(Refusal::Malformed)?,
+            Err(_) => self.answer_as_peer(&from, request).await.ok_or(Refusal::Busy)?,
+        };
+        let refusal = match Response::decode(&bytes) {
+            Ok(Response::Refused(Refusal::Busy)) => return Err(Refusal::Busy),
+            Ok(Response::Refused(refusal)) => Some(refusal),
+            _ => None,
+        };
+        if refusal.is_none() && !message.hubs.is_empty() {
+            let noted = self.own.set_node_hubs(from.node.clone(), message.hubs.clone());
+            self.own.commit(noted).map_err(|_| Refusal::Busy)?;
+        }
+        respond(bytes)
+    }
+
+    fn answer_reissue(&mut self, asked: &Reissue, holder: &PublicKey) -> Reissued {
+        if crate::system::is_browser() {
+            return Reissued::Unknown;
+        }
+        let answer = self.own.reissue_for(asked, &holder.did());
+        self.own.commit(answer).unwrap_or_else(|error| {
+            warn!(%error, "a request for the current version of a credential was not answered");
+            Reissued::Unavailable
+        })
+    }
+
+    fn answer_copies(&mut self, asked: &GetCopies, holder: &PublicKey) -> Copies {
+        let is_collection = matches!(asked.original, Original::Pickup(_));
+        if !is_collection && !self.own.issues_copies().unwrap_or(false) {
+            return Copies::Unknown;
+        }
+        let copies = self.own.copies_for(asked, &holder.did());
+        self.own.commit(copies).unwrap_or_else(|error| {
+            warn!(%error, "the copies of a credential could not be issued");
+            Copies::Unavailable
+        })
+    }
+
+    /// The peer's response, once what it changed is durable.
+    async fn answer_as_peer(&mut self, from: &Contact, request: &[u8]) -> Option<Vec<u8>> {
+        let channel = ChannelId(self.next_channel);
+        self.next_channel += 1;
+        let mut outputs =
+            self.decide(Input::Request { from: from.clone(), channel, bytes: request.to_vec() });
+        self.refuse_unstorable(&mut outputs);
+        let response = outputs.iter().find_map(|output| match output {
+            Output::Respond { channel: to, bytes } if *to == channel => Some(bytes.clone()),
+            _ => None,
+        });
+        // The channel leads nowhere, so the response is not sent. Without it, nothing is saved before `keep_own` says so.
+        outputs.retain(|output| !matches!(output, Output::Respond { channel: to, .. } if *to == channel));
+        let handled = self.carry_out(outputs).await.map_err(Error::from).and_then(|()| Ok(self.keep_own()?));
+        if let Err(error) = handled {
+            warn!(%error, "a sealed request was not saved; it stays at the hub");
+            return None;
+        }
+        if let Ok(Request::Team(exchange)) = Request::decode(request) {
+            self.ask_for_missing(&exchange, &from.node);
+        }
+        response
+    }
+}

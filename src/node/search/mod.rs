@@ -1,0 +1,10 @@
+//! The searcher's last query, shortlist and feedback.
+
+pub mod api;
+mod feedback;
+mod last_query;
+pub(crate) mod listing;
+pub(crate) mod node;
+pub(crate) mod proofs;
+pub(crate) mod shortlist;
+mod verdicts;

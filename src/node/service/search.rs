@@ -1,8 +1,0 @@
-//! The searcher's last query, shortlist and feedback.
-
-mod feedback;
-mod last_query;
-pub(crate) mod listing;
-pub(crate) mod proofs;
-pub(crate) mod shortlist;
-mod verdicts;

@@ -1,6 +1,0 @@
-//! Team contracts.
-
-pub(crate) mod contract;
-mod erasure;
-pub(crate) mod replication;
-pub(crate) mod sponsorship;

@@ -1,5 +1,0 @@
-//! The trust list, the trust anchors and the witness policy.
-
-pub(crate) mod anchors;
-pub(crate) mod list;
-pub(crate) mod witness_policy;

@@ -1,0 +1,228 @@
+//! A workspace's team, activity log and sessions, and its checks after a restore from a backup.
+
+pub mod api;
+mod closing;
+pub(crate) mod erased_members;
+mod hosting;
+mod standing;
+
+use knackmesh_protocol::{
+    credential::status::Purpose,
+    host_notice,
+    limits::{WORKSPACE_ACCOUNTS_MAX, WORKSPACE_ACTIVITY_TTL_MS},
+    time::Timestamp,
+    wire,
+};
+
+use crate::service::OpenHome;
+use crate::{
+    api::{
+        Code, Error, Exit,
+        issuer::pickup::RevokePickup,
+        workspace::{Account, Activity, Roles, SessionRow, Team, Topic},
+    },
+    clock::now,
+    hub_settings::HubSettings,
+    store::{
+        Mark, Place,
+        records::{self, Key, Prefix},
+        workspace::{Ending, authors_of},
+    },
+};
+
+const TEAM: Key<Team> = records::TEAM.of();
+const SESSIONS: Prefix<SessionRow> = records::SESSIONS.of();
+const ACTIVITY: Prefix<Activity> = records::ACTIVITY.of();
+
+fn author_row(topic: &Topic) -> records::Entry<u64> {
+    match topic {
+        Topic::Organisation => records::AUTHORS.at("organisation"),
+        Topic::Job(job) => records::AUTHORS.at(format!("job/{job}")),
+        Topic::Letter { inquiry, index } => records::LETTER_AUTHORS.at(format!("{inquiry}/{index}")),
+        Topic::Note { view, job } => {
+            records::AUTHORS.at(format!("{}note/{}", authors_of(view), job.unwrap_or(0)))
+        }
+        Topic::Verdict { view, job } => records::AUTHORS.at(format!("{}verdict/{job}", authors_of(view))),
+    }
+}
+
+fn activity_row(at: Timestamp) -> String {
+    format!("{:016x}", at.unix_ms())
+}
+
+/// Whether a change touches who may sign in, how, or with which roles.
+fn changes_access(before: &Team, after: &Team) -> bool {
+    let account = |one: &Account| {
+        let secret = one.authenticator.clone().map(|(secret, _)| secret);
+        (one.epoch, one.state.clone(), one.roles.clone(), one.password.clone(), secret, one.identity.clone())
+    };
+    let rules = |team: &Team| (team.requires_authenticator, wire::encode(&team.provider));
+    rules(before) != rules(after)
+        || before.accounts.iter().map(account).ne(after.accounts.iter().map(account))
+}
+
+impl OpenHome {
+    /// A contact as it is signed: with the notice of this home's host, if it has one.
+    pub(crate) fn signed_contact(&self, contact: &str) -> Result<String, Error> {
+        Ok(match HubSettings::of_host(&self.home)?.as_ref().and_then(HubSettings::domain) {
+            Some(host) if !contact.is_empty() => host_notice::append(contact, host),
+            _ => contact.to_owned(),
+        })
+    }
+
+    pub(crate) fn workspace_team(&self) -> Result<Team, Error> {
+        Ok(self.store.get(TEAM)?.unwrap_or_default())
+    }
+
+    pub(crate) fn put_team(&self, mut team: Team) -> Result<bool, Error> {
+        let before = self.workspace_team()?;
+        if before.revision != team.revision {
+            return Ok(false);
+        }
+        if team.accounts.len() > WORKSPACE_ACCOUNTS_MAX {
+            let message = format!("a workspace has at most {WORKSPACE_ACCOUNTS_MAX} accounts");
+            return Err(Error::new(Exit::Refused, message, "invite a former colleague again")
+                .with_code(Code::WORKSPACE_FULL));
+        }
+        if changes_access(&before, &team) {
+            self.store.expedite();
+        }
+        // A sign-in changes it, and so does an e-mail about what waits.
+        self.store.draw_on_reserve();
+        team.revision += 1;
+        self.store.put(TEAM, &team)?;
+        Ok(true)
+    }
+
+    pub(crate) fn record_activity(&self, activity: &Activity, topics: &[Topic]) -> Result<(), Error> {
+        // API tokens are in a file, which is replicated with this entry.
+        if activity.action == "tokens" {
+            self.store.expedite();
+        }
+        self.store.draw_on_reserve();
+        let oldest = self.trusted_time()?.get().minus_ms(WORKSPACE_ACTIVITY_TTL_MS);
+        self.store.remove_between(ACTIVITY, "", &activity_row(oldest))?;
+        self.store.put(
+            &ACTIVITY.at(format!("{}-{:08x}", activity_row(activity.at), self.store.changes())),
+            activity,
+        )?;
+        Ok(topics.iter().try_for_each(|topic| self.store.put(&author_row(topic), &activity.account))?)
+    }
+
+    pub(crate) fn list_activity(
+        &self,
+        before: Option<&str>,
+        most: usize,
+    ) -> Result<Vec<(String, Activity)>, Error> {
+        let oldest = activity_row(now().minus_ms(WORKSPACE_ACTIVITY_TTL_MS));
+        Ok(self.store.settings_between(ACTIVITY, &oldest, before.unwrap_or("~"), most)?)
+    }
+
+    pub(crate) fn authors(&self, topics: &[Topic]) -> Result<Vec<Option<u64>>, Error> {
+        topics.iter().map(|topic| Ok(self.store.get(&author_row(topic))?)).collect()
+    }
+
+    pub(crate) fn browser_session(&self, digest: &str) -> Result<Option<SessionRow>, Error> {
+        Ok(self.store.get(&SESSIONS.at(digest))?.filter(|row| now() < row.until))
+    }
+
+    /// Also deletes the expired sessions whose digests begin alike, so that none stays for long.
+    pub(crate) fn put_browser_session(&self, digest: &str, row: Option<&SessionRow>) -> Result<(), Error> {
+        let (first, time) = (digest.get(..1).unwrap_or_default(), self.trusted_time()?);
+        // Only a clock that was ahead gives a later end.
+        let latest = now().plus_ms(2 * knackmesh_protocol::limits::SESSION_IDLE_MS);
+        for (name, old) in self.store.settings_between(SESSIONS, first, &format!("{first}~"), usize::MAX)? {
+            if time.has_reached(old.until) || old.until > latest {
+                self.store.remove(&SESSIONS.at(name))?;
+            }
+        }
+        if row.is_none() {
+            self.store.expedite();
+        }
+        self.store.draw_on_reserve();
+        let name = SESSIONS.at(digest);
+        Ok(row.map_or_else(|| self.store.remove(&name), |row| self.store.put(&name, row))?)
+    }
+
+    pub(crate) fn replay_endings(&mut self, endings: &[u64], is_complete: bool) -> Result<(), Error> {
+        let (restored, mut team) = (self.store.restored()?, self.workspace_team()?);
+        if self.store.next_ending()?.is_some() {
+            self.store.stop_noting_endings()?;
+        }
+        if restored.map(|restored| restored.at) == team.restored {
+            return Ok(());
+        }
+        for ending in endings.iter().copied().filter_map(Ending::decode) {
+            self.replay(ending, &mut team)?;
+        }
+        (team.restored, team.restored_to) = restored.map(|restored| (restored.at, restored.made)).unzip();
+        if !is_complete {
+            team.in_doubt_since = team.in_doubt_since.or(restored.map(|restored| restored.made));
+        }
+        self.store.put(TEAM, &team)?;
+        if team.in_doubt_since.is_none() {
+            self.confirm_restore()?;
+        }
+        Ok(self.commit_erasure()?)
+    }
+
+    /// What began after the backup is unknown here, and needs no ending.
+    fn replay(&mut self, ending: Ending, team: &mut Team) -> Result<(), Error> {
+        match ending {
+            Ending::Status { is_revocation, is_set, page, index } => {
+                let purpose = if is_revocation { Purpose::Revocation } else { Purpose::Suspension };
+                let mark = is_set.then(|| Mark { at: now(), reason: None });
+                self.store.issued.set_mark(&purpose, Place { page, index: index.into() }, mark.as_ref())?;
+            }
+            Ending::Recipient(number) => match self.erase_pickup(number.into()) {
+                Err(error) if error.code != Code::PICKUP_NOT_FOUND => return Err(error),
+                _ => {}
+            },
+            Ending::Pickup(number) => {
+                match self.revoke_pickup(RevokePickup { number: number.into(), reason: None }) {
+                    Err(error) if error.code != Code::PICKUP_NOT_FOUND => return Err(error),
+                    _ => {}
+                }
+            }
+            Ending::Inquiry(number) => self.erase_again(number.into())?,
+            Ending::Account { number, roles: 0 } => team.remove(number.into()),
+            Ending::Account { number, roles } => {
+                if let Ok(account) = team.account_mut(number.into()) {
+                    account.roles = Roles::of_bits(roles);
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// An own server has no log of endings, so after a restore that is no move an owner checks the team.
+    pub(crate) fn begin_without_host(&self) -> Result<(), Error> {
+        let (team, restored) = (self.workspace_team()?, self.store.restored()?);
+        self.store.stop_noting_endings()?;
+        match restored.filter(|restored| team.restored != Some(restored.at)) {
+            Some(restored) => {
+                let restored_to = Some(restored.made).filter(|_| !team.is_moving);
+                let in_doubt_since = restored_to
+                    .filter(|_| team.accounts.iter().any(|one| one.is_active() && !one.roles.owner));
+                self.put_team(Team {
+                    restored: Some(restored.at),
+                    restored_to,
+                    in_doubt_since,
+                    is_moving: false,
+                    ..team
+                })
+                .map(drop)
+            }
+            None => Ok(()),
+        }
+    }
+
+    pub(crate) fn confirm_restore(&self) -> Result<(), Error> {
+        // An own server reads its lists back from where they are published.
+        for page in self.store.issued.outdated()?.into_iter().filter(|_| self.home.host().is_some()) {
+            self.store.issued.caught_up(page)?;
+        }
+        let team = self.workspace_team()?;
+        self.put_team(Team { in_doubt_since: None, ..team }).map(drop)
+    }
+}
