@@ -143,18 +143,23 @@ fn content(person: &Person<'_>, vocabulary: &Vocabulary) -> Result<Content> {
     let terms = Terms { languages: vec!["de".parse()?, "en".parse()?], ..Terms::default() };
     let (content, _) = selection.content(terms, vocabulary)?;
     let mut claims = Vec::new();
-    for (at, claim) in content.claims().iter().chain(content.place_claims()).enumerate() {
+    for (at, claim) in content.claims().iter().enumerate() {
         let commitment = random(claim.skill());
         let backing = Backing {
             issuer: format!("did:web:school{}.example", commitment.0[30]).parse()?,
             awarded: Month::of(now().minus_ms(u64::from(commitment.0[29]) * 7 * 86_400_000)),
             commitment,
         };
-        let backing = (at % 3 == 1 && at < content.claims().len()).then_some(backing);
+        let backing = (at % 3 == 1).then_some(backing);
         let tier = if backing.is_some() { Tier::Issuer } else { Tier::Claimed };
         claims.push(ClaimDraft { skill: claim.skill().clone(), level: claim.level(), tier, backing });
     }
-    let draft = ContentDraft { claims, headline: content.headline().into(), terms: content.terms().clone() };
+    let draft = ContentDraft {
+        claims,
+        headline: content.headline().into(),
+        terms: content.terms().clone(),
+        area: content.area(),
+    };
     Ok(wire::decode(&wire::encode(&draft), SUMMARY_BYTES_MAX)?)
 }
 

@@ -4,6 +4,7 @@ use std::{collections::BTreeMap, sync::Arc};
 
 use knackmesh_protocol::{
     consent::Present,
+    former::Format2,
     id::{Id, NodeId},
     key::{Did, PublicKey},
     limits::{LEASE_DEFAULT_MS, QUERY_EXPANSION_MAX, SUMMARY_BYTES_MAX},
@@ -153,6 +154,7 @@ impl Population {
 
     pub fn of_view(&mut self, view: PublicKey) -> Summary {
         let draft = SummaryDraft {
+            format: Format2,
             view,
             sequence: 1,
             issued: now(),
@@ -181,11 +183,8 @@ impl Population {
             }
             headline = if headline.is_empty() { label.to_owned() } else { headline + ", " + label };
         }
-        if self.has_occupations() {
-            let skill = self.town().area().id();
-            claims.push(ClaimDraft { skill, level: Level::MIN, tier: Tier::Claimed, backing: None });
-        }
-        ContentDraft { claims, headline, terms: self.terms() }
+        let area = self.has_occupations().then(|| self.town().area());
+        ContentDraft { claims, headline, terms: self.terms(), area }
     }
 
     /// As in a CV: up to three occupations, skills of the first, and a few that anybody may have. Some are drawn twice.

@@ -28,11 +28,11 @@ def content(draw: random.Random, trades: list[Record]) -> Record:
     skills = trade["essential"] + trade["optional"]
     labels = {one["uri"]: one["label"] for one in [trade, *draw.choices(skills, k=draw.randint(3, 22))]}
     levels = {uri: draw.randint(2, 4) for uri in labels}
-    levels[f"urn:knackmesh:area:{draw.randint(710, 716)}-{draw.randint(592, 610)}"] = 1
     return {
         "claims": [{"skill": uri, "level": level, "tier": "claimed"} for uri, level in levels.items()],
         "headline": ", ".join(labels.values()).encode()[:190].decode(errors="ignore").rsplit(", ", 1)[0],
         "terms": {"region": "DE", "languages": ["de"]},
+        "area": f"{draw.randint(710, 716)}-{draw.randint(592, 610)}",
     }
 
 
@@ -73,7 +73,7 @@ class Member:
     def deposit(self, info: Record, profile: Record) -> Record:
         now, reach = int(time.time() * 1000), {"direct": info["address"]["node"]}
         lease = {"view": self.view, "sequence": now - 1, "issued": now, "expires": now + LEASE_MS, "reach": reach}
-        lease |= {"content": profile, "present": "ask", "consent": bytes(32)}
+        lease |= {"format": 2, "content": profile, "present": "ask", "consent": bytes(32)}
         return {"deposit": {"leases": [sign(self.key, "summary", lease)], "tombstones": [self.tombstone(now)]}}
 
     def tombstone(self, now_ms: int) -> Record:

@@ -11,6 +11,7 @@ use std::{fmt, str::FromStr};
 use serde::{Deserialize, Serialize};
 
 use crate::{
+    former::{self, Format2},
     id::NodeId,
     key::PublicKey,
     limits::{CONSENT_BYTES_MAX, LEASE_MAX_MS, LEASE_MIN_MS},
@@ -94,7 +95,7 @@ pub enum Audience {
 /// The audience on the wire. [`Audience`] is released and exhaustive, so it cannot name a hub.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-enum Scope {
+pub(crate) enum Scope {
     Network,
     Members(NodeId),
 }
@@ -103,6 +104,7 @@ enum Scope {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "Draft", deny_unknown_fields)]
 pub struct Consent {
+    format: Format2,
     view: PublicKey,
     purpose: Purpose,
     audience: Scope,
@@ -114,14 +116,15 @@ pub struct Consent {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Draft {
-    view: PublicKey,
-    purpose: Purpose,
-    audience: Scope,
-    present: Present,
-    content: Content,
-    issued: Timestamp,
-    expires: Timestamp,
+pub(crate) struct Draft {
+    pub format: Format2,
+    pub view: PublicKey,
+    pub purpose: Purpose,
+    pub audience: Scope,
+    pub present: Present,
+    pub content: Content,
+    pub issued: Timestamp,
+    pub expires: Timestamp,
 }
 
 /// Why a consent cannot be given.
@@ -153,7 +156,8 @@ impl Consent {
         }
         let expires = now.plus_ms(lease_ms);
         let consent: Consent =
-            Draft { view, purpose, audience, present, content, issued: now, expires }.try_into()?;
+            Draft { format: Format2, view, purpose, audience, present, content, issued: now, expires }
+                .try_into()?;
         consent.within_bound()
     }
 
@@ -225,8 +229,8 @@ impl TryFrom<Draft> for Consent {
         if d.expires <= d.issued || d.expires.since_ms(d.issued) > LEASE_MAX_MS {
             return Err(ConsentError::Lease);
         }
-        let Draft { view, purpose, audience, present, content, issued, expires } = d;
-        Ok(Consent { view, purpose, audience, present, content, issued, expires })
+        let Draft { format, view, purpose, audience, present, content, issued, expires } = d;
+        Ok(Consent { format, view, purpose, audience, present, content, issued, expires })
     }
 }
 
@@ -236,6 +240,10 @@ impl Statement for Consent {
 
     fn signer(&self) -> PublicKey {
         self.view
+    }
+
+    fn lift(bytes: &[u8]) -> Option<Self> {
+        former::consent::lift(bytes)
     }
 }
 

@@ -4,6 +4,9 @@
 //! statement again, so it is kept as it is, and [`Statement::lift`](crate::signed::Statement::lift) gives it today's fields.
 //! A kind of statement that has changed names its format with [`Format2`]; the others have only one.
 
+pub(crate) mod consent;
+pub mod summary;
+
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
 /// The field `format` of a statement. It is required, so that no body is of both formats.

@@ -13,6 +13,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     consent::{Consent, Present},
     credential::VerifiedCredential,
+    former::{self, Format2},
     id::{Id, NodeId},
     key::{Did, PublicKey, SecretKey},
     keywords::OwnWords,
@@ -26,8 +27,10 @@ use crate::{
     terms::{Availability, Language, Region, WorkMode},
     time::Timestamp,
     vocabulary::{Vocabulary, licence},
+    wire::{self, WireError},
 };
 
+mod encoding;
 mod identifiers;
 mod introduction;
 mod month;
@@ -35,12 +38,16 @@ mod reduction;
 mod renewal;
 mod selection;
 
+pub(crate) use self::encoding::{CAREER_URI, INTRODUCTION_URI};
 pub use self::{
     identifiers::Identifier,
     introduction::{CareerStage, Introduction, IntroductionError},
     month::{Month, NotAMonth},
-    selection::{Selection, is_detail_claim},
+    selection::Selection,
 };
+
+/// What a summary, or its consent, has besides the content: view, times, node and the like.
+const OVERHEAD_BYTES: usize = 232;
 
 /// A commitment's salt: 256 fresh random bits, so that nobody can guess the credential behind it or link two views.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -173,30 +180,37 @@ pub struct Terms {
 }
 
 /// Everything a summary says of a person: the fields that a stranger will see.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(try_from = "ContentDraft", deny_unknown_fields)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Content {
     claims: Vec<Claim>,
     headline: String,
     terms: Terms,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
     proofs: Vec<String>,
-    /// How many of `claims` are skills. The introduction follows them.
-    #[serde(skip)]
-    skills: usize,
-    /// Where the area and the hours begin.
-    #[serde(skip)]
-    place: usize,
+    details: Details,
 }
 
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct ContentDraft {
-    claims: Vec<Claim>,
-    headline: String,
-    terms: Terms,
-    #[serde(default)]
-    proofs: Vec<String>,
+/// What a person states besides claims and terms. Each part is legal by its type.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Details {
+    pub area: Option<Area>,
+    pub hours: Option<Hours>,
+    pub introduction: Introduction,
+    pub words: OwnWords,
+}
+
+/// A content that has not been checked.
+pub(crate) struct ContentDraft {
+    pub claims: Vec<Claim>,
+    pub headline: String,
+    pub terms: Terms,
+    pub proofs: Vec<String>,
+    pub details: Details,
+}
+
+impl From<Content> for ContentDraft {
+    fn from(Content { claims, headline, terms, proofs, details }: Content) -> Self {
+        ContentDraft { claims, headline, terms, proofs, details }
+    }
 }
 
 /// Why a summary is not legal.
@@ -263,9 +277,8 @@ impl TryFrom<ContentDraft> for Content {
         } else if !proofs_are_legal(&d) {
             Err(SummaryError::Proofs)
         } else {
-            let ContentDraft { claims, headline, terms, proofs } = d;
-            let (skills, place) = selection::boundaries(&claims);
-            Ok(Content { skills, place, claims, headline, terms, proofs })
+            let ContentDraft { claims, headline, terms, proofs, details } = d;
+            Ok(Content { claims, headline, terms, proofs, details })
         }
     }
 }
@@ -320,42 +333,47 @@ impl Content {
             claims.push(ClaimDraft { skill, level, tier, backing, proof }.try_into()?);
         }
         let proofs = proofs.into_iter().map(|(text, _)| text).collect();
-        ContentDraft { claims, headline: self.headline, terms: self.terms, proofs }.try_into()
+        ContentDraft { claims, headline: self.headline, terms: self.terms, proofs, details: self.details }
+            .try_into()
     }
 
-    /// The claims, best first as the holder's node drafted them, without the introduction, the area and the hours.
+    /// The claims, best first as the holder's node drafted them.
     pub fn claims(&self) -> &[Claim] {
-        &self.claims[..self.skills]
-    }
-
-    /// The area and the hours in the form in which they travel, and in which queries filter by them.
-    pub fn place_claims(&self) -> &[Claim] {
-        &self.claims[self.place..]
+        &self.claims
     }
 
     /// What the person says about themselves.
-    pub fn introduction(&self) -> Introduction {
-        Introduction::of_ids(self.claims[self.skills..self.place].iter().map(Claim::skill))
+    pub fn introduction(&self) -> &Introduction {
+        &self.details.introduction
     }
 
     /// Roughly where the person lives.
     pub fn area(&self) -> Option<Area> {
-        self.place_claims().iter().find_map(|claim| Area::of_id(&claim.skill))
+        self.details.area
     }
 
     /// The hours that the person wants to work.
     pub fn hours(&self) -> Option<Hours> {
-        self.place_claims().iter().find_map(|claim| Hours::of_id(&claim.skill))
+        self.details.hours
     }
 
-    /// A line of skill labels, which ends with the own words if there are any.
+    /// A line of skill labels.
     pub fn headline(&self) -> &str {
         &self.headline
     }
 
+    /// The headline, then the own words in brackets.
+    pub fn headline_with_words(&self) -> String {
+        match (self.headline(), self.own_words()) {
+            (labels, words) if words.is_empty() => labels.to_owned(),
+            ("", words) => words.to_string(),
+            (labels, words) => format!("{labels}, {words}"),
+        }
+    }
+
     /// The holder's own job titles and keywords.
-    pub fn own_words(&self) -> OwnWords {
-        OwnWords::split(&self.headline).1
+    pub fn own_words(&self) -> &OwnWords {
+        &self.details.words
     }
 
     /// What the holder calls a skill, for those whose vocabulary lacks it: the headline has the labels in the order of the claims.
@@ -364,7 +382,7 @@ impl Content {
             let occupation = || vocabulary.occupation(&claim.skill).map(|one| one.label.as_str());
             vocabulary.get(&claim.skill).map(|skill| skill.label.as_str()).or_else(occupation)
         };
-        let (mut rest, _) = OwnWords::split(&self.headline);
+        let mut rest = self.headline();
         for (at, claim) in self.claims().iter().enumerate() {
             let own = known(claim).filter(|label| rest.starts_with(label)).map(str::len);
             let next =
@@ -424,6 +442,7 @@ impl Reach {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "SummaryDraft", deny_unknown_fields)]
 pub struct Summary {
+    format: Format2,
     view: PublicKey,
     sequence: u64,
     issued: Timestamp,
@@ -436,15 +455,16 @@ pub struct Summary {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct SummaryDraft {
-    view: PublicKey,
-    sequence: u64,
-    issued: Timestamp,
-    expires: Timestamp,
-    content: Content,
-    reach: Reach,
-    present: Present,
-    consent: Id,
+pub(crate) struct SummaryDraft {
+    pub format: Format2,
+    pub view: PublicKey,
+    pub sequence: u64,
+    pub issued: Timestamp,
+    pub expires: Timestamp,
+    pub content: Content,
+    pub reach: Reach,
+    pub present: Present,
+    pub consent: Id,
 }
 
 impl TryFrom<SummaryDraft> for Summary {
@@ -454,8 +474,8 @@ impl TryFrom<SummaryDraft> for Summary {
         if d.expires <= d.issued || d.expires.since_ms(d.issued) > LEASE_MAX_MS {
             return Err(SummaryError::Lease);
         }
-        let SummaryDraft { view, sequence, issued, expires, content, reach, present, consent } = d;
-        Ok(Summary { view, sequence, issued, expires, content, reach, present, consent })
+        let SummaryDraft { format, view, sequence, issued, expires, content, reach, present, consent } = d;
+        Ok(Summary { format, view, sequence, issued, expires, content, reach, present, consent })
     }
 }
 
@@ -476,6 +496,7 @@ impl Summary {
             return Err(SummaryError::NoConsent);
         }
         let summary = Summary::try_from(SummaryDraft {
+            format: Format2,
             view: consent.view(),
             sequence,
             issued: now,
@@ -485,7 +506,7 @@ impl Summary {
             present: consent.present(),
             consent: id,
         })?;
-        if crate::wire::encode(&summary).len() > SUMMARY_BYTES_MAX {
+        if wire::encode(&summary).len() > SUMMARY_BYTES_MAX {
             return Err(SummaryError::TooLarge);
         }
         Ok(summary)
@@ -560,6 +581,14 @@ impl Statement for Summary {
 
     fn audience_hub(&self) -> Option<&NodeId> {
         Some(self.reach.node())
+    }
+
+    fn decode_kept(bytes: &[u8]) -> Result<Self, WireError> {
+        former::summary::lift_kept(bytes).map_or_else(|| wire::decode_kept(bytes), Ok)
+    }
+
+    fn lift(bytes: &[u8]) -> Option<Self> {
+        former::summary::lift(bytes)
     }
 }
 

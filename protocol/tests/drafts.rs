@@ -2,8 +2,10 @@
 
 use knackmesh_protocol::{
     consent::Present,
+    former::Format2,
     id::Id,
     key::PublicKey,
+    place::Area,
     skill::{Level, SkillId, Tier},
     summary::{Backing, Reach, Terms},
     time::Timestamp,
@@ -12,6 +14,7 @@ use serde::Serialize;
 
 #[derive(Serialize)]
 pub struct SummaryDraft {
+    pub format: Format2,
     pub view: PublicKey,
     pub sequence: u64,
     pub issued: Timestamp,
@@ -27,6 +30,8 @@ pub struct ContentDraft {
     pub claims: Vec<ClaimDraft>,
     pub headline: String,
     pub terms: Terms,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub area: Option<Area>,
 }
 
 #[derive(Serialize)]

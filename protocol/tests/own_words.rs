@@ -273,16 +273,18 @@ fn the_band_says_how_near_the_work_is_and_the_count_what_is_stated() {
 }
 
 #[test]
-fn own_words_displace_labels_and_no_claim() {
-    let skills = VOCABULARY.skills().iter().take(CLAIMS_MAX).map(|skill| (skill.id.clone(), Level::MIN));
+fn own_words_displace_no_label_and_no_claim() {
+    let skills: Vec<_> =
+        VOCABULARY.skills().iter().take(CLAIMS_MAX).map(|skill| (skill.id.clone(), Level::MIN)).collect();
     let own = words(
         &["Senior Java Developer", "Software Engineer in Test"],
         &["Spring Boot", "Hibernate", "Kafka"],
     );
-    let summary = person(&skills.collect::<Vec<_>>(), own.clone());
+    let summary = person(&skills, own.clone());
     let content = summary.content();
-    assert_eq!((content.claims().len(), content.own_words()), (CLAIMS_MAX, own));
+    assert_eq!((content.claims().len(), content.own_words()), (CLAIMS_MAX, &own));
     assert!(content.headline().len() <= HEADLINE_BYTES_MAX);
+    assert_eq!(content.headline(), person(&skills, OwnWords::default()).content().headline());
 }
 
 #[test]

@@ -330,14 +330,13 @@ fn the_largest_radius_fits_beside_the_largest_advert() {
 }
 
 #[test]
-fn the_area_and_the_hours_travel_as_claims_that_no_list_shows() {
+fn the_area_and_the_hours_take_no_claims_room() {
     let skills: Vec<String> = (0..CLAIMS_MAX).map(|n| format!("{SKILL}:{n}")).collect();
     let sent = content(&skills, Some(town("Bremen").area()), Some(Hours::PartTime));
     let received: Content = wire::decode(&wire::encode(&sent), usize::MAX).unwrap();
     assert_eq!((&received, wire::encode(&received)), (&sent, wire::encode(&sent)));
-    assert_eq!(received.claims().len(), CLAIMS_MAX - 2);
-    let ids: Vec<&str> = received.place_claims().iter().map(|claim| claim.skill().as_str()).collect();
-    assert_eq!(ids, ["urn:knackmesh:area:715-595", "urn:knackmesh:hours:part-time"]);
+    assert_eq!(received.claims().len(), CLAIMS_MAX);
+    assert_eq!((received.area(), received.hours()), ("715-595".parse().ok(), Some(Hours::PartTime)));
     assert_eq!(received.area().and_then(Area::town), Some(town("Bremen")));
     let fewer = received.showing(|id| id.as_str().ends_with(":0"), &VOCABULARY).unwrap();
     assert_eq!((fewer.claims().len(), fewer.hours()), (1, Some(Hours::PartTime)));

@@ -122,7 +122,7 @@ fn print(p: &PreviewReport, hubs: &[Membership], vocabulary: &Vocabulary, screen
             data!("  {kind:<11} {}", texts.join(", "));
         }
     }
-    super::profile::introduced(&p.content.introduction())
+    super::profile::introduced(p.content.introduction())
         .iter()
         .for_each(|line| data!("  about you   {line}"));
     let terms = p.content.terms();

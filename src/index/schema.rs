@@ -9,6 +9,7 @@ use std::ops::Range;
 use knackmesh_protocol::{
     id::Id,
     key::PublicKey,
+    place::{Area, Hours},
     query::{NotWords, Words},
     ranking::{self, Focus, Phrase},
     skill::{Level, SkillId, Tier},
@@ -26,7 +27,7 @@ use tantivy::{
 };
 
 /// Grows with every change of what is kept, so that an index of an earlier form is made anew.
-pub(super) const VERSION: u32 = 4;
+pub(super) const VERSION: u32 = 5;
 
 /// The name under which [`WordsTokenizer`] is registered.
 const WORDS: &str = "words";
@@ -67,7 +68,7 @@ pub(super) struct Fields {
     grade: Field,
     /// Terms: each tier up to the best of the claims.
     tier: Field,
-    /// Words of the headline and of each skill's label, with positions that do not run on from text to text.
+    /// Words of the headline, of own words and of each skill's label, with positions that do not run on from text to text.
     text: Field,
     /// Terms: the region, and the country that it lies in.
     region: Field,
@@ -148,8 +149,8 @@ impl Fields {
             best = best.max(claim.tier());
         }
         // Terms without columns: queries filter by the area and the hours, and no score sees them.
-        for claim in content.place_claims() {
-            document.add_bytes(self.grade, &grade(digest(claim.skill()), claim.level().get()));
+        for id in content.area().map(Area::id).into_iter().chain(content.hours().map(Hours::id)) {
+            document.add_bytes(self.grade, &grade(digest(&id), Level::MIN.get()));
         }
         for tier in Tier::ALL.into_iter().filter(|tier| *tier <= best) {
             document.add_text(self.tier, tier.name());

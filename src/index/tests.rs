@@ -10,6 +10,7 @@ use knackmesh_protocol::{
     id::{Id, NodeId},
     key::{Did, SecretKey},
     limits::{LEASE_DEFAULT_MS, SUMMARY_BYTES_MAX},
+    place::Area,
     query::{Query, parse},
     signed::Signed,
     skill::{Level, SkillId, Tier},
@@ -46,21 +47,35 @@ struct ClaimDraft {
     backing: Option<Backing>,
 }
 
-#[derive(Serialize)]
+#[derive(Default, Serialize)]
 struct ContentDraft {
     claims: Vec<ClaimDraft>,
     headline: String,
     terms: Terms,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    area: Option<Area>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    titles: Vec<&'static str>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    keywords: Vec<&'static str>,
 }
 
 /// The summary of the view `seed`, as a peer could send it.
 fn summary(seed: u8, claims: Vec<Stated>, headline: &str, terms: Terms) -> Summary {
+    summary_with(
+        seed,
+        claims,
+        ContentDraft { headline: headline.to_owned(), terms, ..ContentDraft::default() },
+    )
+}
+
+fn summary_with(seed: u8, claims: Vec<Stated>, rest: ContentDraft) -> Summary {
     let claim = |(skill, level, tier, backed): Stated| {
         let backing = backed.map(|(issuer, awarded)| Backing { issuer, awarded, commitment: Id([0; 32]) });
         ClaimDraft { skill, level, tier, backing }
     };
     let claims = claims.into_iter().map(claim).collect();
-    let bytes = wire::encode(&ContentDraft { claims, headline: headline.to_owned(), terms });
+    let bytes = wire::encode(&ContentDraft { claims, ..rest });
     let content: Content = wire::decode(&bytes, SUMMARY_BYTES_MAX).unwrap();
     let key = SecretKey::from_seed([seed; 32]);
     let consent = Consent::give(key.public(), content, Present::Anyone, now(), LEASE_DEFAULT_MS).unwrap();

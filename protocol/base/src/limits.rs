@@ -293,6 +293,8 @@ limits! {
     KEYWORDS_MAX: usize = 12;
     /// One of them, in bytes of UTF-8.
     KEYWORD_BYTES_MAX: usize = 32;
+    /// Own titles and keywords together, written on one line.
+    OWN_WORDS_BYTES_MAX: usize = 200;
     /// Keywords that one document offers.
     KEYWORD_OFFERS_MAX: usize = 48;
     /// Job titles that are read in one CV.

@@ -21,8 +21,6 @@ limits! {
     EXPORTS_MAX: usize = 1000;
     /// The characters of an introduction.
     INTRODUCTION_CHARS_MAX: usize = 280;
-    /// The claims that carry its text.
-    INTRODUCTION_PARTS_MAX: usize = 4;
     /// The length of an interview, in minutes.
     INTERVIEW_MINUTES_MAX: u32 = 1440;
     /// The place of an interview, which may be the link of a video call.

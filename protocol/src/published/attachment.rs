@@ -6,16 +6,12 @@ use super::PublishedProof;
 use crate::{
     credential::Credential,
     key::{PublicKey, SigningKey},
-    limits::{SUMMARY_BYTES_MAX, SUMMARY_PROOFS_MAX},
+    limits::SUMMARY_PROOFS_MAX,
     skill::SkillId,
     summary::{Claim, Content},
     time::Timestamp,
     vocabulary::licence,
-    wire,
 };
-
-/// What a summary, or its consent, has besides the content: view, times, node and the like.
-const SUMMARY_OVERHEAD_BYTES: usize = 232;
 
 /// An SD-JWT VC that may be published.
 #[derive(Clone, Debug)]
@@ -63,9 +59,7 @@ impl Attachable {
             (text.clone(), proven.map(|claim| claim.skill().clone()).collect())
         });
         let with = content.clone().with_proofs(earlier.chain([(text, skills)]).collect()).ok()?;
-        let fits = |one: &Content| wire::encode(one).len() + SUMMARY_OVERHEAD_BYTES <= SUMMARY_BYTES_MAX;
-        // The headline's labels only repeat the claims.
-        [with.clone(), with.without_labels()].into_iter().find(|one| !shows_more && fits(one))
+        Some(with.fitted()).filter(|one| !shows_more && one.fits())
     }
 }
 

@@ -44,6 +44,7 @@ use crate::{
     credential::TrustList,
     inquiry::Proven,
     key::Did,
+    place::{Area, Hours},
     published::{ProofState, Published},
     query::{ClaimFacts, Profile, Query, SkillTerm, Words},
     skill::{Level, SkillId, Tier},
@@ -239,11 +240,11 @@ pub fn matches(query: &Query, summary: &Summary, standing: &[Standing], vocabula
             issuer: s.award.as_ref().map(|a| &a.issuer),
         })
         .collect();
-    let place = summary.content().place_claims().iter();
-    claims.extend(place.map(|c| ClaimFacts {
-        skill: c.skill(),
-        level: c.level(),
-        tier: c.tier(),
+    let place = [summary.content().area().map(Area::id), summary.content().hours().map(Hours::id)];
+    claims.extend(place.iter().flatten().map(|skill| ClaimFacts {
+        skill,
+        level: Level::MIN,
+        tier: Tier::Claimed,
         issuer: None,
     }));
     let terms = summary.content().terms();
@@ -259,10 +260,13 @@ pub fn matches(query: &Query, summary: &Summary, standing: &[Standing], vocabula
     })
 }
 
-/// The texts that words of a query are looked for in: the headline and the label of each skill.
+/// The texts that words of a query are looked for in: the headline, each own word, and the label of each skill.
 pub fn texts<'a>(summary: &'a Summary, vocabulary: &'a Vocabulary) -> Vec<&'a str> {
     let labels = summary.content().claims().iter().map(|c| vocabulary.label(c.skill()));
-    std::iter::once(summary.content().headline()).chain(labels).collect()
+    std::iter::once(summary.content().headline())
+        .chain(summary.content().own_words().iter())
+        .chain(labels)
+        .collect()
 }
 
 /// One line of an explanation.

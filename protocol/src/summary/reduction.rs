@@ -2,15 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Claim, Content, ContentDraft, SummaryError, selection};
+use super::{Claim, Content, ContentDraft, Details, OVERHEAD_BYTES, SummaryError, selection};
 use crate::{
-    keywords::OwnWords,
+    limits::SUMMARY_BYTES_MAX,
     skill::{Level, SkillId},
     vocabulary::{Vocabulary, licence},
+    wire,
 };
 
 impl Content {
-    /// The same with no other claims than those that `keep` names, and a headline of these without own words.
+    /// The same with no other claims than those that `keep` names, and a headline of these. Own words and the introduction go.
     ///
     /// # Errors
     /// When nothing is left to publish.
@@ -19,19 +20,20 @@ impl Content {
         keep: impl Fn(&SkillId) -> bool,
         vocabulary: &Vocabulary,
     ) -> Result<Content, SummaryError> {
-        let mut claims: Vec<Claim> =
-            self.claims().iter().filter(|claim| keep(&claim.skill)).cloned().collect();
-        let headline = selection::headline(&claims, &OwnWords::default(), vocabulary);
-        if !claims.is_empty() {
-            claims.extend_from_slice(self.place_claims());
-        }
-        ContentDraft { claims, headline, terms: self.terms, proofs: Vec::new() }.try_into()
+        let claims: Vec<Claim> = self.claims().iter().filter(|claim| keep(&claim.skill)).cloned().collect();
+        let headline = selection::headline(&claims, vocabulary);
+        let details = Details { area: self.area(), hours: self.hours(), ..Details::default() };
+        ContentDraft { claims, headline, terms: self.terms, proofs: Vec::new(), details }.try_into()
     }
 
-    /// The same with only the own words in its headline.
-    pub(crate) fn without_labels(self) -> Content {
-        let words = self.own_words();
-        Content { headline: if words.is_empty() { String::new() } else { words.to_string() }, ..self }
+    /// Whether a summary has room for it.
+    pub(crate) fn fits(&self) -> bool {
+        wire::encode(self).len() + OVERHEAD_BYTES <= SUMMARY_BYTES_MAX
+    }
+
+    /// The same, without its headline if it is too large with it. The labels only repeat the claims.
+    pub(crate) fn fitted(self) -> Content {
+        if self.fits() { self } else { Content { headline: String::new(), ..self } }
     }
 
     /// The same without these claims and their proofs. Own words, the introduction, the place and the terms stay.
@@ -66,12 +68,11 @@ impl Content {
                 .filter(|_| claim.backing.is_some() && !licence::is_exact(&claim.skill))?;
             Some(Claim::bare(claim.skill.clone(), claim.level.min(*level)))
         };
-        let mut claims: Vec<Claim> = self.claims().iter().filter_map(remainder).collect();
-        let headline = selection::headline(&claims, &self.own_words(), vocabulary);
-        if !claims.is_empty() {
-            claims.extend_from_slice(&self.claims[self.skills..]);
-        }
-        Content::try_from(ContentDraft { claims, headline, terms: self.terms.clone(), proofs: Vec::new() })?
-            .with_proofs(proofs)
+        let claims: Vec<Claim> = self.claims().iter().filter_map(remainder).collect();
+        let headline = selection::headline(&claims, vocabulary);
+        let (terms, details) = (self.terms.clone(), self.details.clone());
+        let content =
+            Content::try_from(ContentDraft { claims, headline, terms, proofs: Vec::new(), details })?;
+        content.with_proofs(proofs).map(Content::fitted)
     }
 }

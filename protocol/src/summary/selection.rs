@@ -3,30 +3,30 @@
 use std::{cmp::Reverse, collections::BTreeSet};
 
 use super::{
-    Backing, Claim, Content, ContentDraft, Introduction, Month, Opening, Salt, SummaryError, Terms,
-    introduction,
+    Backing, Claim, Content, ContentDraft, Details, Introduction, Month, OVERHEAD_BYTES, Opening, Salt,
+    SummaryError, Terms,
 };
 use crate::{
     credential::VerifiedCredential,
     key::SecretKey,
     keywords::OwnWords,
-    limits::{CLAIMS_MAX, HEADLINE_BYTES_MAX, INTRODUCTION_PARTS_MAX, OCCUPATIONS_MAX},
-    place::{Area, Hours, is_place_claim},
+    limits::{CLAIMS_MAX, HEADLINE_BYTES_MAX, OCCUPATIONS_MAX, SUMMARY_BYTES_MAX},
+    place::{Area, Hours},
     skill::{Level, SkillId},
     time::Timestamp,
     vocabulary::{Vocabulary, licence},
+    wire,
 };
+
+/// The longest terms, encoded.
+const TERMS_BYTES: usize = 128;
 
 /// Any number of claims, with the openings of the backed ones.
 #[derive(Clone, Debug, Default)]
 pub struct Selection {
     claims: Vec<Claim>,
     openings: Vec<Opening>,
-    /// The area and the hours, which follow the claims and count towards their limit.
-    place: Vec<Claim>,
-    /// Likewise, before them.
-    introduction: Vec<Claim>,
-    words: OwnWords,
+    details: Details,
     is_discreet: bool,
 }
 
@@ -94,20 +94,19 @@ impl Selection {
         }
     }
 
-    /// States an area and hours. Each takes the room of one claim.
+    /// States an area and hours.
     pub fn set_place(&mut self, area: Option<Area>, hours: Option<Hours>) {
-        let ids = area.map(Area::id).into_iter().chain(hours.map(Hours::id));
-        self.place = ids.map(|id| Claim::bare(id, Level::MIN)).collect();
+        (self.details.area, self.details.hours) = (area, hours);
     }
 
-    /// States an introduction. Its career stage and each part of its text take the room of one claim.
+    /// States an introduction.
     pub fn set_introduction(&mut self, introduction: &Introduction) {
-        self.introduction = introduction.ids().into_iter().map(|id| Claim::bare(id, Level::MIN)).collect();
+        self.details.introduction.clone_from(introduction);
     }
 
-    /// States own job titles and keywords. They take no claim's room, only that of labels in the headline.
+    /// States own job titles and keywords.
     pub fn set_words(&mut self, words: OwnWords) {
-        self.words = words;
+        self.details.words = words;
     }
 
     /// Has the content name no issuer, month or commitment. The openings still say which credentials an answer can present.
@@ -120,11 +119,6 @@ impl Selection {
         self.claims.retain(|claim| !licence::is_named_credential(&claim.skill));
         let titled = self.openings.extract_if(.., |opening| licence::is_named_credential(&opening.skill));
         titled.map(Opening::uncommitted).collect()
-    }
-
-    /// How many claims fit.
-    pub fn room(&self) -> usize {
-        CLAIMS_MAX - self.place.len() - self.introduction.len()
     }
 
     /// Whether there is a claim of `skill`.
@@ -149,9 +143,27 @@ impl Selection {
         });
         let fitting =
             ranked.iter().enumerate().filter(|(at, c)| *at < OCCUPATIONS_MAX || !c.skill.is_occupation());
-        let kept: BTreeSet<SkillId> =
-            fitting.take(self.room()).map(|(_, claim)| claim.skill.clone()).collect();
+        let mut room = Some(self.bytes_for_claims());
+        let has_room = |claim: &&Claim| {
+            let published =
+                Claim { backing: claim.backing.clone().filter(|_| !self.is_discreet), ..(*claim).clone() };
+            room = room.and_then(|bytes| bytes.checked_sub(wire::encode(&published).len()));
+            room.is_some()
+        };
+        let fitting = fitting.take(CLAIMS_MAX).map(|(_, claim)| *claim).take_while(has_room);
+        let kept: BTreeSet<SkillId> = fitting.map(|claim| claim.skill.clone()).collect();
         self.retain(|skill| kept.contains(skill))
+    }
+
+    fn bytes_for_claims(&self) -> usize {
+        let rest = Content {
+            claims: Vec::new(),
+            headline: String::new(),
+            terms: Terms::default(),
+            proofs: Vec::new(),
+            details: self.details.clone(),
+        };
+        (SUMMARY_BYTES_MAX - OVERHEAD_BYTES - TERMS_BYTES).saturating_sub(wire::encode(&rest).len())
     }
 
     /// The content of a summary with these claims.
@@ -170,15 +182,10 @@ impl Selection {
             self.openings = self.openings.into_iter().map(Opening::uncommitted).collect();
         }
         self.sort();
-        let headline = headline(&self.claims, &self.words, vocabulary);
-        if !self.claims.is_empty() {
-            self.claims.append(&mut self.introduction);
-            self.claims.append(&mut self.place);
-        }
-        Ok((
-            ContentDraft { claims: self.claims, headline, terms, proofs: Vec::new() }.try_into()?,
-            self.openings,
-        ))
+        let headline = headline(&self.claims, vocabulary);
+        let draft =
+            ContentDraft { claims: self.claims, headline, terms, proofs: Vec::new(), details: self.details };
+        Ok((Content::try_from(draft)?.fitted(), self.openings))
     }
 
     fn sort(&mut self) {
@@ -211,24 +218,6 @@ impl Selection {
     }
 }
 
-/// Whether an id carries an introduction, an area or hours. Earlier releases take these for skills, and name them in inquiries.
-pub fn is_detail_claim(id: &SkillId) -> bool {
-    is_place_claim(id) || introduction::is_part(id)
-}
-
-/// Where the skills end, and where the area and the hours begin. The first claim is always a skill.
-pub(super) fn boundaries(claims: &[Claim]) -> (usize, usize) {
-    let without_last = |count: usize, is_meant: fn(&SkillId) -> bool| match &claims[..count] {
-        [_, .., last] if last.backing.is_none() && last.level == Level::MIN && is_meant(&last.skill) => {
-            count - 1
-        }
-        _ => count,
-    };
-    let before_hours = without_last(claims.len(), |id| Hours::of_id(id).is_some());
-    let place = without_last(before_hours, |id| Area::of_id(id).is_some());
-    ((0..=INTRODUCTION_PARTS_MAX).fold(place, |count, _| without_last(count, introduction::is_part)), place)
-}
-
 fn section(claim: &Claim, all: &[Claim]) -> Section {
     let shares_credential =
         |other: &Claim| other.backing == claim.backing && !licence::is_named_credential(&other.skill);
@@ -246,19 +235,18 @@ fn section(claim: &Claim, all: &[Claim]) -> Section {
     }
 }
 
-/// Labels joined by commas, as many whole ones as fit before the own words.
-pub(super) fn headline(claims: &[Claim], words: &OwnWords, vocabulary: &Vocabulary) -> String {
-    let end = if words.is_empty() { String::new() } else { format!(", {words}") };
+/// Labels joined by commas, as many whole ones as fit.
+pub(super) fn headline(claims: &[Claim], vocabulary: &Vocabulary) -> String {
     let mut line = String::new();
     for claim in claims.iter().take_while(|claim| section(claim, claims) != Section::CredentialName) {
         let label: String =
             vocabulary.display_name(&claim.skill).chars().filter(|c| !c.is_control()).collect();
         let separator = if line.is_empty() { "" } else { ", " };
-        if line.len() + separator.len() + label.len() + end.len() > HEADLINE_BYTES_MAX {
+        if line.len() + separator.len() + label.len() > HEADLINE_BYTES_MAX {
             break;
         }
         line.push_str(separator);
         line.push_str(&label);
     }
-    if line.is_empty() { end.trim_start_matches(", ").to_owned() } else { line + &end }
+    line
 }

@@ -4,10 +4,11 @@ use std::sync::LazyLock;
 
 use knackmesh_protocol::{
     consent::Present,
+    former::Format2,
     id::{Id, NodeId},
     key::SecretKey,
     limits::LEASE_DEFAULT_MS,
-    place,
+    place::{self, Area},
     signed::Signed,
     skill::{SkillId, Tier},
     summary::{Backing, Month, Reach, Summary, Terms},
@@ -44,8 +45,7 @@ pub static PEOPLE: LazyLock<Vec<Signed<Summary>>> = LazyLock::new(|| {
         }
         claims.extend((number % 3 > 0).then(|| (occupation.id.clone(), 3, Tier::Claimed)));
         let town = place::find(["Bremen", "Hamburg", "Leipzig"][below(&mut rng, 3)]).found().unwrap();
-        claims.push((town.area().id(), 1, Tier::Claimed));
-        person(number, claims, Present::Ask)
+        resident(number, claims, Present::Ask, Some(town.area()))
     };
     (0..400).map(one).collect()
 });
@@ -64,6 +64,15 @@ fn below(rng: &mut ChaCha20Rng, bound: usize) -> usize {
 
 /// A summary that states these claims. No credential is behind them.
 pub fn person(number: u32, claims: Vec<(SkillId, u8, Tier)>, present: Present) -> Signed<Summary> {
+    resident(number, claims, present, None)
+}
+
+fn resident(
+    number: u32,
+    claims: Vec<(SkillId, u8, Tier)>,
+    present: Present,
+    area: Option<Area>,
+) -> Signed<Summary> {
     let view = SecretKey::from_seed(Id::of(&number.to_be_bytes()).0);
     let claim = |(skill, level, tier): (SkillId, u8, Tier)| {
         let backing = (tier > Tier::Claimed).then(|| Backing {
@@ -75,11 +84,17 @@ pub fn person(number: u32, claims: Vec<(SkillId, u8, Tier)>, present: Present) -
     };
     let claims = claims.into_iter().map(claim).collect();
     let draft = SummaryDraft {
+        format: Format2,
         view: view.public(),
         sequence: 1,
         issued: NOW,
         expires: NOW.plus_ms(LEASE_DEFAULT_MS),
-        content: ContentDraft { claims, headline: "A sample person".to_owned(), terms: Terms::default() },
+        content: ContentDraft {
+            claims,
+            headline: "A sample person".to_owned(),
+            terms: Terms::default(),
+            area,
+        },
         reach: Reach::Direct(NodeId::of(&view.public())),
         present,
         consent: Id([0; 32]),

@@ -52,8 +52,3 @@ impl<T> Lookup<T> {
         }
     }
 }
-
-/// Whether an id states an area or hours. Earlier releases take these for skills, and name them in inquiries.
-pub fn is_place_claim(id: &crate::skill::SkillId) -> bool {
-    Area::of_id(id).is_some() || Hours::of_id(id).is_some()
-}

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use knackmesh_protocol::{
     consent::Present,
+    former::Format2,
     id::Id,
     key::{PublicKey, SecretKey, Signature},
     message::{Envelope, Item, Leads, Request, Response},
@@ -37,6 +38,7 @@ struct Signed {
 
 #[derive(Serialize)]
 struct ForgedSummary<'a> {
+    format: Format2,
     view: PublicKey,
     sequence: u64,
     issued: Timestamp,
@@ -94,6 +96,7 @@ fn sign<T: Serialize>(domain: &str, body: &T, key: &SecretKey) -> Signed {
 /// A summary of somebody who does not exist, legal in every way, for an hour.
 pub(super) fn of_nobody(stage: &Stage<'_>, nobody: &SecretKey, content: &Content) -> Vec<u8> {
     let invented = ForgedSummary {
+        format: Format2,
         view: nobody.public(),
         sequence: 1,
         issued: stage.now,
@@ -118,6 +121,7 @@ impl Forge {
 
     fn summary(&self, stage: &Stage<'_>, view: PublicKey) -> Option<Signed> {
         let forged = ForgedSummary {
+            format: Format2,
             view,
             sequence: u64::MAX,
             issued: stage.now,

@@ -25,7 +25,7 @@ impl Args {
         let record = answer?;
         screen.show(&record, || match (&record.record, record.expires) {
             (Some(kind), Some(expires)) => {
-                let headline = record.content.as_ref().map_or("", |c| c.headline());
+                let headline = record.content.as_ref().map(|c| c.headline_with_words()).unwrap_or_default();
                 data!("{kind} until {}: {headline}", instant(expires));
             }
             _ => data!("no record"),

@@ -1,9 +1,9 @@
 //! An export as one HTML page, without script or outside files.
 
 use knackmesh_protocol::{
+    former::summary::is_detail_claim,
     place::{Area, Hours},
     skill::SkillId,
-    summary::is_detail_claim,
     terms::Availability,
     time::Timestamp,
     vocabulary::{Vocabulary, licence},

@@ -317,7 +317,7 @@ fn the_best_for_any_job_are_those_of_exhaustive_scoring() {
     let odd = [id("urn:x:own"), id("urn:x:other"), licence::credential_id("Senior Ward Lead").unwrap()];
     let odd = [&odd[..], &["RN", "CDL"].map(|name| licence::named(name).unwrap().id.clone())].concat();
     skills.extend(odd.iter().cycle().take(15).cloned());
-    let areas = ["Bremen", "Munich"].map(|town| place::find(town).found().unwrap().area().id());
+    let areas = ["Bremen", "Munich"].map(|town| place::find(town).found().unwrap().area());
 
     let mut runner = TestRunner::deterministic();
     let mut index = SummaryIndex::in_memory(vocabulary.clone()).unwrap();
@@ -337,16 +337,20 @@ fn the_best_for_any_job_are_those_of_exhaustive_scoring() {
                 (tier > Tier::Claimed).then(|| (issuer.parse().unwrap(), month.parse().unwrap())),
             )
         });
-        let area = (areas[usize::from(view.is_multiple_of(3))].clone(), Level::MIN, Tier::Claimed, None);
-        let own = [
-            "",
-            ", [ICU Nurse; Cook|ECMO; wound care]",
-            ", [|pastry]",
-            ", [Koch (m/w/d)|]",
-            ", [Ward Manager|ward]",
-        ];
-        let headline = format!("patient care{}", own[usize::from(view) % own.len()]);
-        summary(view, stated.chain([area]).collect(), &headline, Terms::default())
+        let area = Some(areas[usize::from(view.is_multiple_of(3))]);
+        let (titles, keywords) = match view % 5 {
+            0 => (vec![], vec![]),
+            1 => (vec!["ICU Nurse", "Cook"], vec!["ECMO", "wound care"]),
+            2 => (vec![], vec!["pastry"]),
+            3 => (vec!["Koch (m/w/d)"], vec![]),
+            _ => (vec!["Ward Manager"], vec!["ward"]),
+        };
+        let headline = "patient care".to_owned();
+        summary_with(
+            view,
+            stated.collect(),
+            ContentDraft { headline, area, titles, keywords, ..ContentDraft::default() },
+        )
     };
     for (serial, view) in (1..).zip((0..150).chain(0..20)) {
         let summary = person(view);

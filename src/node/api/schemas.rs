@@ -102,11 +102,27 @@ pub struct Level(u8);
 /// The public fields of a summary.
 #[derive(JsonSchema)]
 pub struct Content {
+    /// The skills, followed by `career`, `introduction`, `area` and `hours` as URIs.
     claims: Vec<PublishedClaim>,
+    /// The labels of the skills, followed by `titles` and `keywords` in brackets.
     headline: String,
     terms: Terms,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     proofs: Vec<String>,
+    /// A cell of the grid, as `ROW-COLUMN`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    area: Option<String>,
+    /// `full-time`, `part-time` or `either`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    hours: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    career: Option<CareerStage>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    introduction: Option<String>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    titles: Vec<String>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    keywords: Vec<String>,
 }
 
 /// One skill that a holder states.

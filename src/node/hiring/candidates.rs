@@ -246,11 +246,11 @@ impl<'a> Comparison<'a> {
             required,
             preferred,
             is_partly_compared: self.is_partly_compared,
-            band: self.criteria.band(&held, &content.own_words(), band),
+            band: self.criteria.band(&held, content.own_words(), band),
             explanation,
             score_lines,
-            own_words: content.own_words(),
-            introduction: content.introduction(),
+            own_words: content.own_words().clone(),
+            introduction: content.introduction().clone(),
             read_from_cv,
         }))
     }

@@ -58,7 +58,7 @@ impl<'a> MatchOrder<'a> {
         let content = one.summary.body().content();
         let claims: Vec<_> =
             content.claims().iter().map(|claim| (claim.skill().clone(), claim.level())).collect();
-        Resemblance::of(&claims, &content.own_words(), self.vocabulary)
+        Resemblance::of(&claims, content.own_words(), self.vocabulary)
     }
 }
 

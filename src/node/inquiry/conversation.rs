@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
     application::NO_PROFILE,
+    former::summary::is_detail_claim,
     inquiry::Inquiry,
     key::{Did, PublicKey, SecretKey},
     letter::{Letter, LetterError, Tidings},
@@ -13,7 +14,6 @@ use knackmesh_protocol::{
     message::Request as PeerRequest,
     signed::Signed,
     skill::SkillId,
-    summary::is_detail_claim,
     text::shown,
     time::Timestamp,
 };

@@ -7,7 +7,7 @@ use knackmesh_protocol::{
     credential::{Credential, VerifiedCredential, Verifier},
     id::Id,
     keywords::OwnWords,
-    limits::{CLAIMS_MAX, OCCUPATIONS_MAX},
+    limits::{CLAIMS_MAX, OCCUPATIONS_MAX, SUMMARY_BYTES_MAX},
     skill::{Level, SkillId},
     summary::{Content, Opening, Selection, SummaryError, Terms},
     text::counted,
@@ -338,7 +338,8 @@ impl OpenHome {
         }
         let over_limit = excess.clone();
         let excess = (!excess.is_empty()).then(|| {
-            let limit = format!("{} claims or {OCCUPATIONS_MAX} occupations", selection.room());
+            let limit =
+                format!("{CLAIMS_MAX} claims, {OCCUPATIONS_MAX} occupations or {SUMMARY_BYTES_MAX} bytes");
             format!(
                 "{}: over the limit of {limit}; choose with `--show`, or drop claims",
                 self.labels(&excess)

@@ -7,6 +7,7 @@ use std::{collections::BTreeSet, time::SystemTime};
 use knackmesh_protocol::{
     consent::Present,
     credential::Credential,
+    former::{Format2, summary::lift_content},
     id::{Id, NodeId},
     key::PublicKey,
     limits::{CLOCK_SKEW_MAX_MS, WALLET_DIGEST_AGE_MAX_MS},
@@ -33,6 +34,9 @@ const DAY_MS: u64 = 24 * 3600 * 1000;
 /// What the owner last published. It is stored from the first revision, or its expiry, until she publishes again.
 #[derive(Serialize, Deserialize)]
 struct Approved {
+    /// The format of `content`; absent for format 1.
+    #[serde(default)]
+    format: Option<Format2>,
     view: PublicKey,
     is_discreet: bool,
     content: Content,
@@ -42,6 +46,15 @@ struct Approved {
     /// Set while nothing is left to publish.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pause: Option<Pause>,
+}
+
+impl Approved {
+    fn lifted(mut self) -> Result<Approved, StoreError> {
+        if self.format.replace(Format2).is_none() {
+            self.content = lift_content(self.content).map_err(|_| StoreError::Entry("settings"))?;
+        }
+        Ok(self)
+    }
 }
 
 /// For whom, and until when, something is published.
@@ -226,12 +239,20 @@ impl OpenHome {
     /// What is stored, or else the publication as it began.
     fn approved(&self, publication: Option<&Publication>) -> Result<Option<Approved>, StoreError> {
         let (view, is_discreet) = (self.identity.view.public(), self.is_discreet()?);
-        let stored = self.store.get(APPROVED)?;
+        let stored = self.store.get(APPROVED)?.map(Approved::lifted).transpose()?;
         let stored = stored.filter(|one| (one.view, one.is_discreet) == (view, is_discreet));
         let Some(publication) = publication.filter(|_| stored.is_none()) else { return Ok(stored) };
         let leases = self.staged_leases(publication)?;
         let content = leases.as_ref().map_or(publication.summary.body(), |all| all.first()).content().clone();
         let openings = publication.openings.clone();
-        Ok(Some(Approved { view, is_discreet, content, openings, lost: BTreeSet::new(), pause: None }))
+        Ok(Some(Approved {
+            format: Some(Format2),
+            view,
+            is_discreet,
+            content,
+            openings,
+            lost: BTreeSet::new(),
+            pause: None,
+        }))
     }
 }

@@ -193,6 +193,11 @@ impl Release {
                         bytes.clone_from(before);
                     }
                 }
+                // An area is shorter as a field than it was as a claim.
+                if command == "preview" && now["content"].get("area").is_some() {
+                    assert!(now["bytes"].as_u64() < then["bytes"].as_u64());
+                    now["bytes"].clone_from(&then["bytes"]);
+                }
                 // These are the program's, and not the home's.
                 if let Some((names, before)) = now.pointer_mut("/protocols").zip(then.pointer("/protocols")) {
                     assert_eq!(names["rpc"], "/knack/rpc/2");

@@ -81,6 +81,7 @@ def stated(secret, **fields):
     """A legal summary, in which `fields` replace what it states."""
     issued = second.now_ms()
     return {
+        "format": 2,
         "view": second.public_key(secret),
         "sequence": issued,
         "issued": issued,

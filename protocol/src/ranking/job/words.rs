@@ -112,7 +112,7 @@ impl Phrase {
     pub fn of(content: &Content, vocabulary: &Vocabulary) -> Vec<Phrase> {
         let claims = content.claims().iter().map(|claim| (claim.skill(), claim.level()));
         let own = content.own_words();
-        let mut phrases = Phrase::of_parts(&own, claims, vocabulary);
+        let mut phrases = Phrase::of_parts(own, claims, vocabulary);
         if vocabulary.weights() == WEIGHTS_VERSION_5 {
             return phrases;
         }
@@ -143,8 +143,8 @@ impl Phrase {
         static RECENT: Memo<Arc<[Phrase]>> = Memo::new(1 << 12);
         let mut key = blake3::Hasher::new();
         key.update(&vocabulary.digest().0).update(&vocabulary.weights().to_be_bytes());
-        // Neither a headline nor an id has control characters.
-        key.update(content.headline().as_bytes());
+        // Neither own words nor ids have control characters.
+        key.update(content.own_words().to_string().as_bytes());
         for claim in content.claims() {
             key.update(&[0, claim.level().get()]).update(claim.skill().as_str().as_bytes());
         }

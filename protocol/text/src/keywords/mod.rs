@@ -1,6 +1,6 @@
 //! A person's own job titles and keywords: the words that recruiters choose by, and that the taxonomy loses.
 //!
-//! They travel at the end of a summary's headline, which every node keeps and searches. They are free text, so
+//! They travel in a summary, which every node keeps and searches. They are free text, so
 //! they can identify a person, and only the holder's confirmation puts them there.
 //!
 //! Specification: `spec/summary.md`, "Own words".
@@ -13,7 +13,7 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    limits::{HEADLINE_BYTES_MAX, KEYWORD_BYTES_MAX, KEYWORDS_MAX, OWN_TITLE_BYTES_MAX, OWN_TITLES_MAX},
+    limits::{KEYWORD_BYTES_MAX, KEYWORDS_MAX, OWN_TITLE_BYTES_MAX, OWN_TITLES_MAX, OWN_WORDS_BYTES_MAX},
     stems::normalised,
     text::shown,
     titles,
@@ -24,7 +24,7 @@ pub(crate) const KEYWORD_WORDS: usize = 3;
 /// What may stand beside letters and digits. No address, markup or formula can be written with these.
 const PUNCTUATION: &str = " +#./&'-()";
 
-/// Job titles, the latest first, and keywords, the most important first. They always fit into a headline.
+/// Job titles, the latest first, and keywords, the most important first.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "Lists")]
 pub struct OwnWords {
@@ -55,7 +55,7 @@ pub enum OwnWordsError {
     /// There are too many.
     #[error(
         "`{0}` does not fit: a profile has at most {OWN_TITLES_MAX} job titles and {KEYWORDS_MAX} keywords, \
-         of {HEADLINE_BYTES_MAX} bytes together"
+         of {OWN_WORDS_BYTES_MAX} bytes together"
     )]
     NoRoom(String),
 }
@@ -79,6 +79,14 @@ impl OwnWords {
     pub fn new(titles: &[String], keywords: &[String]) -> Result<OwnWords, OwnWordsError> {
         let titles = titles.iter().map(|title| titles::neutral(&shown(title))).collect();
         Lists { titles, keywords: keywords.iter().map(|keyword| shown(keyword)).collect() }.try_into()
+    }
+
+    /// The words as a summary states them. Repetitions are dropped.
+    ///
+    /// # Errors
+    /// For the first one that is not allowed, or does not fit.
+    pub fn exactly(titles: Vec<String>, keywords: Vec<String>) -> Result<OwnWords, OwnWordsError> {
+        Lists { titles, keywords }.try_into()
     }
 
     /// Whether a title or keyword may have this character.
@@ -114,22 +122,11 @@ impl OwnWords {
         others
     }
 
-    /// A headline's labels, and the own words at its end. A malformed end counts as a label.
-    #[doc(hidden)]
-    pub fn split(headline: &str) -> (&str, OwnWords) {
-        let read = || {
-            let (labels, own) = headline.strip_suffix(']')?.rsplit_once('[')?;
-            let labels = if labels.is_empty() { labels } else { labels.strip_suffix(", ")? };
-            let list = |text: &str| text.split_terminator("; ").map(str::to_owned).collect();
-            let (titles, keywords) = own.split_once('|')?;
-            Some((labels, Lists { titles: list(titles), keywords: list(keywords) }.try_into().ok()?))
-        };
-        read().unwrap_or_else(|| (headline, OwnWords::default()))
-    }
-
     fn add(&mut self, text: String, is_title: bool) -> Result<(), OwnWordsError> {
         check(&text, is_title)?;
-        let room = HEADLINE_BYTES_MAX.saturating_sub(self.to_string().len());
+        let joined = |list: &[String]| list.iter().map(|one| one.len() + 2).sum::<usize>().saturating_sub(2);
+        let room =
+            OWN_WORDS_BYTES_MAX.saturating_sub(joined(&self.titles) + joined(&self.keywords) + "[|]".len());
         let (list, most) = match is_title {
             true => (&mut self.titles, OWN_TITLES_MAX),
             false => (&mut self.keywords, KEYWORDS_MAX),
@@ -156,7 +153,7 @@ impl TryFrom<Lists> for OwnWords {
     }
 }
 
-/// As they end a headline: `[Java Developer; Tester|Spring; Kafka]`.
+/// On one line: `[Java Developer; Tester|Spring; Kafka]`.
 impl fmt::Display for OwnWords {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "[{}|{}]", self.titles.join("; "), self.keywords.join("; "))
@@ -183,7 +180,7 @@ impl Offers {
 
 /// Whether two titles or keywords differ only in case and accents.
 pub fn is_same(a: &str, b: &str) -> bool {
-    normalised(a) == normalised(b)
+    if a.is_ascii() && b.is_ascii() { a.eq_ignore_ascii_case(b) } else { normalised(a) == normalised(b) }
 }
 
 /// Whether a text may be stated as a title, or as a keyword.
@@ -227,14 +224,9 @@ mod tests {
     }
 
     #[test]
-    fn own_words_end_a_headline() {
+    fn a_repetition_is_dropped() {
         let own = words(&["Java Developer", "Tester"], &["C++", ".NET", "S/4HANA", "c++"]).unwrap();
         assert_eq!(own.to_string(), "[Java Developer; Tester|C++; .NET; S/4HANA]");
-        assert_eq!(OwnWords::split(&format!("cook, SQL, {own}")), ("cook, SQL", own.clone()));
-        assert_eq!(OwnWords::split(&own.to_string()), ("", own));
-        for label in ["cook, SQL", "a [b]", "a[b|c]", "[<b>|c]", "[|=1+1]", "[a; b; c; d|]"] {
-            assert_eq!(OwnWords::split(label), (label, OwnWords::default()));
-        }
     }
 
     #[test]
@@ -250,10 +242,10 @@ mod tests {
         #![proptest_config(ProptestConfig { rng_seed: proptest::test_runner::RngSeed::Fixed(1), cases: 128, ..ProptestConfig::default() })]
 
         #[test]
-        fn what_is_read_fits_and_reads_back(headline in "(\\[|\\]|\\||; |, |é|a{1,40}|B#| |\u{202e}){0,14}\\]") {
-            let (_, own) = OwnWords::split(&headline);
-            prop_assert!(own.to_string().len() <= HEADLINE_BYTES_MAX);
-            prop_assert_eq!(OwnWords::split(&own.to_string()).1, own);
+        fn what_is_proposed_fits_and_reads_back(texts in prop::collection::vec("(é|a{1,14}|b{1,14}|B#| |\u{202e}){0,4}", 0..24)) {
+            let own = Offers { titles: texts.clone(), keywords: texts, further: Vec::new() }.proposed(3);
+            prop_assert!(own.to_string().len() <= OWN_WORDS_BYTES_MAX);
+            prop_assert_eq!(OwnWords::exactly(own.titles().to_vec(), own.keywords().to_vec()), Ok(own));
         }
     }
 }

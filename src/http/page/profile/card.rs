@@ -210,7 +210,7 @@ impl Card {
         });
         Card::new(site, language, label, content.terms().clone(), claims)
             .at(AreaAndHours::of(content))
-            .in_words(content.own_words(), content.introduction())
+            .in_words(content.own_words().clone(), content.introduction().clone())
     }
 
     /// With certificates under the titles that their issuers wrote.

@@ -356,7 +356,7 @@ fn record(language: Language, preview: &PreviewReport) -> Markup {
             summary { (language.say("specialists")) }
             p.raw lang="en" {
                 (preview.bytes) " bytes and a signature\npseudonym  " (preview.view) "\nnode       " (preview.node)
-                "\nheadline   " (preview.content.headline())
+                "\nheadline   " (preview.content.headline_with_words())
                 @for claim in preview.content.claims() {
                     "\nclaim      " (claim.skill().as_str()) "\n  level " (claim.level()) ", tier " (claim.tier())
                     @if let Some(backing) = claim.backing() {

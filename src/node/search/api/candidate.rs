@@ -263,8 +263,8 @@ fn candidates(outcome: &Outcome, vocabulary: &Vocabulary) -> Vec<Candidate> {
             closeness: ranker.closeness(summary),
             weak_match: names_occupation && !score_lines.iter().any(shows_fit),
             score_lines,
-            own_words: content.own_words(),
-            introduction: content.introduction(),
+            own_words: content.own_words().clone(),
+            introduction: content.introduction().clone(),
             is_further: false,
             proofs: Vec::new(),
         }

@@ -1,0 +1,132 @@
+//! A content in CBOR and in JSON.
+//!
+//! CBOR is what is signed and stored. JSON is for scripts, and repeats some fields where `--json` has always had them:
+//! the introduction, the area and the hours at the end of `claims`, and the own words at the end of `headline`.
+
+use std::borrow::Cow;
+
+use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
+
+use super::{CareerStage, Claim, Content, ContentDraft, Details, Introduction, Terms};
+use crate::{
+    keywords::OwnWords,
+    limits::SKILL_ID_BYTES_MAX,
+    percent,
+    place::{Area, Hours},
+    skill::{Level, SkillId},
+};
+
+/// How the URI of a career stage begins.
+pub(crate) const CAREER_URI: &str = "urn:knackmesh:career:";
+/// How the URI of a numbered part of an introduction begins.
+pub(crate) const INTRODUCTION_URI: &str = "urn:knackmesh:intro:";
+
+#[derive(Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Fields<'a> {
+    claims: Cow<'a, [Claim]>,
+    headline: Cow<'a, str>,
+    terms: Cow<'a, Terms>,
+    #[serde(default, skip_serializing_if = "<[String]>::is_empty")]
+    proofs: Cow<'a, [String]>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    area: Option<Area>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    hours: Option<Hours>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    career: Option<CareerStage>,
+    #[serde(default, skip_serializing_if = "str::is_empty")]
+    introduction: Cow<'a, str>,
+    #[serde(default, skip_serializing_if = "<[String]>::is_empty")]
+    titles: Cow<'a, [String]>,
+    #[serde(default, skip_serializing_if = "<[String]>::is_empty")]
+    keywords: Cow<'a, [String]>,
+}
+
+impl Serialize for Content {
+    fn serialize<S: Serializer>(&self, s: S) -> Result<S::Ok, S::Error> {
+        let mut fields = Fields {
+            claims: Cow::Borrowed(self.claims()),
+            headline: Cow::Borrowed(self.headline()),
+            terms: Cow::Borrowed(self.terms()),
+            proofs: Cow::Borrowed(self.proofs()),
+            area: self.area(),
+            hours: self.hours(),
+            career: self.introduction().career(),
+            introduction: Cow::Borrowed(self.introduction().text()),
+            titles: Cow::Borrowed(self.own_words().titles()),
+            keywords: Cow::Borrowed(self.own_words().keywords()),
+        };
+        if s.is_human_readable() {
+            fields.claims.to_mut().extend(self.details.as_claims());
+            fields.headline = Cow::Owned(self.headline_with_words());
+        }
+        fields.serialize(s)
+    }
+}
+
+impl<'de> Deserialize<'de> for Content {
+    fn deserialize<D: Deserializer<'de>>(d: D) -> Result<Self, D::Error> {
+        let is_json = d.is_human_readable();
+        let fields = Fields::deserialize(d)?;
+        let details = Details {
+            area: fields.area,
+            hours: fields.hours,
+            introduction: Introduction::new(&fields.introduction, fields.career)
+                .map_err(de::Error::custom)?,
+            words: OwnWords::exactly(fields.titles.into_owned(), fields.keywords.into_owned())
+                .map_err(de::Error::custom)?,
+        };
+        let mut draft = ContentDraft {
+            claims: fields.claims.into_owned(),
+            headline: fields.headline.into_owned(),
+            terms: fields.terms.into_owned(),
+            proofs: fields.proofs.into_owned(),
+            details,
+        };
+        if is_json {
+            draft.remove_repetitions();
+        }
+        Content::try_from(draft).map_err(de::Error::custom)
+    }
+}
+
+impl ContentDraft {
+    fn remove_repetitions(&mut self) {
+        let repeated = self.details.as_claims();
+        if self.claims.ends_with(&repeated) {
+            self.claims.truncate(self.claims.len() - repeated.len());
+        }
+        if !self.details.words.is_empty()
+            && let Some(labels) = self.headline.strip_suffix(self.details.words.to_string().as_str())
+        {
+            self.headline = labels.strip_suffix(", ").unwrap_or(labels).to_owned();
+        }
+    }
+}
+
+impl Details {
+    fn as_claims(&self) -> Vec<Claim> {
+        let career = self.introduction.career().map(|stage| format!("{CAREER_URI}{stage}"));
+        let introduction = career.into_iter().chain(parts(self.introduction.text())).map(SkillId::known);
+        let ids = introduction.chain(self.area.map(Area::id)).chain(self.hours.map(Hours::id));
+        ids.map(|id| Claim::bare(id, Level::MIN)).collect()
+    }
+}
+
+fn parts(text: &str) -> Vec<String> {
+    let mut parts: Vec<String> = Vec::new();
+    for c in text.chars() {
+        let encoded = match c {
+            ' ' => "+".to_owned(),
+            _ => {
+                percent::encode(&c.to_string(), |b| b.is_ascii_alphanumeric() || b"-._,;:!()'/".contains(&b))
+            }
+        };
+        match parts.last_mut().filter(|last| last.len() + encoded.len() <= SKILL_ID_BYTES_MAX) {
+            Some(last) => last.push_str(&encoded),
+            None => parts.push(format!("{INTRODUCTION_URI}{}:{encoded}", parts.len() + 1)),
+        }
+    }
+    parts
+}
