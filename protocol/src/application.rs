@@ -202,7 +202,7 @@ mod tests {
         let apply = Apply::new(view.public(), "Nurse".into(), terms(30), summary.clone());
         assert!(apply.is_answered_by(&inquiry(30, "Nurse"), &employer.did(), &node));
         let offered = |text: &str| apply.inquiry(employer.public(), node.clone(), text.into()).unwrap();
-        let accepted = Tidings::Accepted { contact: String::new(), text: String::new() };
+        let accepted = Tidings::Accepted { name: String::new(), contact: String::new(), text: String::new() };
         let letter = Letter::write(&provisional(offered("")), view.public(), 1, now, accepted).unwrap();
         let complete = Complete::new(apply.clone(), Signed::sign(letter, &view), None);
         assert!(apply.is_answered_by(&offered(""), &employer.did(), &node) && offered("").issued() == now);

@@ -1,6 +1,6 @@
-//! Agreeing on an interview, by readable lines at the start of a letter.
+//! Agreeing on an interview, by steps that messages state.
 //!
-//! It travels as the text of a message. Specification: `spec/letter.md`, "Interviews".
+//! Specification: `spec/letter.md`, "Interviews".
 
 use std::collections::BTreeMap;
 
@@ -37,7 +37,8 @@ impl Step {
 }
 
 /// A proposed time and place.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
 pub struct Slot {
     /// The number of the proposal in its conversation, from 1.
     pub round: u32,
@@ -63,43 +64,13 @@ impl Slot {
         (is_legal && slot.time().is_some()).then_some(slot)
     }
 
-    /// The text of a letter that takes this step, followed by a message.
-    pub fn write(&self, step: Step, message: &str) -> String {
-        let (Slot { round, minutes, place, .. }, time) = (self, self.time().unwrap_or_default());
-        let mut text = format!("Interview {} ({round}): {time}, {minutes} minutes", step.as_str());
-        for (lead, part) in [("\nWhere: ", place.as_str()), ("\n\n", message)] {
-            if !part.is_empty() {
-                text = [&text, lead, part].concat();
-            }
-        }
-        text
+    /// Whether [`Slot::new`] makes it.
+    pub(crate) fn is_legal(&self) -> bool {
+        Slot::new(self.round, self.start, self.offset_minutes, self.minutes, &self.place).as_ref()
+            == Some(self)
     }
 
-    /// The step that a letter's text takes, and the message after it.
-    pub fn read(text: &str) -> Option<(Step, Slot, &str)> {
-        let (head, message) = text.split_once("\n\n").unwrap_or((text, ""));
-        let (line, place) = head.split_once("\nWhere: ").unwrap_or((head, ""));
-        let (name, rest) = line.strip_prefix("Interview ")?.split_once(" (")?;
-        let step =
-            [Step::Proposed, Step::Accepted, Step::Cancelled].into_iter().find(|one| one.as_str() == name)?;
-        let (round, rest) = rest.split_once("): ")?;
-        let (time, minutes) = rest.strip_suffix(" minutes")?.split_once(", ")?;
-        let (local, offset) = time.split_once(" UTC")?;
-        let start = Timestamp::nearest(&format!("{local}:00{offset}"))?;
-        let offset_ms =
-            i128::from(Timestamp::nearest(&format!("{local}:00Z"))?.unix_ms()) - i128::from(start.unix_ms());
-        let slot = Slot::new(
-            round.parse().ok()?,
-            start,
-            i32::try_from(offset_ms / 60_000).ok()?,
-            minutes.parse().ok()?,
-            place,
-        )?;
-        // Only one spelling counts, so that every reader sees the same.
-        (slot.write(step, "") == head).then_some((step, slot, message))
-    }
-
-    /// Its start as a letter states it: `2027-01-14 16:30 UTC+01:00`.
+    /// Its start by the proposer's clock: `2027-01-14 16:30 UTC+01:00`.
     pub fn time(&self) -> Option<String> {
         let instant = jiff::Timestamp::from_millisecond(i64::try_from(self.start.unix_ms()).ok()?).ok()?;
         let local = Offset::from_seconds(self.offset_minutes.checked_mul(60)?).ok()?.to_datetime(instant);
@@ -121,15 +92,15 @@ pub struct Agreement {
 }
 
 impl Agreement {
-    /// From the texts of the letters, each with whether the employer wrote it. Letters that crossed give both parties one result.
-    pub fn of<'t>(letters: impl Iterator<Item = (bool, &'t str)>) -> Option<Agreement> {
-        let steps: Vec<_> = letters.filter_map(|(by, text)| Some((by, Slot::read(text)?))).collect();
-        let proposals = steps.iter().filter(|(_, (step, ..))| *step == Step::Proposed);
-        let (is_employers, (_, slot, _)) = proposals.max_by_key(|(by, (_, slot, _))| (slot.round, *by))?;
-        let counts = |by: bool, step: Step| step != Step::Accepted || by != *is_employers;
-        let taken = steps.iter().filter(|(by, (step, other, _))| other == slot && counts(*by, *step));
-        let step = taken.map(|(_, (step, ..))| *step).max()?;
-        Some(Agreement { slot: slot.clone(), is_employers: *is_employers, step })
+    /// From the steps taken, each with whether the employer took it. Letters that crossed give both parties one result.
+    pub fn of<'s>(steps: impl Iterator<Item = (bool, Step, &'s Slot)>) -> Option<Agreement> {
+        let steps = Vec::from_iter(steps);
+        let proposals = steps.iter().filter(|(_, step, _)| *step == Step::Proposed);
+        let (is_employers, _, slot) = *proposals.max_by_key(|(by, _, slot)| (slot.round, *by))?;
+        let counts = |by: bool, step: Step| step != Step::Accepted || by != is_employers;
+        let taken = steps.iter().filter(|(by, step, other)| *other == slot && counts(*by, *step));
+        let step = taken.map(|(_, step, _)| *step).max()?;
+        Some(Agreement { slot: slot.clone(), is_employers, step })
     }
 }
 
@@ -143,14 +114,14 @@ pub struct Occasion {
 }
 
 impl Occasion {
-    /// From the letters as for [`Agreement::of`], each with the time at which it was written.
-    pub fn of<'t>(letters: impl Iterator<Item = (bool, Timestamp, &'t str)>) -> Occasion {
-        let steps: Vec<_> = letters.filter_map(|(by, at, text)| Some((by, at, Slot::read(text)?))).collect();
-        let mut proposals: Vec<_> = steps.iter().filter(|(.., (step, ..))| *step == Step::Proposed).collect();
+    /// From the steps as for [`Agreement::of`], each with the time at which its letter was written.
+    pub fn of<'s>(steps: impl Iterator<Item = (bool, Timestamp, Step, &'s Slot)>) -> Occasion {
+        let steps = Vec::from_iter(steps);
+        let mut proposals: Vec<_> = steps.iter().filter(|(.., step, _)| *step == Step::Proposed).collect();
         // Of two proposals that crossed, the employer's counts.
         proposals.sort_by_key(|(by, ..)| *by);
         let rounds: BTreeMap<_, _> =
-            proposals.into_iter().map(|(by, at, (_, slot, _))| (slot.round, (*by, *at, slot))).collect();
+            proposals.into_iter().map(|(by, at, _, slot)| (slot.round, (*by, *at, *slot))).collect();
         let (mut occasion, mut agreed) = (Occasion { first_round: 1, replaced: None }, None);
         for (round, (proposer, written, slot)) in rounds {
             match agreed {
@@ -160,7 +131,7 @@ impl Occasion {
             }
             let is_accepted = steps
                 .iter()
-                .any(|(by, _, (step, other, _))| *step == Step::Accepted && other == slot && *by != proposer);
+                .any(|(by, _, step, other)| *step == Step::Accepted && *other == slot && *by != proposer);
             agreed = is_accepted.then_some(slot.start);
         }
         occasion
@@ -171,8 +142,6 @@ impl Occasion {
 mod tests {
     #![allow(clippy::unwrap_used)]
 
-    use proptest::prelude::*;
-
     use super::{Step::*, *};
 
     fn slot(round: u32, hour: u64) -> Slot {
@@ -181,26 +150,11 @@ mod tests {
     }
 
     #[test]
-    fn a_proposal_is_readable_as_text() {
-        let text =
-            "Interview proposed (1): 2027-01-14 10:00 UTC+01:00, 45 minutes\nWhere: Ward 3\n\nAsk for us.";
-        assert_eq!(slot(1, 9).write(Proposed, "Ask for us."), text);
-        assert_eq!(Slot::read(text), Some((Proposed, slot(1, 9), "Ask for us.")));
-        for (from, to) in
-            [("(1)", "(01)"), ("45", "0"), ("01-14", "02-30"), ("Ward 3", "Ward\n3"), ("+01:00", "")]
-        {
-            assert_eq!(Slot::read(&text.replace(from, to)), None, "{to}");
-        }
-    }
-
-    #[test]
     fn both_parties_reach_one_result_in_any_order() {
         let result = |letters: &[(bool, Step, u32, u64)]| {
-            let texts: Vec<_> = letters
-                .iter()
-                .map(|(by, step, round, hour)| (*by, slot(*round, *hour).write(*step, "")))
-                .collect();
-            let letters = texts.iter().map(|(by, text)| (*by, text.as_str()));
+            let steps: Vec<_> =
+                letters.iter().map(|(by, step, round, hour)| (*by, *step, slot(*round, *hour))).collect();
+            let letters = steps.iter().map(|(by, step, slot)| (*by, *step, slot));
             assert_eq!(Agreement::of(letters.clone()), Agreement::of(letters.clone().rev()));
             Agreement::of(letters).map(|one| (one.slot, one.step))
         };
@@ -225,11 +179,11 @@ mod tests {
         let at = |hour| slot(1, hour).start;
         // By the employer or not, written at which hour, the step, its round and its hour.
         let result = |letters: &[(bool, u64, Step, u32, u64)]| {
-            let texts: Vec<_> = letters
+            let steps: Vec<_> = letters
                 .iter()
-                .map(|(by, now, step, round, hour)| (*by, at(*now), slot(*round, *hour).write(*step, "")))
+                .map(|(by, now, step, round, hour)| (*by, at(*now), *step, slot(*round, *hour)))
                 .collect();
-            let letters = texts.iter().map(|(by, now, text)| (*by, *now, text.as_str()));
+            let letters = steps.iter().map(|(by, now, step, slot)| (*by, *now, *step, slot));
             assert_eq!(Occasion::of(letters.clone()), Occasion::of(letters.clone().rev()));
             let Occasion { first_round, replaced } = Occasion::of(letters);
             (first_round, replaced)
@@ -250,26 +204,7 @@ mod tests {
     fn a_place_is_whole_or_refused() {
         let place = |bytes| Slot::new(1, slot(1, 9).start, 0, 45, &"a".repeat(bytes));
         let longest = place(INTERVIEW_PLACE_BYTES_MAX).unwrap();
-        assert_eq!(
-            Slot::read(&longest.write(Proposed, "")).unwrap().1.place.len(),
-            INTERVIEW_PLACE_BYTES_MAX
-        );
+        assert!(longest.is_legal() && longest.place.len() == INTERVIEW_PLACE_BYTES_MAX);
         assert_eq!(place(INTERVIEW_PLACE_BYTES_MAX + 1), None);
-    }
-
-    proptest! {
-        #![proptest_config(ProptestConfig { rng_seed: proptest::test_runner::RngSeed::Fixed(1), ..Default::default() })]
-
-        #[test]
-        fn what_is_written_is_read(
-            ms in 1_000_000_000_000..9_000_000_000_000_u64, offset in -1439..1440, minutes in 1..1441_u32,
-            place in "[ -~ü\n]{0,60}", message in "[ -~\n]{0,60}", cut in 0..90_usize,
-        ) {
-            let slot = Slot::new(3, Timestamp::from_unix_ms(ms), offset, minutes, &place).unwrap();
-            let text = slot.write(Accepted, &message);
-            prop_assert_eq!(Slot::read(&text), Some((Accepted, slot.clone(), message.as_str())));
-            let start: String = text.chars().take(cut).collect();
-            prop_assert!(Slot::read(&start).is_none_or(|(_, read, _)| read.start == slot.start));
-        }
     }
 }

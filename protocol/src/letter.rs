@@ -7,10 +7,15 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     credential::{Credential, Shown, Verifier},
+    former::Format2,
     id::{Id, NodeId},
     inquiry::{Inquiry, InquiryError},
     key::{Did, PublicKey},
-    limits::{CONTACT_BYTES_MAX, LETTER_BYTES_MAX, LETTER_TEXT_BYTES_MAX, ORGANISATION_BYTES_MAX},
+    limits::{
+        CONTACT_BYTES_MAX, HEADER_VALUE_BYTES_MAX, LETTER_BYTES_MAX, LETTER_TEXT_BYTES_MAX,
+        ORGANISATION_BYTES_MAX,
+    },
+    matter::Matter,
     signed::{Signed, Statement},
     text::is_visible,
     time::Timestamp,
@@ -71,6 +76,7 @@ impl Inquiry {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "Draft", deny_unknown_fields)]
 pub struct Letter {
+    format: Format2,
     inquiry: Id,
     from: PublicKey,
     to: PublicKey,
@@ -85,6 +91,8 @@ pub struct Letter {
 pub enum Tidings {
     /// The holder agrees to talk; a disclosure comes with it, unless nothing is shown.
     Accepted {
+        /// The name that the holder states; may be empty.
+        name: String,
         /// Where the holder is reached; may be empty.
         contact: String,
         /// What else the holder writes; may be empty.
@@ -97,22 +105,61 @@ pub enum Tidings {
     },
     /// One of them writes.
     Wrote {
-        /// What.
+        /// The writer's own words; may be empty if there is a matter.
         text: String,
+        /// What the message states. [`Letter::matter`] says whether that counts.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        matter: Option<Matter>,
     },
     /// One of them ends it.
     Ended,
 }
 
+impl Tidings {
+    /// A message that states nothing.
+    pub fn message(text: impl Into<String>) -> Tidings {
+        Tidings::Wrote { text: text.into(), matter: None }
+    }
+
+    /// A message that states a matter. Its text may be empty.
+    pub fn stating(matter: Matter, text: impl Into<String>) -> Tidings {
+        Tidings::Wrote { text: text.into(), matter: Some(matter) }
+    }
+
+    /// The writer's own words.
+    pub fn words(&self) -> &str {
+        match self {
+            Tidings::Accepted { text, .. } | Tidings::Declined { text } | Tidings::Wrote { text, .. } => text,
+            Tidings::Ended => "",
+        }
+    }
+
+    /// The words together with the name or the matter in English, for a reader who is shown only a text.
+    pub fn to_text(&self) -> String {
+        match self {
+            Tidings::Accepted { name, text, .. } if !name.is_empty() => {
+                if text.is_empty() {
+                    format!("Name: {name}")
+                } else {
+                    format!("Name: {name}\n\n{text}")
+                }
+            }
+            Tidings::Wrote { text, matter: Some(matter) } => matter.to_text(text),
+            _ => self.words().to_owned(),
+        }
+    }
+}
+
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Draft {
-    inquiry: Id,
-    from: PublicKey,
-    to: PublicKey,
-    number: u32,
-    written: Timestamp,
-    tidings: Tidings,
+pub(crate) struct Draft {
+    pub format: Format2,
+    pub inquiry: Id,
+    pub from: PublicKey,
+    pub to: PublicKey,
+    pub number: u32,
+    pub written: Timestamp,
+    pub tidings: Tidings,
 }
 
 /// Why a letter is not legal.
@@ -120,9 +167,12 @@ struct Draft {
 pub enum LetterError {
     /// A text is empty where it must not be, too long, or has control characters.
     #[error(
-        "a text has 1 to {LETTER_TEXT_BYTES_MAX} bytes, a contact up to {CONTACT_BYTES_MAX}, without control characters"
+        "a text has 1 to {LETTER_TEXT_BYTES_MAX} bytes, a name up to {HEADER_VALUE_BYTES_MAX}, a contact up to {CONTACT_BYTES_MAX}, without control characters"
     )]
     Text,
+    /// An interview, a day or a project's title is out of bounds.
+    #[error("what the message states is out of bounds")]
+    Matter,
     /// Written to oneself.
     #[error("a letter goes from one to another")]
     Parties,
@@ -132,11 +182,18 @@ impl TryFrom<Draft> for Letter {
     type Error = LetterError;
 
     fn try_from(d: Draft) -> Result<Self, LetterError> {
+        let is_line = |text: &str, most: usize| text.len() <= most && !text.chars().any(char::is_control);
         let is_legal = match &d.tidings {
-            Tidings::Accepted { contact, text } => {
-                contact.len() <= CONTACT_BYTES_MAX && !contact.chars().any(char::is_control) && is_text(text)
+            Tidings::Accepted { name, contact, text } => {
+                is_line(name, HEADER_VALUE_BYTES_MAX) && is_line(contact, CONTACT_BYTES_MAX) && is_text(text)
             }
-            Tidings::Declined { text } | Tidings::Wrote { text } => !text.is_empty() && is_text(text),
+            Tidings::Declined { text } | Tidings::Wrote { text, matter: None } => {
+                !text.is_empty() && is_text(text)
+            }
+            Tidings::Wrote { matter: Some(matter), .. } if !matter.is_legal(d.written) => {
+                return Err(LetterError::Matter);
+            }
+            Tidings::Wrote { text, .. } => is_text(text),
             Tidings::Ended => true,
         };
         if !is_legal {
@@ -145,8 +202,8 @@ impl TryFrom<Draft> for Letter {
         if d.from == d.to {
             return Err(LetterError::Parties);
         }
-        let Draft { inquiry, from, to, number, written, tidings } = d;
-        Ok(Letter { inquiry, from, to, number, written, tidings })
+        let Draft { format, inquiry, from, to, number, written, tidings } = d;
+        Ok(Letter { format, inquiry, from, to, number, written, tidings })
     }
 }
 
@@ -157,13 +214,17 @@ impl Statement for Letter {
     fn signer(&self) -> PublicKey {
         self.from
     }
+
+    fn lift(bytes: &[u8]) -> Option<Self> {
+        crate::former::letter::lift(bytes)
+    }
 }
 
 impl Letter {
     /// A letter to the other party of `inquiry`; `number` differs from that of the writer's other letters.
     ///
     /// # Errors
-    /// When a text is out of bounds.
+    /// When a text or the matter is out of bounds.
     pub fn write(
         inquiry: &Signed<Inquiry>,
         from: PublicKey,
@@ -173,7 +234,7 @@ impl Letter {
     ) -> Result<Self, LetterError> {
         let asked = inquiry.body();
         let to = if from == asked.seeker() { asked.view() } else { asked.seeker() };
-        Draft { inquiry: inquiry.id(), from, to, number, written, tidings }.try_into()
+        Draft { format: Format2, inquiry: inquiry.id(), from, to, number, written, tidings }.try_into()
     }
 
     /// About which inquiry.
@@ -206,6 +267,12 @@ impl Letter {
         &self.tidings
     }
 
+    /// What it states, if its writer is the party of `inquiry` who can state that.
+    pub fn matter(&self, inquiry: &Inquiry) -> Option<&Matter> {
+        let Tidings::Wrote { matter, .. } = &self.tidings else { return None };
+        matter.as_ref().filter(|matter| matter.counts_from(self.from == inquiry.seeker()))
+    }
+
     /// Whether it is one that the other party of `inquiry` may write to the one who has the key `own`.
     pub fn is_for(&self, own: PublicKey, inquiry: &Inquiry) -> bool {
         let parties = [inquiry.seeker(), inquiry.view()];
@@ -219,7 +286,7 @@ impl Letter {
 }
 
 /// Whether a text may be written to others: any number of lines, and no other control characters.
-fn is_text(text: &str) -> bool {
+pub(crate) fn is_text(text: &str) -> bool {
     text.len() <= LETTER_TEXT_BYTES_MAX && !text.chars().any(|c| c.is_control() && c != '\n')
 }
 
@@ -243,23 +310,61 @@ mod tests {
 
     fn draft(tidings: Tidings) -> Draft {
         let [from, to] = [1, 2].map(|seed| SecretKey::from_seed([seed; 32]).public());
-        Draft { inquiry: Id([3; 32]), from, to, number: 1, written: Timestamp::EPOCH, tidings }
+        Draft {
+            format: Format2,
+            inquiry: Id([3; 32]),
+            from,
+            to,
+            number: 1,
+            written: Timestamp::EPOCH,
+            tidings,
+        }
     }
 
     #[test]
     fn texts_are_bounded_and_cannot_move_a_cursor() {
-        let wrote = |text: &str| Letter::try_from(draft(Tidings::Wrote { text: text.into() }));
+        let wrote = |text: &str| Letter::try_from(draft(Tidings::message(text)));
         assert!(wrote("Hello\nworld").is_ok());
         assert!(wrote(&"é".repeat(LETTER_TEXT_BYTES_MAX / 2)).is_ok());
         for text in ["", "\u{1b}[2J", "a\rb", &"x".repeat(LETTER_TEXT_BYTES_MAX + 1)] {
             assert_eq!(wrote(text), Err(LetterError::Text), "{text:?}");
         }
-        let accepted = |contact: &str| Tidings::Accepted { contact: contact.into(), text: String::new() };
+        let accepted = |contact: &str| Tidings::Accepted {
+            name: String::new(),
+            contact: contact.into(),
+            text: String::new(),
+        };
         assert!(Letter::try_from(draft(accepted("bea@example.org"))).is_ok());
         assert_eq!(Letter::try_from(draft(accepted("a\nb"))), Err(LetterError::Text));
         assert_eq!(lines("a\u{202e}b  c\n\nd"), ["ab c", "", "d"]);
         let long = format!("{}https://example.org/{}", "word ".repeat(100), "a".repeat(2000));
         assert_eq!(lines(&long), [long]);
+    }
+
+    #[test]
+    fn a_matter_is_bounded_and_counts_only_from_its_party() {
+        use crate::interview::{Slot, Step};
+
+        let stating = |matter| Letter::try_from(draft(Tidings::stating(matter, ""))).map(drop);
+        let slot = Slot::new(1, Timestamp::from_unix_ms(1_800_000_000_000), -300, 45, "Ward 3").unwrap();
+        let proposal = |slot| Matter::Interview { step: Step::Proposed, slot };
+        assert_eq!(stating(proposal(slot.clone())), Ok(()));
+        for illegal in [
+            proposal(Slot { round: 0, ..slot.clone() }),
+            proposal(Slot { offset_minutes: i32::MIN, ..slot.clone() }),
+            proposal(Slot { place: "a\nb".into(), ..slot }),
+            Matter::ExtensionAgreed("1971-01-02".parse().unwrap()),
+        ] {
+            assert_eq!(stating(illegal), Err(LetterError::Matter));
+        }
+        let day = "1971-01-01".parse().unwrap();
+        assert_eq!(stating(Matter::ExtensionAgreed(day)), Ok(()));
+        let hired = Matter::Decision(crate::decision::Decision::Hired);
+        for (matter, is_employers) in
+            [(hired, true), (Matter::ExtensionRequested(day), true), (Matter::ExtensionAgreed(day), false)]
+        {
+            assert!(matter.counts_from(is_employers) && !matter.counts_from(!is_employers));
+        }
     }
 
     #[test]

@@ -42,6 +42,7 @@ pub mod host_notice;
 pub mod inquiry;
 pub mod interview;
 pub mod letter;
+pub mod matter;
 pub mod ranking;
 pub mod recall;
 pub mod retention;

@@ -33,7 +33,7 @@ use super::{
 };
 use crate::{
     api::{
-        Error, Exit, InquiryReport, InquiryRow, RulesReport,
+        Error, Exit, InquiryReport, InquiryRow, MatterRow, RulesReport,
         inquiry::delivery::{Delivery, Tracked, Tracking},
     },
     client::inquiry::{Askers, Attachment, Dispatch, Pending, normalised},
@@ -233,7 +233,16 @@ fn print_one(
     for (index, letter) in report.letters.iter().enumerate() {
         let delivery = tracking.letter(index).map(|delivery| format!(" ({delivery})")).unwrap_or_default();
         let (who, reach) = if letter.own { ("you", "they reach you") } else { ("they", "reach them") };
-        data!("{} {who} {}{delivery}", instant(letter.at), letter.kind);
+        // Anybody can type the text of a decision, so this line says what the letter does.
+        let act = match &letter.matter {
+            Some(MatterRow::Interview { step, .. }) => format!("{} an interview", step.as_str()),
+            Some(MatterRow::Decision { .. }) => "decided".to_owned(),
+            Some(MatterRow::ExtensionRequested { .. }) => "asked for an extension".to_owned(),
+            Some(MatterRow::ExtensionAgreed { .. }) => "agreed to an extension".to_owned(),
+            Some(MatterRow::Project { .. }) => "sent an invitation to a project".to_owned(),
+            None => letter.kind.clone(),
+        };
+        data!("{} {who} {act}{delivery}", instant(letter.at));
         letter.contact.iter().for_each(|contact| data!("  {reach} at {contact}"));
         lines(&letter.text).iter().for_each(|line| data!("  {line}"));
     }

@@ -29,7 +29,8 @@ use crate::{
     api::{
         Error, InquiryReport, InquiryRow, RulesReport,
         inquiry::{
-            BlockSearcher, ChangeRules, DeclineInquiry, EndInquiry, ListInquiries, ShowInquiry, WriteMessage,
+            BlockSearcher, ChangeRules, DeclineInquiry, EndInquiry, InviteToProject, ListInquiries,
+            ShowInquiry, WriteMessage,
             details::{CloseInquiries, GetCv, GetStandings, SendReply, SendRequests},
         },
         trust::witnesses::{GetPresented, GetPublishedBeside},
@@ -215,6 +216,22 @@ impl Inquiries<'_> {
     /// When the inquiry is not accepted or was ended, or the text is too long.
     pub async fn write(&self, number: u64, text: &str) -> Result<InquiryReport, Error> {
         Ok(self.signed(self.client.call(WriteMessage { number, text: normalised(text) }).await?).await)
+    }
+
+    /// Writes as [`Inquiries::write`] does, and invites to the project of one of the home's contracts, if one is named. The
+    /// text may then be empty.
+    ///
+    /// # Errors
+    /// As for [`Inquiries::write`], and when the home has no such contract.
+    pub async fn write_inviting(
+        &self,
+        number: u64,
+        text: &str,
+        project: Option<&str>,
+    ) -> Result<InquiryReport, Error> {
+        let Some(project) = project else { return self.write(number, text).await };
+        let order = InviteToProject { number, project: project.to_owned(), text: text.to_owned() };
+        Ok(self.signed(self.client.call(order).await?).await)
     }
 
     /// In a workspace, logs who wrote the last message of a conversation.

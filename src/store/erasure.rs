@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use knackmesh_protocol::{
-    decision::Decision, id::Id, key::PublicKey, letter::Tidings, limits::ERASURE_EVENTS_MAX,
-    message::Request, recall::Recall, time::Timestamp,
+    id::Id, key::PublicKey, letter::Tidings, limits::ERASURE_EVENTS_MAX, matter::Matter, message::Request,
+    recall::Recall, time::Timestamp,
 };
 use serde::{Deserialize, Serialize};
 
@@ -28,7 +28,7 @@ pub struct Erasure {
 fn is_closing(parcel: &Parcel) -> bool {
     let Ok(Request::Letter { letter, .. }) = Request::decode(&parcel.request) else { return false };
     match letter.body().tidings() {
-        Tidings::Wrote { text } => Decision::read(text).is_some_and(|(_, message)| message.is_empty()),
+        Tidings::Wrote { text, matter: Some(Matter::Decision(_)) } => text.is_empty(),
         other => *other == Tidings::Ended,
     }
 }

@@ -9,9 +9,11 @@ use knackmesh_protocol::{
     headers::Headers,
     id::{Id, NodeId},
     inquiry::{Disclosure, Inquiry},
+    interview::{Agreement, Slot, Step},
     key::PublicKey,
     letter::{Letter, Tidings},
     limits::{INBOX_MAX, INBOX_PER_SEEKER_MAX, INQUIRIES_MAX, LETTERS_MAX},
+    matter::Matter,
     message::Request,
     signed::Signed,
     summary::{Opening, Summary},
@@ -96,12 +98,35 @@ impl Thread {
         self.letters.iter().rfind(|letter| matches!(letter.body().tidings(), Tidings::Accepted { .. }))
     }
 
+    /// The letters that state a matter, each with it.
+    #[doc(hidden)]
+    pub fn matters(&self) -> impl DoubleEndedIterator<Item = (&Signed<Letter>, &Matter)> {
+        self.letters.iter().filter_map(|letter| Some((letter, letter.body().matter(self.inquiry.body())?)))
+    }
+
+    /// The steps towards interviews, each with whether the employer took it, and when.
+    #[doc(hidden)]
+    pub fn interview_steps(&self) -> impl Iterator<Item = (bool, Timestamp, Step, &Slot)> {
+        self.matters().filter_map(|(letter, matter)| match matter {
+            Matter::Interview { step, slot } => {
+                Some((self.is_employers(letter), letter.body().written(), *step, slot))
+            }
+            _ => None,
+        })
+    }
+
+    /// The proposal for an interview that counts.
+    #[doc(hidden)]
+    pub fn agreement(&self) -> Option<Agreement> {
+        Agreement::of(self.interview_steps().map(|(is_employers, _, step, slot)| (is_employers, step, slot)))
+    }
+
     /// The name that the other party states.
     #[doc(hidden)]
     pub fn stated_name(&self) -> Option<String> {
         let name = match self.acceptance().map(|letter| letter.body().tidings()) {
             _ if !self.sent => Headers::read(&self.inquiry.body().invitation()?.text).0.employer,
-            Some(Tidings::Accepted { text, .. }) => Headers::read(text).0.name,
+            Some(Tidings::Accepted { name, .. }) => knackmesh_protocol::text::shown(name),
             _ => return None,
         };
         Some(name).filter(|name| !name.is_empty())
@@ -377,7 +402,7 @@ impl Inquiries {
         let theirs = thread.letters.iter().filter(|kept| kept.body().from() == body.from()).count();
         let has_room = theirs < LETTERS_MAX && journal.arrived.len() <= 2 * LETTERS_MAX;
         let is_open = match body.tidings() {
-            Tidings::Wrote { text } if thread.is_hire_undone_by(text) => true,
+            _ if thread.is_hire_undone_by(body) => true,
             _ if thread.state == Progress::Ended => false,
             Tidings::Wrote { .. } if thread.sent => journal.erased.is_none(),
             Tidings::Wrote { .. } => thread.state == Progress::Accepted,

@@ -4,8 +4,9 @@ use knackmesh_protocol::{
     decision::Decision,
     letter::{Letter, Tidings},
     limits::{INVITATION_CLOCK_SKEW_MAX_MS, LETTER_DELIVERY_MS},
+    matter::Matter,
     posting::end_of,
-    retention::Step,
+    retention::latest_day,
     signed::Signed,
     terms::Availability,
     time::Timestamp,
@@ -27,16 +28,14 @@ impl Thread {
         start.plus_ms(u64::from(self.inquiry.body().undertaking().retention_days) * DAY_MS)
     }
 
-    fn is_employers(&self, letter: &Signed<Letter>) -> bool {
+    pub(super) fn is_employers(&self, letter: &Signed<Letter>) -> bool {
         letter.body().from() == self.inquiry.body().seeker()
     }
 
-    /// The messages of one party, with their texts.
-    fn messages(&self, of_employer: bool) -> impl DoubleEndedIterator<Item = (&Signed<Letter>, &str)> {
-        self.letters.iter().filter_map(move |letter| match letter.body().tidings() {
-            Tidings::Wrote { text } if self.is_employers(letter) == of_employer => {
-                Some((letter, text.as_str()))
-            }
+    /// The employer's decisions, each with its letter.
+    fn decisions(&self) -> impl DoubleEndedIterator<Item = (&Signed<Letter>, Decision)> {
+        self.matters().filter_map(|(letter, matter)| match matter {
+            Matter::Decision(decision) => Some((letter, *decision)),
             _ => None,
         })
     }
@@ -44,14 +43,14 @@ impl Thread {
     /// The last decision that a letter of the employer states, unless it was taken back.
     #[doc(hidden)]
     pub fn stated_decision(&self) -> Option<Decision> {
-        let last = self.messages(true).rev().find_map(|(_, text)| Some(Decision::read(text)?.0));
+        let last = self.decisions().next_back().map(|(_, decision)| decision);
         last.filter(|decision| *decision != Decision::Reopened)
     }
 
-    /// Whether a text that the candidate receives takes her hire back.
-    pub(super) fn is_hire_undone_by(&self, text: &str) -> bool {
+    /// Whether a letter that the candidate receives takes her hire back.
+    pub(super) fn is_hire_undone_by(&self, letter: &Letter) -> bool {
         !self.sent
-            && Decision::read(text) == Some((Decision::Reopened, ""))
+            && *letter.tidings() == Tidings::stating(Matter::Decision(Decision::Reopened), "")
             && self.stated_decision() == Some(Decision::Hired)
     }
 
@@ -66,20 +65,22 @@ impl Thread {
     /// The day of the employer's last request for an extension.
     #[doc(hidden)]
     pub fn requested_until(&self) -> Option<Availability> {
-        self.messages(true)
-            .rev()
-            .find_map(|(letter, text)| Step::Requested.read(text, letter.body().written()))
+        self.matters().rev().find_map(|(_, matter)| match matter {
+            Matter::ExtensionRequested(until) => Some(*until),
+            _ => None,
+        })
     }
 
     /// The end of the last day that the candidate has agreed to, or the epoch.
     #[doc(hidden)]
     pub fn agreed_until(&self, journal: &Journal) -> Timestamp {
-        let days = self.messages(false).filter_map(|(letter, text)| {
+        let days = self.matters().filter_map(|(letter, matter)| {
+            let Matter::ExtensionAgreed(until) = *matter else { return None };
             let arrival = journal.arrival(letter).plus_ms(INVITATION_CLOCK_SKEW_MAX_MS);
             // One that a hub took may have arrived, although its receipt expired before she came back.
             let has_failed =
                 journal.failed.contains_key(&letter.id()) && !journal.at_hub.contains_key(&letter.id());
-            Step::Agreed.read(text, letter.body().written().min(arrival)).filter(|_| !has_failed)
+            (until <= latest_day(arrival) && !has_failed).then_some(until)
         });
         days.max().map_or(Timestamp::EPOCH, end_of)
     }
@@ -90,7 +91,10 @@ impl Thread {
     pub fn latest_retention_end(&self, journal: &Journal) -> Option<Timestamp> {
         let acceptance = self.acceptance()?;
         let written = acceptance.body().written();
-        let answered = self.messages(true).next().map(|(letter, _)| letter.body().written());
+        let is_answer = |one: &&Signed<Letter>| {
+            self.is_employers(one) && matches!(one.body().tidings(), Tidings::Wrote { .. })
+        };
+        let answered = self.letters.iter().find(is_answer).map(|letter| letter.body().written());
         let known = journal.arrived.get(&acceptance.id()).copied().into_iter().chain(answered);
         let start = known.fold(written.plus_ms(LETTER_DELIVERY_MS), Timestamp::min).max(written);
         Some(self.retained_until(start).max(self.agreed_until(journal)))
@@ -99,8 +103,7 @@ impl Thread {
     /// The end of the employer's period, which begins with the job's closing, a decision, or the conversation's end.
     fn period_end(&self, journal: &Journal) -> Option<Timestamp> {
         let days = u64::from(journal.keep_days?);
-        let decided =
-            self.messages(true).find(|(_, text)| Decision::read(text).is_some()).map(|(letter, _)| letter);
+        let decided = self.decisions().next().map(|(letter, _)| letter);
         let ended = self.letters.iter().find(|letter| *letter.body().tidings() == Tidings::Ended);
         let time = |letter: &Signed<Letter>| match self.is_employers(letter) {
             true => letter.body().written(),

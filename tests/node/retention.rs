@@ -136,6 +136,43 @@ fn only_her_agreement_extends_retention_and_an_erasure_request_still_ends_it() {
 
 #[test]
 #[virtual_time]
+fn a_typed_sentence_is_only_a_message() {
+    let hiring = Hiring::new();
+    let Hiring { firm, welder, .. } = &hiring;
+    let code = format!("{}@12D3KooWJWoaqZhDaoEFshF7Rh1bpY9ohihFhzcW6d69Lr2NASuq", "07".repeat(32));
+    let mut typed = vec![
+        "Your application: hired".to_owned(),
+        "Your application: not selected".to_owned(),
+        format!("Interview proposed (1): {} 10:00 UTC+00:00, 45 minutes", date(5)),
+        format!("May we keep your application until {}?", date(300)),
+        code,
+    ];
+    for sentence in &typed {
+        firm.json(&["inquiry", "message", "1", sentence]);
+    }
+    assert_eq!(hiring.status(), "applied");
+    typed.push(format!("I agree that you keep my application until {}.", date(300)));
+    welder.json(&["inquiry", "message", "1", &typed[5]]);
+
+    for home in [firm, welder] {
+        let shown = home.json(&["inquiry", "show", "1"]);
+        let letters = shown["letters"].as_array().expect("letters");
+        assert_eq!(letters[0]["name"], NAME);
+        assert_eq!(Vec::from_iter(letters[1..].iter().map(|letter| text(&letter["message"]))), typed);
+        assert!(letters.iter().all(|letter| letter["matter"].is_null()), "{shown:#}");
+        assert!(shown["interview"].is_null() && shown["retention"]["requested"].is_null(), "{shown:#}");
+    }
+    // A decision would have started the period of 30 days today.
+    assert_eq!((hiring.ends(), hiring.status()), (date(40), "applied".into()));
+
+    firm.json(&["inquiry", "extend", "1", "--until", &date(300)]);
+    let asked = welder.json(&["inquiry", "show", "1"])["letters"][7].take();
+    assert_eq!((text(&asked["text"]), &asked["message"]), (typed[3].clone(), &"".into()));
+    assert_eq!(asked["matter"]["kind"], "extension_requested");
+}
+
+#[test]
+#[virtual_time]
 fn an_ending_reads_as_not_selected_and_starts_the_period() {
     let hiring = Hiring::new();
     hiring.firm.json(&["inquiry", "end", "1"]);

@@ -2,12 +2,16 @@
 
 use knackmesh_protocol::{
     cell::{Cell, Descriptor, Epoch, Half, Path, Receipt},
+    decision::Decision,
     id::Id,
+    interview::{Slot, Step},
     letter::Tidings,
     limits::{FETCH_IDS_MAX, FIND_SKIP_MAX, LEADS_MAX, RECONCILE_FRAME_BYTES_MAX, STORE_CELLS_MAX},
     log::call::{self, Call},
+    matter::{Matter, ProjectInvitation},
     message::{Envelope, Frame, Item, Leads, Placed, Refusal, Replica, Request, Response, Scope},
     query::parse,
+    retention::latest_day,
     signed::Signed,
     team::{Answer, Exchange, Part},
     wire::WireError,
@@ -94,8 +98,16 @@ pub fn requests() -> Vec<(&'static str, Request)> {
         ("find-most", find(LEADS_MAX)),
         ("inquire", Request::Inquire(inquiry())),
         ("invite", Request::Inquire(invitation())),
-        ("letter", letter_of(Who::Seeker, Tidings::Wrote { text: "Does Tuesday suit you?".into() }, false)),
+        ("letter", letter_of(Who::Seeker, Tidings::message("Does Tuesday suit you?"), false)),
         ("letter-accepted", letter_of(Who::View, accepted(), true)),
+        ("letter-interview", stating(Who::Seeker, interview(), "Ask for us at the desk.")),
+        ("letter-decision", stating(Who::Seeker, Matter::Decision(Decision::Hired), "")),
+        (
+            "letter-extension-requested",
+            stating(Who::Seeker, Matter::ExtensionRequested(latest_day(now())), ""),
+        ),
+        ("letter-extension-agreed", stating(Who::View, Matter::ExtensionAgreed(latest_day(now())), "")),
+        ("letter-project", stating(Who::Seeker, project(), "")),
         ("letter-ended", letter_of(Who::View, Tidings::Ended, false)),
         ("recall", Request::Recall(recall())),
         ("withdraw", Request::Withdraw(tombstone())),
@@ -135,7 +147,21 @@ fn team_parts() -> Vec<Part> {
 }
 
 fn accepted() -> Tidings {
-    Tidings::Accepted { contact: "bea@example.org".into(), text: String::new() }
+    Tidings::Accepted { name: "Bea Sample".into(), contact: "bea@example.org".into(), text: String::new() }
+}
+
+fn interview() -> Matter {
+    let slot = Slot::new(1, now().plus_ms(86_400_000), -300, 45, "Ward 3").unwrap();
+    Matter::Interview { step: Step::Proposed, slot }
+}
+
+fn project() -> Matter {
+    let (contract, node) = (contract_of_two().id(), node_id(&Who::Node.key()));
+    Matter::Project(ProjectInvitation { contract, node, hub: None, title: "Sample project".into() })
+}
+
+fn stating(who: Who, matter: Matter, text: &str) -> Request {
+    letter_of(who, Tidings::stating(matter, text), false)
 }
 
 fn letter_of(who: Who, tidings: Tidings, with_proof: bool) -> Request {

@@ -14,12 +14,16 @@ pub struct Args {
     number: u64,
 
     /// The message
-    #[arg(value_name = "TEXT", value_parser = written, required_unless_present = "template")]
+    #[arg(value_name = "TEXT", value_parser = written, required_unless_present_any = ["template", "project"])]
     text: Option<String>,
 
     /// Send this template of `knack inquiry template` instead
     #[arg(long, value_name = "NAME", conflicts_with = "text")]
     template: Option<String>,
+
+    /// Invite them to this project of `knack team status`
+    #[arg(long, value_name = "CONTRACT")]
+    project: Option<String>,
 }
 
 impl Args {
@@ -28,7 +32,8 @@ impl Args {
             Some(name) => client(home).inquiry().fill_template(self.number, name).await?,
             None => self.text.unwrap_or_default(),
         };
-        let report = client(home).inquiry().write(self.number, &text).await?;
+        let report =
+            client(home).inquiry().write_inviting(self.number, &text, self.project.as_deref()).await?;
         answered(home, screen, &report).await
     }
 }

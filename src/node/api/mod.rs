@@ -22,8 +22,8 @@ pub use self::{
     },
     error::{Code, Error, Exit},
     inquiry::{
-        InquiryReport, InquiryRow, InquiryState, InviteOrder, LetterRow, PresentedReport, Promises,
-        RulesReport, ShowableRow,
+        InquiryReport, InquiryRow, InquiryState, InviteOrder, InvitedProject, LetterRow, MatterRow,
+        PresentedReport, Promises, RulesReport, ShowableRow,
     },
     issuer::{
         IssueOrder, Issued, IssuedPage, PresentOrder, PublishedList, Registered, SignOrder, StatusListRow,

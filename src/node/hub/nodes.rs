@@ -54,8 +54,12 @@ impl OpenHome {
 
     /// An invitation that ends in this node's peer id, with the hub at which it is reached.
     pub(crate) fn invitation_text(&self, invitation: &impl ToString) -> Result<String, Error> {
+        Ok(with_hub(invitation.to_string(), self.inviting_hub()?))
+    }
+
+    /// The hub that the home's invitations name.
+    pub(crate) fn inviting_hub(&self) -> Result<Option<NodeId>, Error> {
         let used = self.used_hubs()?.into_iter().map(|one| one.hub.node);
-        let hub = used.chain(self.joined_hubs()?.into_iter().map(|one| one.hub.node)).next();
-        Ok(with_hub(invitation.to_string(), hub))
+        Ok(used.chain(self.joined_hubs()?.into_iter().map(|one| one.hub.node)).next())
     }
 }

@@ -9,7 +9,16 @@ pub mod retention;
 
 use std::fmt;
 
-use knackmesh_protocol::{key::Did, skill::SkillId, time::Timestamp};
+use knackmesh_protocol::{
+    decision::Decision,
+    interview::{Slot, Step},
+    key::Did,
+    matter::{Matter, ProjectInvitation},
+    skill::SkillId,
+    terms::Availability,
+    text::shown,
+    time::Timestamp,
+};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -214,10 +223,97 @@ pub struct LetterRow {
     /// `accepted`, `declined`, `wrote` or `ended`.
     #[schemars(extend("enum" = ["accepted", "declined", "wrote", "ended"]))]
     pub kind: String,
-    /// What it says.
+    /// The whole letter as a text: its `message`, with its `name` or `matter` in English. Anybody can type the same text, so
+    /// programs read those fields.
     pub text: String,
     /// Where the holder is reached; null where the letter does not say so.
     pub contact: Option<String>,
+    /// The writer's own words; may be empty.
+    pub message: String,
+    /// The name that an acceptance states.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
+    /// What a message states.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub matter: Option<MatterRow>,
+}
+
+/// What a message states besides its writer's words.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(tag = "kind", rename_all = "snake_case")]
+#[schemars(rename = "Matter")]
+pub enum MatterRow {
+    /// A step towards an interview.
+    Interview {
+        /// `proposed`, `accepted` or `cancelled`.
+        #[schemars(with = "String")]
+        step: Step,
+        /// When it begins.
+        #[serde(with = "rfc3339")]
+        #[schemars(with = "schemas::DateTime")]
+        start: Timestamp,
+        /// How far the proposer's clock is ahead of UTC then.
+        offset_minutes: i32,
+        /// How long it lasts.
+        minutes: u32,
+        /// An address or a link; may be empty.
+        place: String,
+    },
+    /// The employer decides on the application.
+    Decision {
+        /// `hired`, `not_selected`, `closed`, or `reopened`, which takes a decision back.
+        #[schemars(with = "String")]
+        decision: Decision,
+    },
+    /// The employer asks to keep the application longer.
+    ExtensionRequested {
+        /// The last day, in days since 1970-01-01.
+        #[schemars(with = "u32")]
+        until: Availability,
+    },
+    /// The candidate agrees to that.
+    ExtensionAgreed {
+        /// The last day, in days since 1970-01-01.
+        #[schemars(with = "u32")]
+        until: Availability,
+    },
+    /// An invitation to a project.
+    Project {
+        /// Which.
+        project: InvitedProject,
+    },
+}
+
+impl From<&Matter> for MatterRow {
+    fn from(matter: &Matter) -> Self {
+        match matter.clone() {
+            Matter::Interview { step, slot: Slot { start, offset_minutes, minutes, place, .. } } => {
+                MatterRow::Interview { step, start, offset_minutes, minutes, place }
+            }
+            Matter::Decision(decision) => MatterRow::Decision { decision },
+            Matter::ExtensionRequested(until) => MatterRow::ExtensionRequested { until },
+            Matter::ExtensionAgreed(until) => MatterRow::ExtensionAgreed { until },
+            Matter::Project(project) => MatterRow::Project { project: InvitedProject::from(&project) },
+        }
+    }
+}
+
+/// A project to which somebody invites.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct InvitedProject {
+    /// The id of its contract.
+    pub contract: String,
+    /// Its title, as the inviter states it; may be empty.
+    pub title: String,
+    /// The invitation that opens it.
+    pub invitation: String,
+}
+
+impl From<&ProjectInvitation> for InvitedProject {
+    fn from(project: &ProjectInvitation) -> Self {
+        let (contract, title) = (project.contract.to_string(), shown(&project.title));
+        InvitedProject { contract, title, invitation: project.to_string() }
+    }
 }
 
 /// What a holder presented for an inquiry, as it verifies now.
@@ -268,7 +364,10 @@ methods! {
     DeclineInquiry "inquiry.decline" { number: u64, reason: Option<String> } -> InquiryReport
         => |home, p| home.decline(p.number, p.reason);
     WriteMessage "inquiry.write" { number: u64, text: String } -> InquiryReport
-        => |home, p| home.write(p.number, knackmesh_protocol::letter::Tidings::Wrote { text: p.text });
+        => |home, p| home.write(p.number, knackmesh_protocol::letter::Tidings::message(p.text));
+    /// `project` names one of the home's contracts. `text` may be empty.
+    InviteToProject "inquiry.invite_to_project" { number: u64, project: String, text: String } -> InquiryReport
+        => |home, p| home.invite_to_project(p.number, &p.project, &p.text);
     EndInquiry "inquiry.end" { number: u64 } -> InquiryReport
         => |home, p| home.write(p.number, knackmesh_protocol::letter::Tidings::Ended);
     /// `who` is the number of one of the searcher's inquiries, or their DID.

@@ -11,6 +11,7 @@ use knackmesh_protocol::{
     key::{Did, PublicKey, SecretKey},
     letter::{Letter, LetterError, Tidings},
     limits::{LATE_REPLY_MS, LETTER_DELIVERY_MS, LETTERS_MAX},
+    matter::Matter,
     message::Request as PeerRequest,
     signed::Signed,
     skill::SkillId,
@@ -165,19 +166,23 @@ impl OpenHome {
         let own = if thread.sent { asked.seeker() } else { asked.view() };
         let letter = |letter: &Signed<Letter>| {
             let letter = letter.body();
-            let (kind, text, contact) = match letter.tidings() {
-                Tidings::Accepted { contact, text } => ("accepted", text.clone(), contact.as_str()),
-                Tidings::Declined { text } => ("declined", text.clone(), ""),
-                Tidings::Wrote { text } => ("wrote", text.clone(), ""),
-                Tidings::Ended => ("ended", String::new(), ""),
+            let (tidings, matter) = (letter.tidings(), letter.matter(asked));
+            let (kind, name, contact) = match tidings {
+                Tidings::Accepted { name, contact, .. } => ("accepted", name.as_str(), contact.as_str()),
+                Tidings::Declined { .. } => ("declined", "", ""),
+                Tidings::Wrote { .. } => ("wrote", "", ""),
+                Tidings::Ended => ("ended", "", ""),
             };
-            let contact = Some(contact).filter(|contact| !contact.is_empty()).map(shown);
+            let stated = |value: &str| Some(value).filter(|value| !value.is_empty()).map(shown);
             LetterRow {
                 own: letter.from() == own,
                 at: letter.written(),
                 kind: kind.to_owned(),
-                text,
-                contact,
+                text: tidings.to_text(),
+                contact: stated(contact),
+                message: message_of(letter, asked),
+                name: stated(name),
+                matter: matter.map(Into::into),
             }
         };
         let is_retained = self.is_retained(number, thread)?;
@@ -239,10 +244,20 @@ impl OpenHome {
         }
         if is_ending {
             thread.state = Progress::Ended;
-        } else if let Tidings::Wrote { text } = &tidings {
-            self.note_agreement(number, &thread, text)?;
+        } else if let Tidings::Wrote { matter: Some(Matter::ExtensionAgreed(until)), .. } = &tidings {
+            self.note_agreement(number, &thread, *until)?;
         }
         self.send(number, thread, tidings)
+    }
+
+    pub(crate) fn invite_to_project(
+        &mut self,
+        number: u64,
+        project: &str,
+        text: &str,
+    ) -> Result<InquiryReport, Error> {
+        let matter = Matter::Project(self.project_invitation(project)?);
+        self.write(number, Tidings::stating(matter, crate::api::inquiry::details::normalised(text.trim())))
     }
 
     /// Sends a letter, and stores the conversation.
@@ -331,6 +346,14 @@ impl OpenHome {
         let blocked = rules.blocked.iter().map(PublicKey::did).collect();
         let hidden_from = rules.hidden_from.into_iter().collect();
         Ok(RulesReport { from: rules.from, a_day: rules.a_day, blocked, hidden_from })
+    }
+}
+
+/// The writer's own words. A matter that its writer cannot state is only more words.
+pub(super) fn message_of(letter: &Letter, asked: &Inquiry) -> String {
+    match letter.tidings() {
+        tidings @ Tidings::Wrote { .. } if letter.matter(asked).is_none() => tidings.to_text(),
+        tidings => tidings.words().to_owned(),
     }
 }
 

@@ -1,6 +1,8 @@
 //! An employer's decision, and the status that a candidate reads from the letters.
 
-use knackmesh_protocol::{decision::Decision, interview::Step, letter::Tidings, message::Request, posting};
+use knackmesh_protocol::{
+    decision::Decision, interview::Step, letter::Tidings, matter::Matter, message::Request, posting,
+};
 
 use crate::{
     api::{
@@ -34,19 +36,18 @@ impl OpenHome {
                 _ => is_accepted && earlier != Some(decision),
             };
             if !matches!(decision, Decision::Hired | Decision::Reopened) {
-                // An ending reads as not selected, so the employer's own words need no first line.
+                // An ending reads as not selected, so the employer's own words need no decision with them.
                 let is_implied =
                     decision == Decision::NotSelected && earlier.is_none() && !message.is_empty();
-                let text =
-                    if is_implied || !is_accepted { message.clone() } else { decision.write(&message) };
-                match self.close_inquiries(&[number], &text) {
+                let stated = (is_accepted && !is_implied).then_some(decision);
+                match self.close_deciding(&[number], stated, &message) {
                     Err(error) if error.exit == crate::api::Exit::Refused => {}
                     ended => told.extend(ended?),
                 }
             } else if is_news {
                 self.queue_letter(
                     &mut thread,
-                    Tidings::Wrote { text: decision.write(&message) },
+                    Tidings::stating(Matter::Decision(decision), message.as_str()),
                     |letter| Request::Letter { letter: Box::new(letter), disclosure: None }.encode(),
                 )?;
                 self.store.inquiries.put(number, &thread)?;

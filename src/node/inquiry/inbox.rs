@@ -4,9 +4,9 @@ use std::{cmp::Reverse, collections::BTreeMap};
 
 use knackmesh_protocol::{
     headers::Headers,
-    interview::Slot,
-    letter::Tidings,
+    letter::{Letter, Tidings},
     limits::{HEADER_VALUE_BYTES_MAX, LETTER_TEXT_BYTES_MAX, TEMPLATES_MAX},
+    matter::Matter,
     text::shown,
     time::Timestamp,
 };
@@ -164,26 +164,38 @@ fn last_message(thread: &Thread, is_application: bool) -> (LastMessage, Timestam
     let Some(letter) = thread.letters.last().map(|letter| letter.body()) else {
         let text = asked.invitation().map_or("", |invitation| Headers::read(&invitation.text).1);
         let kind = if is_application { MessageKind::Applied } else { MessageKind::Request };
-        return (LastMessage { is_own: thread.sent && !is_application, kind, text: shown(text) }, thread.at);
+        let is_own = thread.sent && !is_application;
+        return (LastMessage { is_own, kind, text: shown(text), matter: None }, thread.at);
     };
-    let (kind, text) = match letter.tidings() {
-        Tidings::Accepted { text, .. } if is_application => (MessageKind::Applied, Headers::read(text).1),
-        Tidings::Accepted { text, .. } => (MessageKind::Accepted, Headers::read(text).1),
-        Tidings::Declined { text } => (MessageKind::Declined, text.as_str()),
-        Tidings::Wrote { text } => Slot::read(text)
-            .map_or((MessageKind::Wrote, text.as_str()), |(.., message)| (MessageKind::Interview, message)),
-        Tidings::Ended => match thread.letters.iter().rev().nth(1).map(|before| before.body()) {
-            Some(before) if before.from() == letter.from() => match before.tidings() {
-                Tidings::Wrote { text } if Slot::read(text).is_none() => (MessageKind::Ended, text.as_str()),
-                _ => (MessageKind::Ended, ""),
-            },
-            _ => (MessageKind::Ended, ""),
-        },
+    let is_interview = |one: &Letter| matches!(one.matter(asked), Some(Matter::Interview { .. }));
+    let is_last_message = |before: &&Letter| {
+        before.from() == letter.from()
+            && matches!(before.tidings(), Tidings::Wrote { .. })
+            && !is_interview(before)
     };
-    let decision =
-        knackmesh_protocol::decision::Decision::read(text).filter(|_| letter.from() == asked.seeker());
-    let text = decision.map(|(_, message)| message).filter(|message| !message.is_empty()).unwrap_or(text);
+    let (kind, said) = match letter.tidings() {
+        Tidings::Accepted { .. } if is_application => (MessageKind::Applied, letter),
+        Tidings::Accepted { .. } => (MessageKind::Accepted, letter),
+        Tidings::Declined { .. } => (MessageKind::Declined, letter),
+        Tidings::Wrote { .. } if is_interview(letter) => (MessageKind::Interview, letter),
+        Tidings::Wrote { .. } => (MessageKind::Wrote, letter),
+        Tidings::Ended => {
+            let before = thread.letters.iter().rev().nth(1).map(|before| before.body());
+            (MessageKind::Ended, before.filter(is_last_message).unwrap_or(letter))
+        }
+    };
+    let message = super::conversation::message_of(said, asked);
+    let matter = said.matter(asked).filter(|_| message.is_empty());
+    let text = matter.filter(|_| kind != MessageKind::Interview).map_or(message, |matter| matter.to_text(""));
     // The writer's clock must not keep a conversation at the top.
     let at = letter.written().clamp(thread.at.min(crate::clock::now()), crate::clock::now());
-    (LastMessage { is_own: letter.from() != thread.other(), kind, text: shown(text) }, at)
+    (
+        LastMessage {
+            is_own: letter.from() != thread.other(),
+            kind,
+            text: shown(&text),
+            matter: matter.map(Into::into),
+        },
+        at,
+    )
 }

@@ -6,8 +6,8 @@ use knackmesh_protocol::{
     interview::{Agreement, Occasion, Slot, Step},
     letter::Tidings,
     limits::{INTERVIEW_MINUTES_MAX, INTERVIEW_PLACE_BYTES_MAX, INTERVIEW_ROUND_MAX},
+    matter::Matter,
     text::shown,
-    time::Timestamp,
     wire,
 };
 
@@ -26,23 +26,10 @@ use crate::{
     store::{Progress, Thread},
 };
 
-/// Each message with whether the employer wrote it, and when.
-fn messages(thread: &Thread) -> impl Iterator<Item = (bool, Timestamp, &str)> {
-    let employer = thread.inquiry.body().seeker();
-    thread.letters.iter().map(|letter| letter.body()).filter_map(move |letter| match letter.tidings() {
-        Tidings::Wrote { text } => Some((letter.from() == employer, letter.written(), text.as_str())),
-        _ => None,
-    })
-}
-
-fn agreement(thread: &Thread) -> Option<Agreement> {
-    Agreement::of(messages(thread).map(|(by, _, text)| (by, text)))
-}
-
 /// The name of the latest interview in calendars. Both parties compute the same.
 fn uid(thread: &Thread) -> String {
     let conversation = wire::hex(&Id::of(&thread.inquiry.id().0).0[..16]);
-    match Occasion::of(messages(thread)).first_round {
+    match Occasion::of(thread.interview_steps()).first_round {
         1 => format!("{conversation}@knackmesh"),
         round => format!("{conversation}-{round}@knackmesh"),
     }
@@ -50,22 +37,23 @@ fn uid(thread: &Thread) -> String {
 
 /// Whether a hire was taken back after the latest proposal. The application then starts anew, without an interview.
 pub(super) fn is_undone(thread: &Thread) -> bool {
-    let turns = messages(thread).filter_map(|(is_employers, at, text)| {
-        let undoes = is_employers && matches!(Decision::read(text), Some((Decision::Reopened, _)));
-        (undoes || matches!(Slot::read(text), Some((Step::Proposed, ..)))).then_some((at, undoes))
+    let turns = thread.matters().filter_map(|(letter, matter)| {
+        let undoes = *matter == Matter::Decision(Decision::Reopened);
+        let is_turn = undoes || matches!(matter, Matter::Interview { step: Step::Proposed, .. });
+        is_turn.then_some((letter.body().written(), undoes))
     });
     turns.max_by_key(|(at, _)| *at).is_some_and(|(_, undoes)| undoes)
 }
 
 /// After an erasure the employer knows nothing of it.
 pub(super) fn of(thread: &Thread, is_erased: bool) -> Option<Interview> {
-    let Agreement { slot, is_employers, step, .. } = agreement(thread)?;
+    let Agreement { slot, is_employers, step, .. } = thread.agreement()?;
     let (is_own, is_to_come) = (is_employers == thread.sent, now() < slot.start);
     let is_over = is_erased || thread.state == Progress::Ended || is_undone(thread);
     let state = if is_over && is_to_come { Step::Cancelled } else { step };
     let Slot { round, start, offset_minutes, minutes, place, .. } = slot;
     let can_be_accepted = state == Step::Proposed && !is_own && is_to_come;
-    let replaced_start = Occasion::of(messages(thread)).replaced;
+    let replaced_start = Occasion::of(thread.interview_steps()).replaced;
     Some(Interview {
         state,
         round,
@@ -94,7 +82,7 @@ impl OpenHome {
     pub(crate) fn propose_interview(&mut self, order: ProposeInterview) -> Result<InquiryReport, Error> {
         let ProposeInterview { number, proposal } = order;
         let round =
-            agreement(&self.thread(number)?).map_or(1, |last| (last.slot.round + 1).min(INTERVIEW_ROUND_MAX));
+            self.thread(number)?.agreement().map_or(1, |last| (last.slot.round + 1).min(INTERVIEW_ROUND_MAX));
         let slot =
             Slot::new(round, proposal.start, proposal.offset_minutes, proposal.minutes, &proposal.place);
         let slot = slot.filter(|slot| now() < slot.start).ok_or_else(|| {
@@ -104,7 +92,7 @@ impl OpenHome {
             );
             Error::new(Exit::Usage, message, "correct it; nothing was sent").with_code(Code::INTERVIEW_INVALID)
         })?;
-        self.take_step(number, &slot, Step::Proposed, &proposal.message)
+        self.take_step(number, slot, Step::Proposed, &proposal.message)
     }
 
     pub(crate) fn answer_interview(&mut self, order: AnswerInterview) -> Result<InquiryReport, Error> {
@@ -116,22 +104,22 @@ impl OpenHome {
         let open = self
             .interview(number, &thread)?
             .filter(may)
-            .and(agreement(&thread))
+            .and(thread.agreement())
             .ok_or_else(|| not_open(number))?;
-        self.take_step(number, &open.slot, if accepts { Step::Accepted } else { Step::Cancelled }, &message)
+        self.take_step(number, open.slot, if accepts { Step::Accepted } else { Step::Cancelled }, &message)
     }
 
     fn take_step(
         &mut self,
         number: u64,
-        slot: &Slot,
+        slot: Slot,
         step: Step,
         message: &str,
     ) -> Result<InquiryReport, Error> {
         if step != Step::Cancelled {
             self.cover_interview(number, slot.start)?;
         }
-        self.write(number, Tidings::Wrote { text: slot.write(step, &normalised(message.trim())) })?;
+        self.write(number, Tidings::stating(Matter::Interview { step, slot }, normalised(message.trim())))?;
         Ok(self.inquiry(number)?.0)
     }
 

@@ -265,9 +265,9 @@ impl OpenHome {
                 .map(|invitation| Recipient { seeker, node: invitation.node.clone() }),
         })?;
         self.store.inquiries.remember_name(seeker.did().as_str(), thread.stated_name())?;
-        let text = reply.letter_text().map_err(|e| Error::new(Exit::Usage, e.to_string(), "shorten it"))?;
+        let (name, text) = (shown(&reply.name), crate::api::inquiry::details::normalised(&reply.text));
         Ok(Consented {
-            tidings: Tidings::Accepted { contact: reply.contact.clone(), text },
+            tidings: Tidings::Accepted { name, contact: reply.contact.clone(), text },
             disclosure,
             credentials,
         })

@@ -6,6 +6,7 @@ use knackmesh_protocol::{
     inquiry::{Inquiry, Nonce, Undertaking},
     letter::{Invitation, Tidings},
     limits::{CLAIMS_MAX, INVITATION_AGE_MAX_MS},
+    matter::Matter,
     message::Request as PeerRequest,
     signed::Signed,
     summary::Summary,
@@ -170,7 +171,19 @@ impl OpenHome {
 
     /// Ends the sent inquiries among `numbers` that are still open, with a message unless that is empty. Returns those ended.
     pub(crate) fn close_inquiries(&mut self, numbers: &[u64], last_message: &str) -> Result<Vec<u64>, Error> {
+        self.close_deciding(numbers, None, last_message)
+    }
+
+    /// The same, with a decision that the last message states.
+    pub(crate) fn close_deciding(
+        &mut self,
+        numbers: &[u64],
+        decision: Option<Decision>,
+        last_message: &str,
+    ) -> Result<Vec<u64>, Error> {
         let (text, mut ended) = (normalised(last_message.trim()), Vec::new());
+        let has_message = decision.is_some() || !text.is_empty();
+        let message = Tidings::Wrote { text, matter: decision.map(Matter::Decision) };
         for &number in numbers {
             let Some(mut thread) = self.store.inquiries.get(number)? else { continue };
             if !thread.sent || matches!(thread.state, Progress::Ended | Progress::Declined) {
@@ -181,21 +194,15 @@ impl OpenHome {
                 let is_erased = self.store.inquiries.journal(number)?.erased.is_some();
                 // Nobody waits for the end of a request that she has not answered, or for a bare ending after her hire.
                 let is_quiet = match thread.state {
-                    Progress::Accepted => {
-                        text.is_empty() && thread.stated_decision() == Some(Decision::Hired)
-                    }
+                    Progress::Accepted => !has_message && thread.stated_decision() == Some(Decision::Hired),
                     _ => !self.store.is_answer_to_application(number)?,
                 };
                 let earlier = thread.letters.len();
-                if !text.is_empty() && !is_erased {
+                if has_message && !is_erased {
                     let is_accepted = thread.state == Progress::Accepted;
-                    self.queue_letter(&mut thread, Tidings::Wrote { text: text.clone() }, |letter| {
-                        match is_accepted {
-                            true => {
-                                PeerRequest::Letter { letter: Box::new(letter), disclosure: None }.encode()
-                            }
-                            false => extension::request(&letter),
-                        }
+                    self.queue_letter(&mut thread, message.clone(), |letter| match is_accepted {
+                        true => PeerRequest::Letter { letter: Box::new(letter), disclosure: None }.encode(),
+                        false => extension::request(&letter),
                     })?;
                 }
                 self.queue_letter(&mut thread, Tidings::Ended, |letter| {

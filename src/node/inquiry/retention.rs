@@ -6,8 +6,9 @@ use knackmesh_protocol::{
     key::PublicKey,
     letter::Tidings,
     limits::{RETENTION_CLOSING_MS, RETENTION_DAYS_MAX},
+    matter::Matter,
     posting::end_of,
-    retention::{Step, latest_day},
+    retention::latest_day,
     terms::Availability,
     text::shown,
     time::Timestamp,
@@ -78,7 +79,7 @@ impl OpenHome {
                 Error::new(Exit::Usage, message, "nothing was sent").with_code(Code::RETENTION_INVALID)
             );
         }
-        self.write(number, Tidings::Wrote { text: Step::Requested.write(until) })?;
+        self.write(number, Tidings::stating(Matter::ExtensionRequested(until), ""))?;
         Ok(self.inquiry(number)?.0)
     }
 
@@ -107,13 +108,17 @@ impl OpenHome {
             return Err(Error::new(Exit::Refused, message, format!("see `knack inquiry show {number}`"))
                 .with_code(Code::EXTENSION_NOT_REQUESTED));
         }
-        self.write(number, Tidings::Wrote { text: Step::Agreed.write(until) })?;
+        self.write(number, Tidings::stating(Matter::ExtensionAgreed(until), ""))?;
         Ok(self.inquiry(number)?.0)
     }
 
-    /// Records the consent that a message of the owner gives, also if she typed the agreement herself.
-    pub(super) fn note_agreement(&self, number: u64, thread: &Thread, text: &str) -> Result<(), StoreError> {
-        let Some(until) = Step::Agreed.read(text, now()).filter(|_| !thread.sent) else { return Ok(()) };
+    /// Records the consent that the owner's agreement gives.
+    pub(super) fn note_agreement(
+        &self,
+        number: u64,
+        thread: &Thread,
+        until: Availability,
+    ) -> Result<(), StoreError> {
         let (asked, audience) = (thread.inquiry.body(), thread.other().did().to_string());
         let accepted = thread.acceptance().map_or(thread.at, |letter| letter.body().written());
         let records =

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use knackmesh_protocol::{
     application::{NO_PROFILE, is_of_member},
     decision::Decision,
-    interview::Slot,
     letter::Tidings,
     limits::{APPLICANT_MAILS_MAX, UNREACHED_NOTICE_MS},
+    matter::Matter,
     text::shown,
     time::Timestamp,
 };
@@ -35,12 +35,12 @@ fn has_profile(thread: &Thread) -> bool {
 /// `None` if the applicant wrote last.
 fn news(thread: &Thread) -> Option<News> {
     let last = thread.letters.last().filter(|last| last.body().from() != thread.other())?;
-    let Tidings::Wrote { text } = last.body().tidings() else {
+    let Tidings::Wrote { .. } = last.body().tidings() else {
         return thread.decision().filter(|one| *one != Decision::Hired).map(News::Decision);
     };
-    Some(match (Decision::read(text), Slot::read(text)) {
-        (Some((decision, _)), _) => News::Decision(decision),
-        (_, Some((step, slot, _))) => News::Interview(step, slot.time()?),
+    Some(match last.body().matter(thread.inquiry.body()) {
+        Some(Matter::Decision(decision)) => News::Decision(*decision),
+        Some(Matter::Interview { step, slot }) => News::Interview(*step, slot.time()?),
         _ => News::Message,
     })
 }

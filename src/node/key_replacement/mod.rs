@@ -107,14 +107,13 @@ impl OpenHome {
                 continue;
             }
             let contact = contact.as_deref().unwrap_or(&asked.undertaking().contact);
-            let mut text = language.with("key-conversation-ended", [("contact", contact.into())]);
+            let text = language.with("key-conversation-ended", [("contact", contact.into())]);
             // A plain ending reads as a rejection.
-            if thread.state == Progress::Accepted && thread.stated_decision().is_none() {
-                text = Decision::Closed.write(&text);
-            }
+            let is_undecided = thread.state == Progress::Accepted && thread.stated_decision().is_none();
+            let decision = is_undecided.then_some(Decision::Closed);
             let is_open = thread.state == Progress::Accepted
                 || now() < super::inquiry::conversation::last_reply(&thread);
-            match if is_open { self.close_inquiries(&[number], &text) } else { Ok(Vec::new()) } {
+            match if is_open { self.close_deciding(&[number], decision, &text) } else { Ok(Vec::new()) } {
                 // It has no room for another message.
                 Err(error) if error.exit == Exit::Refused => {
                     self.store

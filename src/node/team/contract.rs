@@ -14,6 +14,7 @@ use knackmesh_protocol::{
     inquiry::Nonce,
     key::Did,
     limits::TEAM_TEXT_BYTES_MAX,
+    matter::ProjectInvitation,
     signed::Signed,
     skill::SkillId,
     team::{Contract, ContractDraft, Held, Join, Part, Roster, Seat, State, binding},
@@ -28,6 +29,11 @@ use crate::{
     service::{OpenHome, publication::consent::Given},
     store::{Act, Disclosed, Recipient, StoreError, Team},
 };
+
+fn not_arrived() -> Error {
+    let hint = "start your node with `knack up`, and wait until the sponsor's node is also running";
+    Error::new(Exit::Network, "the contract has not arrived yet", hint).with_code(Code::CONTRACT_PENDING)
+}
 
 impl OpenHome {
     pub(crate) async fn propose_contract(
@@ -182,12 +188,16 @@ impl OpenHome {
     /// What is held of a contract that must have come.
     async fn having(&mut self, name: &str) -> Result<(Id, Held), Error> {
         let contract = self.contract_named(name)?;
-        let held = self.hold(contract).await?.ok_or_else(|| {
-            let hint = "start your node with `knack up`, and wait until the sponsor's node is also running";
-            Error::new(Exit::Network, "the contract has not arrived yet", hint)
-                .with_code(Code::CONTRACT_PENDING)
-        })?;
+        let held = self.hold(contract).await?.ok_or_else(not_arrived)?;
         Ok((contract, held))
+    }
+
+    /// The invitation to one of the home's contracts, for a request or a message.
+    pub(crate) fn project_invitation(&self, name: &str) -> Result<ProjectInvitation, Error> {
+        let contract = self.contract_named(name)?;
+        let title = shown(self.held(contract)?.ok_or_else(not_arrived)?.contract().body().title());
+        let (node, hub) = (self.identity.node_id.clone(), self.inviting_hub()?);
+        Ok(ProjectInvitation { contract, node, hub, title })
     }
 
     /// Adds what the owner signed, and has the others told.

@@ -33,7 +33,11 @@ pub(crate) fn receive(store: &Store, person: u8, cv: &[u8]) -> u64 {
     let asked = Signed::sign(asked.inviting(invitation, NOW.plus_ms(86_400_000)).unwrap(), &seeker);
     let thread = Thread { sent: true, ..Thread::received(&asked, Vec::new(), NOW) };
     let number = store.inquiries.send(&thread).unwrap();
-    let yes = Tidings::Accepted { contact: "qzcontact@example.org".into(), text: "Name: qzname".into() };
+    let yes = Tidings::Accepted {
+        name: "qzname".into(),
+        contact: "qzcontact@example.org".into(),
+        text: String::new(),
+    };
     let letter = Signed::sign(Letter::write(&asked, view.public(), 1, NOW, yes).unwrap(), &view);
     assert!(store.inquiries.take_letter(&letter, None, NOW).unwrap());
     let file = follow_up::File::after(&letter, "qzfile.txt".into(), cv.len());

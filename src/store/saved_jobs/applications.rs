@@ -5,15 +5,8 @@
 use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
-    decision::Decision,
-    hub::rules::TrustedTime,
-    id::Id,
-    interview::{Agreement, Step},
-    key::PublicKey,
-    letter::Tidings,
-    limits::CANDIDATE_MARK_TTL_MS,
-    time::Timestamp,
-    wire,
+    decision::Decision, hub::rules::TrustedTime, id::Id, interview::Step, key::PublicKey,
+    limits::CANDIDATE_MARK_TTL_MS, time::Timestamp, wire,
 };
 use rusqlite::params;
 use serde::{Deserialize, Serialize};
@@ -104,11 +97,7 @@ impl Thread {
         if self.decision() == Some(Decision::NotSelected) {
             return Some(Milestone::Rejected);
         }
-        let texts = self.letters.iter().filter_map(|one| match one.body().tidings() {
-            Tidings::Wrote { text } => Some((one.body().from() != self.other(), text.as_str())),
-            _ => None,
-        });
-        (Agreement::of(texts)?.step == Step::Accepted).then_some(Milestone::Interview)
+        (self.agreement()?.step == Step::Accepted).then_some(Milestone::Interview)
     }
 }
 

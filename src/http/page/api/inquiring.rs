@@ -113,6 +113,8 @@ pub(super) struct No {
 pub(super) struct Message {
     number: u64,
     text: String,
+    /// The id of a contract, to invite them to that project. The text may then be empty.
+    project: Option<String>,
 }
 
 #[derive(Debug, Deserialize, JsonSchema)]
@@ -223,7 +225,8 @@ pub(super) async fn decline(client: Client, Body(no): Body<No>) -> Result<Conver
 }
 
 pub(super) async fn message(client: Client, Body(message): Body<Message>) -> Result<Conversation, Error> {
-    answered(&client, client.inquiry().write(message.number, &message.text).await?).await
+    let Message { number, text, project } = message;
+    answered(&client, client.inquiry().write_inviting(number, &text, project.as_deref()).await?).await
 }
 
 pub(super) async fn end(client: Client, Body(end): Body<End>) -> Result<Conversation, Error> {

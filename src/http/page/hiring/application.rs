@@ -1,6 +1,6 @@
 //! What an applicant sent, beside the list: her message, her contact details and her CV.
 
-use knackmesh_protocol::{headers::Headers, letter::lines};
+use knackmesh_protocol::letter::lines;
 use maud::{Markup, html};
 
 use super::{
@@ -32,7 +32,7 @@ pub(super) async fn render(
     if marks_read && one.unread && letters.len() == 1 {
         site.client().inquiry().show(inquiry, false).await?;
     }
-    let message = Headers::read(&letter.text).1;
+    let message = letter.message.as_str();
     let cv = if one.has_cv {
         Some(site.client().hiring().read_cv(inquiry).await.or_log("a CV").unwrap_or_default())
     } else {

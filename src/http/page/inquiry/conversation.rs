@@ -1,6 +1,6 @@
 //! One conversation: the parts that both sides see, and what they can do in it.
 
-use knackmesh_protocol::{headers::Headers, interview::Slot, letter::lines, limits::LETTER_TEXT_BYTES_MAX};
+use knackmesh_protocol::{letter::lines, limits::LETTER_TEXT_BYTES_MAX};
 use maud::{Markup, html};
 
 use super::{
@@ -18,7 +18,7 @@ use super::{
 };
 use crate::{
     api::{
-        Error, Exit, InquiryReport, InquiryState, LetterRow,
+        Error, Exit, InquiryReport, InquiryState, LetterRow, MatterRow,
         inquiry::delivery::{Delivery, Tracking},
     },
     client::{
@@ -195,13 +195,8 @@ impl Conversation<'_> {
             .letter(index)
             .filter(|state| !(is_followed && matches!(state, Delivery::AtHub { .. })));
         let language = self.form.language;
-        let (headers, text) = match letter.kind.as_str() {
-            "accepted" => Headers::read(&letter.text),
-            _ => (Headers::default(), letter.text.as_str()),
-        };
-        let (cv, step) = (self.cv().filter(|_| has_cv), Slot::read(text).filter(|_| letter.kind == "wrote"));
-        let formal = retention::step(language, text, letter.own == self.report.row.sent, letter.at);
-        let (sentence, text) = formal.filter(|_| letter.kind == "wrote").unwrap_or((String::new(), text));
+        let (cv, matter) = (self.cv().filter(|_| has_cv), letter.matter.as_ref());
+        let sentence = matter.and_then(|matter| retention::sentence(language, matter));
         let is_application =
             letter.kind == "accepted" && self.report.row.purpose == knackmesh_protocol::posting::PURPOSE;
         let kind = if is_application { "applied" } else { &letter.kind };
@@ -211,12 +206,15 @@ impl Conversation<'_> {
                 span.small.soft { (dates::moment(language, letter.at)) }
             }
             @if letter.kind != "wrote" { p.soft { (language.say(&format!("letter-{kind}"))) } }
-            @if !sentence.is_empty() { p { b { (sentence) } } }
-            @if let Some((step, slot, _)) = &step { (interview::step(language, *step, slot)) }
-            (written(language, step.map_or(text, |(.., message)| message), letter.own))
-            @if !headers.name.is_empty() || letter.contact.is_some() || cv.is_some() {
+            @if let Some(sentence) = sentence { p { b { (sentence) } } }
+            @if let Some(MatterRow::Interview { step, start, offset_minutes, minutes, place }) = matter {
+                (interview::step(language, *step, &interview::when(language, *start, *minutes, *offset_minutes), place))
+            }
+            (words(&letter.message))
+            @if let Some(MatterRow::Project { project }) = matter { (invitations::card(language, project, letter.own)) }
+            @if letter.name.is_some() || letter.contact.is_some() || cv.is_some() {
                 dl.facts {
-                    @if !headers.name.is_empty() { div { dt { (language.say("letter-name")) } dd { (headers.name) } } }
+                    @if let Some(name) = &letter.name { div { dt { (language.say("letter-name")) } dd { (name) } } }
                     @if let Some(contact) = &letter.contact { div { dt { (language.say("reply-contact")) } dd { (contact) } } }
                     @if let Some(cv) = cv { div { dt { (language.say("reply-cv")) } dd { (cv) } } }
                 }
@@ -277,6 +275,11 @@ fn written(language: Language, text: &str, is_own: bool) -> Markup {
     html! { @if !text.is_empty() { div.written { @for line in lines(text) { (invitations::line(language, &line, is_own)) } } } }
 }
 
+/// The words of a letter.
+fn words(text: &str) -> Markup {
+    html! { @if !text.is_empty() { div.written { @for line in lines(text) { p { (crate::links::linked(&line)) } } } } }
+}
+
 /// Marks a field that is longer than `most` bytes.
 pub(crate) fn limit(form: &mut Form, field: &str, most: usize) {
     if form.sent.get(field).len() > most {
@@ -321,14 +324,18 @@ pub(super) async fn act(site: &Site, language: Language, sent: Sent) -> Outcome 
             form.required("text");
             limit(&mut form, "text", LETTER_TEXT_BYTES_MAX);
             hold_back(site, number, &mut form).await?;
-            let text = invitations::text(site, &mut form).await;
             if form.has_faults() {
                 return show(site, number, &form).await;
             }
             to.push_str("#letters");
-            let sent = match action == "write" {
-                true => inquiries.write(number, &text).await,
-                false => inquiries.end_with(number, Some(&text)).await,
+            let (text, project) = (form.sent.get("text"), invitations::chosen(&form));
+            let sent = match (action == "write", project) {
+                (true, _) => inquiries.write_inviting(number, text, project).await,
+                (false, None) => inquiries.end_with(number, Some(text)).await,
+                (false, Some(_)) => match inquiries.write_inviting(number, text, project).await {
+                    Ok(_) => inquiries.end(number).await,
+                    failed => failed,
+                },
             };
             ("text", sent.map(drop))
         }

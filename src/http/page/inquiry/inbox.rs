@@ -147,8 +147,13 @@ pub(super) fn last_words(language: Language, one: &Conversation) -> String {
             language.say("letter-applied-only")
         }
         _ if !last.text.is_empty() => {
-            super::retention::step(language, &last.text, last.is_own == one.inquiry.sent, one.at)
-                .map_or_else(|| last.text.clone(), |(sentence, _)| sentence)
+            let sentence = last.matter.as_ref().and_then(|matter| match matter {
+                crate::api::MatterRow::Project { project } => {
+                    crate::page::tools::projects::invitations::sentence(language, project)
+                }
+                matter => super::retention::sentence(language, matter),
+            });
+            sentence.unwrap_or_else(|| last.text.clone())
         }
         (MessageKind::Applied, _) => language.say("letter-applied"),
         (MessageKind::Accepted, _) => language.say("letter-accepted"),

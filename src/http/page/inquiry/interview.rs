@@ -1,10 +1,6 @@
 //! An interview in a conversation: its card, the form that proposes a time, and its calendar file. Both parties see the same.
 
-use knackmesh_protocol::{
-    interview::{Slot, Step},
-    limits::INTERVIEW_PLACE_BYTES_MAX,
-    time::Timestamp,
-};
+use knackmesh_protocol::{interview::Step, limits::INTERVIEW_PLACE_BYTES_MAX, time::Timestamp};
 use maud::{Markup, html};
 
 use super::{
@@ -39,10 +35,10 @@ pub(super) fn when(language: Language, start: Timestamp, minutes: u32, offset_mi
 }
 
 /// What a letter says about a slot.
-pub(super) fn step(language: Language, step: Step, slot: &Slot) -> Markup {
+pub(super) fn step(language: Language, step: Step, when: &str, place: &str) -> Markup {
     html! {
-        p { b { (language.say(&format!("interview-{}", step.as_str()))) ": " } (when(language, slot.start, slot.minutes, slot.offset_minutes)) }
-        @if step == Step::Proposed && !slot.place.is_empty() { p { (linked(&slot.place)) } }
+        p { b { (language.say(&format!("interview-{}", step.as_str()))) ": " } (when) }
+        @if step == Step::Proposed && !place.is_empty() { p { (linked(place)) } }
     }
 }
 

@@ -1,8 +1,6 @@
 //! An application's status and retention on both sides, and a recruiter's reminders.
 
-use knackmesh_protocol::{
-    decision::Decision, interview, retention::Step, terms::Availability, time::Timestamp,
-};
+use knackmesh_protocol::{decision::Decision, interview, terms::Availability};
 use maud::{Markup, html};
 
 use super::{
@@ -16,7 +14,7 @@ use super::{
 };
 use crate::{
     api::{
-        Code, Error, Exit,
+        Code, Error, Exit, MatterRow,
         inquiry::retention::{ApplicantMail, ApplicationStatus, Retention},
     },
     client::jobs::PostingOptions,
@@ -31,26 +29,15 @@ pub(crate) fn status_text(language: Language, status: ApplicationStatus) -> Stri
     language.say(&format!("application-status-{}", status.as_str()))
 }
 
-/// The sentence for a letter that decides or extends, and the message after it.
-pub(super) fn step(
-    language: Language,
-    text: &str,
-    by_employer: bool,
-    written: Timestamp,
-) -> Option<(String, &str)> {
-    if let Some((decision, message)) = Decision::read(text).filter(|_| by_employer) {
-        let sentence = match decision {
-            Decision::Reopened => language.say("application-reopened"),
-            _ => status_text(language, decision.into()),
-        };
-        return Some((sentence, message));
+/// The sentence for a message that decides or extends.
+pub(super) fn sentence(language: Language, matter: &MatterRow) -> Option<String> {
+    match *matter {
+        MatterRow::Decision { decision: Decision::Reopened } => Some(language.say("application-reopened")),
+        MatterRow::Decision { decision } => Some(status_text(language, decision.into())),
+        MatterRow::ExtensionRequested { until } => Some(with_day(language, "retention-request", until)),
+        MatterRow::ExtensionAgreed { until } => Some(with_day(language, "retention-agreement", until)),
+        MatterRow::Interview { .. } | MatterRow::Project { .. } => None,
     }
-    let (step, name) = if by_employer {
-        (Step::Requested, "retention-request")
-    } else {
-        (Step::Agreed, "retention-agreement")
-    };
-    Some((with_day(language, name, step.read(text, written)?), ""))
 }
 
 fn with_day(language: Language, name: &str, day: Availability) -> String {

@@ -207,8 +207,9 @@ impl CaseRow {
                 (self.kind, self.text) = (CaseKind::Message, text.to_owned());
                 self.title = shown(invitation.map_or("", |invitation| &invitation.role));
                 self.stated = Some(shown(&headers.employer)).filter(|name| !name.is_empty());
-                if let Some(Tidings::Wrote { text }) = letter.as_ref().map(|letter| letter.body().tidings()) {
-                    self.text = format!("{}\n\n{text}", self.text);
+                if let Some(tidings @ Tidings::Wrote { .. }) = letter.as_ref().map(|one| one.body().tidings())
+                {
+                    self.text = format!("{}\n\n{}", self.text, tidings.to_text());
                 }
             }
             Reported::Profile(summary) => {

@@ -210,15 +210,14 @@ impl Acceptance {
     #[doc(hidden)]
     pub fn faults(&self) -> Vec<(&'static str, usize)> {
         let has_control = |text: &str| text.chars().any(|c| c.is_control() && !c.is_whitespace());
-        let text_max = LETTER_TEXT_BYTES_MAX - HEADER_VALUE_BYTES_MAX - "Name: \n\n".len();
-        let text = self.letter_text().unwrap_or_default();
+        let text = normalised(&self.text);
         let cv_size = self.cv.as_ref().map_or(1, |cv| cv.bytes.len());
         let is_contact =
             self.contact.len() <= CONTACT_BYTES_MAX && !self.contact.chars().any(char::is_control);
         let fields = [
             ("name", HEADER_VALUE_BYTES_MAX, self.name.trim().len() <= HEADER_VALUE_BYTES_MAX),
             ("contact", CONTACT_BYTES_MAX, is_contact),
-            ("text", text_max, text.len() <= LETTER_TEXT_BYTES_MAX && !has_control(&text)),
+            ("text", LETTER_TEXT_BYTES_MAX, text.len() <= LETTER_TEXT_BYTES_MAX && !has_control(&text)),
             ("cv", ATTACHMENT_BYTES_MAX, (1..=ATTACHMENT_BYTES_MAX).contains(&cv_size)),
         ];
         fields.into_iter().filter(|(.., is_legal)| !is_legal).map(|(field, most, _)| (field, most)).collect()
@@ -240,13 +239,6 @@ impl Acceptance {
             (None, None) => return Ok(()),
         };
         Err(Error::new(Exit::Usage, message, "correct it; nothing was sent").with_code(Code::REPLY_INVALID))
-    }
-
-    /// The name and the message, as the acceptance carries them.
-    pub(crate) fn letter_text(&self) -> Result<String, TooLong> {
-        let mut headers = Headers::default();
-        headers.name.clone_from(&self.name);
-        headers.write(&normalised(&self.text))
     }
 }
 

@@ -4,7 +4,7 @@ use knackmesh_protocol::time::Timestamp;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{InquiryRow, interview::Interview};
+use super::{InquiryRow, MatterRow, interview::Interview};
 use crate::api::{Code, hiring::CandidateState, method::methods, rfc3339, schemas};
 
 impl Code {
@@ -106,6 +106,9 @@ pub struct LastMessage {
     pub kind: MessageKind,
     /// The start of its text, on one line; may be empty.
     pub text: String,
+    /// What it states, if it has none of its writer's own words.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub matter: Option<MatterRow>,
 }
 
 /// What a message does.
@@ -120,7 +123,7 @@ pub enum MessageKind {
     Accepted,
     /// The candidate says no.
     Declined,
-    /// It is only text.
+    /// It is any other message.
     Wrote,
     /// It proposes, accepts or calls off an interview.
     Interview,

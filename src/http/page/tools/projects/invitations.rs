@@ -5,7 +5,7 @@ use maud::{Markup, html};
 
 use super::PLACE;
 use crate::{
-    api::{Error, Position},
+    api::{Error, InvitedProject, Position},
     client::team::{invitation_as_written, invitation_in},
     links::linked,
     page::{
@@ -29,6 +29,33 @@ pub(crate) fn field(form: &Form, projects: &[(String, String)]) -> Markup {
     html! {
         @if !projects.is_empty() {
             (form.field("project", "project-invite-to").hint("project-invite-why").options(options))
+        }
+    }
+}
+
+/// The id of the project that was chosen.
+pub(crate) fn chosen(form: &Form) -> Option<&str> {
+    Some(form.sent.get("project")).filter(|project| !project.is_empty())
+}
+
+/// `None` for an invitation without a title.
+pub(crate) fn sentence(language: Language, project: &InvitedProject) -> Option<String> {
+    let title = Some(project.title.clone()).filter(|title| !title.is_empty())?;
+    Some(language.with("project-invite-text", [("title", title.into())]))
+}
+
+/// An invitation, with the button that opens its project.
+pub(crate) fn card(language: Language, project: &InvitedProject, is_own: bool) -> Markup {
+    html! {
+        @if let Some(sentence) = sentence(language, project) { p { (sentence) } }
+        @if is_own {
+            p { a href={ (PLACE) "/" (project.contract) } { (language.say("project-read-now")) } }
+        } @else {
+            form.actions method="post" action=(PLACE) {
+                input type="hidden" name="line" value=(project.invitation);
+                button name="what" value="read" { (language.say("project-read-now")) }
+                span.hint { (language.say("project-read-why")) }
+            }
         }
     }
 }
