@@ -28,6 +28,7 @@ pub mod limits;
 pub mod signed;
 pub mod version;
 
+pub mod money;
 pub mod query;
 
 pub mod consent;

@@ -7,11 +7,10 @@
 
 mod drafting;
 
-use std::{fmt, str::FromStr};
-
 use serde::{Deserialize, Serialize};
 
 pub use self::drafting::{Draft, Drafted, Omissions, excluding};
+pub use crate::money::{Cost, Currency, NotACurrency, Pay, Per};
 use crate::{
     extraction::certificates,
     growth::{Gain, Need, requirements},
@@ -67,34 +66,6 @@ pub struct RoleDraft {
     pub apply: Option<String>,
 }
 
-/// What a job pays.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Pay {
-    /// In which currency.
-    pub currency: Currency,
-    /// From so many of its smallest units.
-    pub from: u64,
-    /// To so many.
-    pub to: u64,
-    /// For how long a time.
-    pub per: Per,
-}
-
-/// A time that is paid for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "lowercase")]
-pub enum Per {
-    /// An hour.
-    Hour,
-    /// A day.
-    Day,
-    /// A month.
-    Month,
-    /// A year.
-    Year,
-}
-
 /// A course or an examination.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "OfferDraft")]
@@ -137,26 +108,6 @@ pub struct OfferDraft {
     #[serde(default)]
     pub register: Option<String>,
 }
-
-/// An amount of money.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Cost {
-    /// In the smallest unit of the currency.
-    pub amount: u64,
-    /// Which currency.
-    pub currency: Currency,
-}
-
-/// A currency's code (ISO 4217). Checked for its form only: the register changes.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(try_from = "String", into = "String")]
-pub struct Currency(String);
-
-/// Not a currency.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("a currency is three letters: EUR, CHF")]
-pub struct NotACurrency;
 
 /// Why something is no role or no offer.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -260,7 +211,7 @@ impl TryFrom<RoleDraft> for Role {
         check_list("`nice`", &draft.nice, 0, ROLE_NEEDS_MAX)?;
         check_list("`accepts`", &draft.accepts, 0, ROLE_ACCEPTS_MAX)?;
         check_url("`apply`", draft.apply.as_ref())?;
-        if draft.pay.as_ref().is_some_and(|pay| pay.from > pay.to || pay.to > AMOUNT_MAX) {
+        if draft.pay.as_ref().is_some_and(|pay| !pay.is_legal()) {
             return Err(NoticeError::Amount);
         }
         let RoleDraft { title, must, nice, accepts, terms, pay, apply } = draft;
@@ -376,67 +327,6 @@ fn check_list<T: PartialEq>(
     }
     let is_repeated = (1..list.len()).any(|at| list[..at].contains(&list[at]));
     if is_repeated { Err(NoticeError::Repeated(name)) } else { Ok(()) }
-}
-
-impl Currency {
-    /// Its three letters.
-    pub fn as_str(&self) -> &str {
-        &self.0
-    }
-
-    /// Digits after the point, as amounts are written: none for the yen, three for some dinars, else two.
-    pub fn digits(&self) -> u32 {
-        match self.as_str() {
-            "BIF" | "CLP" | "DJF" | "GNF" | "ISK" | "JPY" | "KMF" | "KRW" | "PYG" | "RWF" | "UGX" | "VND"
-            | "VUV" | "XAF" | "XOF" | "XPF" => 0,
-            "BHD" | "IQD" | "JOD" | "KWD" | "LYD" | "OMR" | "TND" => 3,
-            _ => 2,
-        }
-    }
-}
-
-impl FromStr for Currency {
-    type Err = NotACurrency;
-
-    fn from_str(s: &str) -> Result<Self, NotACurrency> {
-        let is_one = s.len() == 3 && s.bytes().all(|b| b.is_ascii_uppercase());
-        if is_one { Ok(Currency(s.to_owned())) } else { Err(NotACurrency) }
-    }
-}
-
-impl TryFrom<String> for Currency {
-    type Error = NotACurrency;
-
-    fn try_from(s: String) -> Result<Self, NotACurrency> {
-        s.parse()
-    }
-}
-
-impl From<Currency> for String {
-    fn from(currency: Currency) -> String {
-        currency.0
-    }
-}
-
-impl fmt::Display for Cost {
-    /// `1,290.00 EUR`, or `nothing`.
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if self.amount == 0 {
-            return f.write_str("nothing");
-        }
-        let unit = 10_u64.pow(self.currency.digits());
-        let whole = (self.amount / unit).to_string();
-        for (at, digit) in whole.chars().enumerate() {
-            if at > 0 && (whole.len() - at).is_multiple_of(3) {
-                f.write_str(",")?;
-            }
-            write!(f, "{digit}")?;
-        }
-        if !self.amount.is_multiple_of(unit) {
-            write!(f, ".{:0width$}", self.amount % unit, width = self.currency.digits() as usize)?;
-        }
-        write!(f, " {}", self.currency.0)
-    }
 }
 
 #[cfg(test)]

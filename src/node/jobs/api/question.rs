@@ -4,7 +4,7 @@ use std::fmt;
 
 use knackmesh_protocol::{
     place::Town,
-    role::{Cost, Pay, Per},
+    role::Pay,
     skill::SkillId,
     terms::{Availability, WorkMode},
     vocabulary::Vocabulary,
@@ -133,15 +133,5 @@ impl fmt::Display for AdvertQuestion {
 
 /// In English, as a request states it.
 pub fn pay_text(pay: &Pay) -> String {
-    let amount = |amount| Cost { amount, currency: pay.currency.clone() }.to_string();
-    let period = match pay.per {
-        Per::Hour => "an hour",
-        Per::Day => "a day",
-        Per::Month => "a month",
-        Per::Year => "a year",
-    };
-    match pay.from == pay.to {
-        true => format!("{} {period}", amount(pay.to)),
-        false => format!("{} to {} {period}", amount(pay.from), amount(pay.to)),
-    }
+    pay.to_string()
 }
