@@ -186,7 +186,7 @@ pub struct Content {
     headline: String,
     terms: Terms,
     proofs: Vec<String>,
-    details: Details,
+    details: Box<Details>,
 }
 
 /// What a person states besides claims and terms. Each part is legal by its type.
@@ -209,7 +209,7 @@ pub(crate) struct ContentDraft {
 
 impl From<Content> for ContentDraft {
     fn from(Content { claims, headline, terms, proofs, details }: Content) -> Self {
-        ContentDraft { claims, headline, terms, proofs, details }
+        ContentDraft { claims, headline, terms, proofs, details: *details }
     }
 }
 
@@ -278,7 +278,7 @@ impl TryFrom<ContentDraft> for Content {
             Err(SummaryError::Proofs)
         } else {
             let ContentDraft { claims, headline, terms, proofs, details } = d;
-            Ok(Content { claims, headline, terms, proofs, details })
+            Ok(Content { claims, headline, terms, proofs, details: Box::new(details) })
         }
     }
 }
@@ -333,7 +333,7 @@ impl Content {
             claims.push(ClaimDraft { skill, level, tier, backing, proof }.try_into()?);
         }
         let proofs = proofs.into_iter().map(|(text, _)| text).collect();
-        ContentDraft { claims, headline: self.headline, terms: self.terms, proofs, details: self.details }
+        ContentDraft { claims, headline: self.headline, terms: self.terms, proofs, details: *self.details }
             .try_into()
     }
 

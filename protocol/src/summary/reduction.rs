@@ -70,7 +70,7 @@ impl Content {
         };
         let claims: Vec<Claim> = self.claims().iter().filter_map(remainder).collect();
         let headline = selection::headline(&claims, vocabulary);
-        let (terms, details) = (self.terms.clone(), self.details.clone());
+        let (terms, details) = (self.terms.clone(), Details::clone(&self.details));
         let content =
             Content::try_from(ContentDraft { claims, headline, terms, proofs: Vec::new(), details })?;
         content.with_proofs(proofs).map(Content::fitted)

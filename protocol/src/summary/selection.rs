@@ -161,7 +161,7 @@ impl Selection {
             headline: String::new(),
             terms: Terms::default(),
             proofs: Vec::new(),
-            details: self.details.clone(),
+            details: Box::new(self.details.clone()),
         };
         (SUMMARY_BYTES_MAX - OVERHEAD_BYTES - TERMS_BYTES).saturating_sub(wire::encode(&rest).len())
     }
