@@ -12,10 +12,10 @@ use std::{
 };
 
 use knackmesh_protocol::{
-    extension,
     hub::request::{Action, Request, Response, Search},
     id::NodeId,
     limits::LEADS_MAX,
+    request::TypedRequest,
     retrieval::Tag,
     signed::Signed,
     summary::Summary,
@@ -155,7 +155,7 @@ fn screens(knack: &Knack, people: &People, table: &mut Table) {
 /// The tags of a hub's answer, and its bytes. `None` if the hub refuses.
 pub async fn search(caller: &mut Caller, search: Search) -> Option<(BTreeSet<Tag>, usize)> {
     let bytes = caller.exchange(caller.sign(&random_key(), Action::Search(search))).await;
-    let Ok(Response::Found(found)) = extension::read_response::<Request>(&bytes) else { return None };
+    let Ok(Response::Found(found)) = Request::read_response(&bytes) else { return None };
     let ids = found.summaries.iter().filter_map(|one| Signed::<Summary>::decode(&one.0).ok());
     Some((ids.map(|summary| Tag::of(&summary.id())).collect(), bytes.len()))
 }

@@ -15,7 +15,6 @@ use knackmesh::{
     store::Store,
 };
 use knackmesh_protocol::{
-    extension,
     hub::{
         HubAddress,
         request::{Action, Challenge, Order, Request, Response},
@@ -25,6 +24,7 @@ use knackmesh_protocol::{
     id::NodeId,
     key::SecretKey,
     peer::Contact,
+    request::TypedRequest,
     skill::{Level, SkillId},
     summary::{Content, Terms},
     vocabulary::Vocabulary,
@@ -151,7 +151,7 @@ impl Caller {
         let config = NetworkConfig { key_seed, discovery: false, upnp: false, ..NetworkConfig::default() };
         let (network, events) = Network::start(config).await.expect("a network");
         let mut caller = Caller { network, events, hub, address, challenge: None };
-        if let Response::Info(info) = caller.ask(extension::request(&Request::Info)).await {
+        if let Response::Info(info) = caller.ask(Request::Info.to_request()).await {
             caller.challenge = Some(info.challenge);
         }
         caller
@@ -159,11 +159,11 @@ impl Caller {
 
     pub fn sign(&self, signer: &SecretKey, action: Action) -> Vec<u8> {
         let order = Order::sign(signer, self.hub.clone(), self.challenge.expect("a challenge"), action);
-        extension::request(&Request::Order(order.expect("it fits")))
+        Request::Order(order.expect("it fits")).to_request()
     }
 
     pub async fn ask(&mut self, bytes: Vec<u8>) -> Response {
-        extension::read_response::<Request>(&self.exchange(bytes).await).expect("a hub")
+        Request::read_response(&self.exchange(bytes).await).expect("a hub")
     }
 
     pub async fn exchange(&mut self, bytes: Vec<u8>) -> Vec<u8> {

@@ -4,7 +4,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{extension::Extension, id::Id, limits::ADVERT_TEXT_BYTES_MAX, text::is_visible};
+use crate::{id::Id, limits::ADVERT_TEXT_BYTES_MAX, text::is_visible};
 
 /// Asks for the text with a digest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -12,12 +12,6 @@ use crate::{extension::Extension, id::Id, limits::ADVERT_TEXT_BYTES_MAX, text::i
 pub struct GetAdvert {
     /// The digest that the posting states.
     pub digest: Id,
-}
-
-impl Extension for GetAdvert {
-    const NAME: &'static str = "advert";
-    /// `None` unless an open posting of the node has this text.
-    type Response = Option<String>;
 }
 
 impl GetAdvert {

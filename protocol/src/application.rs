@@ -6,7 +6,6 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     consent::{Consent, Present},
-    extension::Extension,
     id::{Id, NodeId},
     inquiry::{Disclosure, Inquiry, InquiryError, Nonce, Undertaking},
     key::{Did, PublicKey, SecretKey},
@@ -44,11 +43,6 @@ pub enum Applied {
     Changed,
 }
 
-impl Extension for Apply {
-    const NAME: &'static str = "apply";
-    type Response = Applied;
-}
-
 /// An application with the applicant's acceptance of the inquiry that will answer it: see [`Apply::inquiry`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -60,11 +54,6 @@ pub struct Complete {
     /// The credentials that she shows.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub disclosure: Option<Box<Disclosure>>,
-}
-
-impl Extension for Complete {
-    const NAME: &'static str = "application";
-    type Response = Applied;
 }
 
 impl Complete {

@@ -6,7 +6,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{extension::Extension, key::PublicKey, pickup::Secret};
+use crate::{key::PublicKey, pickup::Secret};
 
 /// The credential to be copied.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -33,11 +33,6 @@ impl GetCopies {
     pub fn new(key: PublicKey, original: Original) -> GetCopies {
         GetCopies { key, original }
     }
-}
-
-impl Extension for GetCopies {
-    const NAME: &'static str = "copies";
-    type Response = Copies;
 }
 
 /// The issuer's answer.

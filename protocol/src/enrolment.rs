@@ -4,7 +4,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{extension::Extension, key::PublicKey, pickup::Secret, time::Timestamp};
+use crate::{key::PublicKey, pickup::Secret, time::Timestamp};
 
 /// A student's enrolment. Sending it again asks for the result. The student is whoever sealed it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -27,11 +27,6 @@ impl Enrol {
     pub fn new(course: PublicKey, name: String, email: String, now: Timestamp) -> Enrol {
         Enrol { course, since: now, name, email, cancels: false }
     }
-}
-
-impl Extension for Enrol {
-    const NAME: &'static str = "enrol";
-    type Response = Progress;
 }
 
 /// The school's answer.

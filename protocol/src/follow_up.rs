@@ -1,4 +1,4 @@
-//! Extensions of a conversation: the file that follows an acceptance, a last message to an unanswered invitation, and a
+//! Further requests of a conversation: the file that follows an acceptance, a last message to an unanswered invitation, and a
 //! request for the letters that a restore has lost.
 //!
 //! Specification: `spec/letter.md`, "Attachments", "Last message" and "After a restore".
@@ -6,7 +6,6 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    extension::Extension,
     id::Id,
     key::PublicKey,
     letter::Letter,
@@ -96,17 +95,6 @@ impl Statement for Part {
     }
 }
 
-impl Extension for Signed<Part> {
-    const NAME: &'static str = "attachment";
-    type Response = ();
-}
-
-/// A `wrote` letter that ends an invitation which may not have been answered.
-impl Extension for Signed<Letter> {
-    const NAME: &'static str = "last-message";
-    type Response = ();
-}
-
 /// A restored searcher's request for the letters that it lacks. It travels only in a sealed message, which proves its sender.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -126,11 +114,6 @@ impl Resend {
     pub fn new(inquiry: Id, restored: Timestamp, held: Vec<Id>) -> Resend {
         Resend { inquiry, restored, held, has_file: false }
     }
-}
-
-impl Extension for Resend {
-    const NAME: &'static str = "resend";
-    type Response = ();
 }
 
 /// Endings of documents and pictures. Any other could start a program or a script when the file is opened.

@@ -7,7 +7,6 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    extension::Extension,
     id::Id,
     key::{Did, PublicKey},
 };
@@ -37,11 +36,6 @@ impl Forget {
     pub fn new(courses: Vec<PublicKey>, nonce: Id) -> Forget {
         Forget { courses, nonce }
     }
-}
-
-impl Extension for Forget {
-    const NAME: &'static str = "forget";
-    type Response = Forgotten;
 }
 
 /// The receiver's answer.

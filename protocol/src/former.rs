@@ -6,6 +6,7 @@
 
 pub(crate) mod consent;
 pub(crate) mod letter;
+pub(crate) mod request;
 pub mod summary;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};

@@ -5,7 +5,6 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    extension::{self, Extension},
     id::NodeId,
     message::{Envelope, Item},
 };
@@ -39,11 +38,6 @@ pub struct Probe {
     /// Whether it asks for the hubs that the receiver pulls from.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub wants_hubs: bool,
-}
-
-impl Extension for Probe {
-    const NAME: &'static str = "index";
-    type Response = Status;
 }
 
 /// The answer to a [`Probe`].
@@ -84,11 +78,6 @@ pub struct GetChanges {
     pub after: Position,
 }
 
-impl Extension for GetChanges {
-    const NAME: &'static str = "changes";
-    type Response = Changes;
-}
-
 /// The current items of the members who have changed after a position.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -103,11 +92,6 @@ pub struct Changes {
     pub more: bool,
 }
 
-/// Whether the bytes are meant as one of these requests, which the [`Peer`](crate::peer::Peer) answers itself.
-pub fn is_request(bytes: &[u8]) -> bool {
-    extension::is_named::<Probe>(bytes) || extension::is_named::<GetChanges>(bytes)
-}
-
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
@@ -115,6 +99,7 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
+    use crate::{limits::MESSAGE_BYTES_MAX, wire};
 
     proptest! {
         #![proptest_config(ProptestConfig { rng_seed: proptest::test_runner::RngSeed::Fixed(1), ..ProptestConfig::default() })]
@@ -122,13 +107,11 @@ mod tests {
         #[test]
         fn a_changed_probe_is_refused_or_another_one(epoch: u64, serial: u64, at: prop::sample::Index, flip in 1..=255_u8) {
             let probe = Probe { head: Some(Position { epoch, serial }), is_index: true, ..Probe::default() };
-            let open = |bytes: &[u8]| extension::Envelope::decode(bytes).ok()?.open::<Probe>();
-            let mut bytes = extension::request(&probe);
-            prop_assert!(is_request(&bytes) && !crate::retrieval::is_request(&bytes));
-            prop_assert_eq!(&open(&bytes).unwrap(), &probe);
+            let mut bytes = wire::encode(&probe);
+            prop_assert_eq!(&wire::decode::<Probe>(&bytes, MESSAGE_BYTES_MAX).unwrap(), &probe);
             let at = at.index(bytes.len());
             bytes[at] ^= flip;
-            prop_assert_ne!(open(&bytes), Some(probe));
+            prop_assert_ne!(wire::decode::<Probe>(&bytes, MESSAGE_BYTES_MAX).ok(), Some(probe));
         }
     }
 }

@@ -58,7 +58,6 @@ pub mod workforce;
 
 pub mod message;
 
-pub mod extension;
 pub mod follow_up;
 
 pub mod advert;
@@ -75,10 +74,11 @@ pub mod enrolment;
 pub mod forget;
 pub mod recovery;
 
+pub mod application;
 pub mod copies;
 pub mod hub;
 pub mod peer;
 pub mod reissue;
+pub mod request;
 
-pub mod application;
 pub mod former;

@@ -1,29 +1,27 @@
-//! The messages of the request protocol, the items that gossip and the hash table carry, and the topics.
+//! The responses of the request protocol and their parts, the items that gossip and the hash table carry, and the topics.
 //!
 //! Specification: `spec/message.md`. Decoding refuses what [`limits`](crate::limits) does not allow before anything is
 //! verified, and a signed part only decodes when its signature verifies.
 
 use serde::{Deserialize, Deserializer, Serialize, de};
 
+#[doc(hidden)]
+pub use crate::request::Request;
 use crate::{
     cell::{Cell, Descriptor, Path, Receipt},
     id::Id,
-    inquiry::{Disclosure, Inquiry},
+    inquiry::Disclosure,
     key::PublicKey,
-    letter::Letter,
     limits::{
-        ANNOUNCE_TOPICS, CELL_CHILDREN_MAX, FETCH_IDS_MAX, FIND_SKIP_MAX, GOSSIP_BYTES_MAX, LEADS_MAX,
-        MESSAGE_BYTES_MAX, RECONCILE_FRAME_BYTES_MAX, STORE_CELLS_MAX, STORE_ITEMS_MAX, WITHDRAW_TOPICS,
+        ANNOUNCE_TOPICS, CELL_CHILDREN_MAX, GOSSIP_BYTES_MAX, MESSAGE_BYTES_MAX, RECONCILE_FRAME_BYTES_MAX,
+        STORE_CELLS_MAX, WITHDRAW_TOPICS,
     },
     log::call,
-    query::Query,
-    recall::Recall,
     signed::{self, Kept, Signed, SignedError, Stated, Statement},
     summary::{Summary, Tombstone},
     team,
     time::Timestamp,
     wire::{self, WireError},
-    workforce::Survey,
 };
 
 /// What is published: by gossip, in the hash table, and in reconciliation.
@@ -188,68 +186,7 @@ impl Frame {
 /// A part of a message is larger than its bound.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("the {0} is over its bound")]
-pub struct TooMuch(&'static str);
-
-/// A request to another node.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(try_from = "RequestDraft", rename_all = "snake_case")]
-pub enum Request {
-    /// Who of the summaries you hold matches?
-    Find {
-        /// The query, names resolved.
-        query: Query,
-        /// At most so many leads.
-        limit: u16,
-        /// How many of the best are had already.
-        #[serde(skip_serializing_if = "is_zero")]
-        skip: u16,
-        /// The cell that is asked for; who does not keep it refuses.
-        #[serde(skip_serializing_if = "Option::is_none")]
-        cell: Option<Box<Cell>>,
-    },
-    /// Prove it to me.
-    Inquire(Signed<Inquiry>),
-    /// Something that one of the two writes about an inquiry.
-    Letter {
-        /// What is written.
-        letter: Box<Signed<Letter>>,
-        /// The proof that comes with the holder's consent.
-        #[serde(skip_serializing_if = "Option::is_none")]
-        disclosure: Option<Box<Disclosure>>,
-    },
-    /// Delete what this holder presented to you.
-    Recall(Signed<Recall>),
-    /// Delete this holder's summaries.
-    Withdraw(Signed<Tombstone>),
-    /// Compare what we hold, as of an instant.
-    Reconcile {
-        /// Both sides leave out what has expired by then.
-        as_of: Timestamp,
-        /// The session's next frame.
-        frame: Frame,
-        /// Of what.
-        #[serde(skip_serializing_if = "Scope::is_all")]
-        scope: Scope,
-    },
-    /// Send me these items.
-    Fetch {
-        /// Ids of signed statements.
-        ids: Vec<Id>,
-    },
-    /// Compare what we hold of a team's contract.
-    Team(Box<team::Exchange>),
-    /// An employee takes part in a survey, or leaves it.
-    Survey(Box<Signed<Survey>>),
-    /// Something about a log.
-    Log(call::Call),
-    /// Keep these items in these cells.
-    Store {
-        /// At most [`STORE_CELLS_MAX`].
-        cells: Vec<Cell>,
-        /// At most [`STORE_ITEMS_MAX`].
-        items: Vec<Item>,
-    },
-}
+pub struct TooMuch(pub(crate) &'static str);
 
 /// What a reconciliation is about.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -265,7 +202,7 @@ pub enum Scope {
 }
 
 impl Scope {
-    fn is_all(&self) -> bool {
+    pub(crate) fn is_all(&self) -> bool {
         *self == Scope::All
     }
 }
@@ -286,121 +223,6 @@ pub enum Replica {
 impl Replica {
     fn is_full(&self) -> bool {
         *self == Replica::Full
-    }
-}
-
-#[expect(clippy::trivially_copy_pass_by_ref, reason = "serde asks by reference")]
-fn is_zero(number: &u16) -> bool {
-    *number == 0
-}
-
-#[derive(Deserialize)]
-#[serde(rename_all = "snake_case")]
-enum RequestDraft {
-    Find {
-        query: Query,
-        limit: u16,
-        #[serde(default)]
-        skip: u16,
-        #[serde(default)]
-        cell: Option<Box<Cell>>,
-    },
-    Inquire(Signed<Inquiry>),
-    Letter {
-        letter: Box<Signed<Letter>>,
-        #[serde(default)]
-        disclosure: Option<Box<Disclosure>>,
-    },
-    Recall(Signed<Recall>),
-    Withdraw(Signed<Tombstone>),
-    Reconcile {
-        as_of: Timestamp,
-        frame: Frame,
-        #[serde(default)]
-        scope: Scope,
-    },
-    Fetch {
-        ids: Vec<Id>,
-    },
-    Team(Box<team::Exchange>),
-    Survey(Box<Signed<Survey>>),
-    Log(call::Call),
-    Store {
-        cells: Vec<Cell>,
-        #[serde(deserialize_with = "items")]
-        items: Vec<Item>,
-    },
-}
-
-impl TryFrom<RequestDraft> for Request {
-    type Error = TooMuch;
-
-    fn try_from(draft: RequestDraft) -> Result<Self, TooMuch> {
-        Ok(match draft {
-            RequestDraft::Find { limit, .. } if usize::from(limit) > LEADS_MAX => {
-                return Err(TooMuch("limit"));
-            }
-            RequestDraft::Find { skip, .. } if usize::from(skip) > FIND_SKIP_MAX => {
-                return Err(TooMuch("number of leads to skip"));
-            }
-            RequestDraft::Fetch { ids } if ids.len() > FETCH_IDS_MAX => return Err(TooMuch("list of ids")),
-            RequestDraft::Store { cells, .. } if cells.len() > STORE_CELLS_MAX => {
-                return Err(TooMuch("list of cells"));
-            }
-            RequestDraft::Store { items, .. } if items.len() > STORE_ITEMS_MAX => {
-                return Err(TooMuch("list of items"));
-            }
-            RequestDraft::Find { query, limit, skip, cell } => Request::Find { query, limit, skip, cell },
-            RequestDraft::Inquire(inquiry) => Request::Inquire(inquiry),
-            RequestDraft::Letter { letter, disclosure } => Request::Letter { letter, disclosure },
-            RequestDraft::Recall(recall) => Request::Recall(recall),
-            RequestDraft::Withdraw(tombstone) => Request::Withdraw(tombstone),
-            RequestDraft::Reconcile { as_of, frame, scope } => Request::Reconcile { as_of, frame, scope },
-            RequestDraft::Fetch { ids } => Request::Fetch { ids },
-            RequestDraft::Team(exchange) => Request::Team(exchange),
-            RequestDraft::Survey(survey) => Request::Survey(survey),
-            RequestDraft::Log(call) => Request::Log(call),
-            RequestDraft::Store { cells, items } => Request::Store { cells, items },
-        })
-    }
-}
-
-impl Request {
-    /// Asks for the best leads among all that a node holds.
-    pub fn find(query: Query, limit: u16) -> Self {
-        Request::Find { query, limit, skip: 0, cell: None }
-    }
-
-    /// Begins or continues a comparison of all that is held.
-    pub fn reconcile(as_of: Timestamp, frame: Frame) -> Self {
-        Request::Reconcile { as_of, frame, scope: Scope::All }
-    }
-
-    /// Decodes a request.
-    ///
-    /// # Errors
-    /// When the bytes are illegal, over a bound, or a signature does not verify.
-    pub fn decode(bytes: &[u8]) -> Result<Self, WireError> {
-        wire::decode(bytes, MESSAGE_BYTES_MAX)
-    }
-
-    /// Decodes a request without verifying again the items to be stored that `known` names by their bytes.
-    ///
-    /// # Errors
-    /// As for [`Request::decode`].
-    pub fn decode_knowing(bytes: &[u8], known: impl Fn(&[u8]) -> Option<Item>) -> Result<Self, WireError> {
-        if !bytes.starts_with(STORE) {
-            return Request::decode(bytes);
-        }
-        let StatedRequest::Store { cells, items } = wire::decode(bytes, MESSAGE_BYTES_MAX)?;
-        let illegal = |reason: String| WireError::Illegal { kind: "Request", reason };
-        let items = verified(items, |item| known(&wire::encode(item))).map_err(|e| illegal(e.to_string()))?;
-        Request::try_from(RequestDraft::Store { cells, items }).map_err(|e| illegal(e.to_string()))
-    }
-
-    /// Canonical bytes.
-    pub fn encode(&self) -> Vec<u8> {
-        wire::encode(self)
     }
 }
 
@@ -551,13 +373,13 @@ impl Response {
 }
 
 /// Many items, their signatures verified.
-fn items<'de, D: Deserializer<'de>>(d: D) -> Result<Vec<Item>, D::Error> {
+pub(crate) fn items<'de, D: Deserializer<'de>>(d: D) -> Result<Vec<Item>, D::Error> {
     verified(Vec::deserialize(d)?, |_| None).map_err(de::Error::custom)
 }
 
 /// Items of which those are verified that nobody knows, the signatures of the summaries together. One that is illegal spoils the
 /// answer.
-fn verified(
+pub(crate) fn verified(
     stated: Vec<StatedItem>,
     known: impl Fn(&StatedItem) -> Option<Item>,
 ) -> Result<Vec<Item>, SignedError> {
@@ -598,7 +420,7 @@ enum Place {
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[allow(clippy::large_enum_variant, reason = "nearly every item is a summary")]
-enum StatedItem {
+pub(crate) enum StatedItem {
     Summary(Stated<Summary>),
     Tombstone(Stated<Tombstone>),
 }
@@ -609,16 +431,6 @@ enum StatedItem {
 enum StatedResponse {
     Items(Vec<StatedItem>),
 }
-
-/// A request to store before anything of it is verified.
-#[derive(Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-enum StatedRequest {
-    Store { cells: Vec<Cell>, items: Vec<StatedItem> },
-}
-
-/// How a request to store begins: a map of one entry, its name.
-const STORE: &[u8] = b"\xa1\x65store";
 
 /// How a response to `Fetch` begins: a map of one entry, its name.
 const ITEMS: &[u8] = b"\xa1\x65items";

@@ -14,11 +14,8 @@ pub use self::outline::Outline;
 use crate::{
     id::Id,
     key::{Did, PublicKey, SecretKey, Signature},
-    limits::{
-        CLOCK_SKEW_MAX_MS, DID_URL_BYTES_MAX, FETCH_IDS_MAX, GOSSIP_BYTES_MAX, LEASE_MAX_MS,
-        MESSAGE_BYTES_MAX, NOTICE_BYTES_MAX,
-    },
-    message::{Frame, Refusal},
+    limits::{CLOCK_SKEW_MAX_MS, DID_URL_BYTES_MAX, GOSSIP_BYTES_MAX, LEASE_MAX_MS, NOTICE_BYTES_MAX},
+    message::Frame,
     role::{NoticeError, Offer, Role},
     signed::{Kept, Signed, Statement},
     summary::Tombstone,
@@ -318,7 +315,7 @@ pub enum NoticeRequest {
     },
     /// Send me these.
     Fetch {
-        /// Ids of signed statements, at most [`FETCH_IDS_MAX`].
+        /// Ids of signed statements, at most [`FETCH_IDS_MAX`](crate::limits::FETCH_IDS_MAX).
         ids: Vec<Id>,
     },
 }
@@ -331,41 +328,4 @@ pub enum NoticeResponse {
     Reconciled(Frame),
     /// To `Fetch`: those that are held, as many as fit.
     Items(Vec<NoticeItem>),
-    /// To either.
-    Refused(Refusal),
-}
-
-impl NoticeRequest {
-    /// Decodes a request.
-    ///
-    /// # Errors
-    /// When the bytes are illegal or ask for too much.
-    pub fn decode(bytes: &[u8]) -> Result<Self, WireError> {
-        match wire::decode(bytes, MESSAGE_BYTES_MAX)? {
-            NoticeRequest::Fetch { ids } if ids.len() > FETCH_IDS_MAX => {
-                Err(WireError::Illegal { kind: "NoticeRequest", reason: "a list of too many ids".to_owned() })
-            }
-            request => Ok(request),
-        }
-    }
-
-    /// Canonical bytes.
-    pub fn encode(&self) -> Vec<u8> {
-        wire::encode(self)
-    }
-}
-
-impl NoticeResponse {
-    /// Decodes a response, and verifies what is signed in it.
-    ///
-    /// # Errors
-    /// When the bytes are illegal or a signature does not verify.
-    pub fn decode(bytes: &[u8]) -> Result<Self, WireError> {
-        wire::decode(bytes, MESSAGE_BYTES_MAX)
-    }
-
-    /// Canonical bytes.
-    pub fn encode(&self) -> Vec<u8> {
-        wire::encode(self)
-    }
 }

@@ -12,7 +12,6 @@ use serde::{Deserialize, Serialize};
 pub use self::proof::{AddressCode, AddressProof, Voucher};
 use crate::{
     base58,
-    extension::Extension,
     id::{Id, NodeId},
     key::{PublicKey, SecretKey},
     limits::{ADDRESS_BYTES_MAX, ADDRESSES_MAX, PICKUP_TEXT_BYTES_MAX},
@@ -194,14 +193,9 @@ impl Statement for Claim {
 }
 
 /// The request for a pickup's credential.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Collect(pub Signed<Claim>);
-
-impl Extension for Collect {
-    const NAME: &'static str = "pickup";
-    type Response = Handover;
-}
 
 /// The issuer's answer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -9,7 +9,6 @@ use serde_json::{Map, Value, json};
 
 use crate::{
     credential::Credential,
-    extension::Extension,
     id::Id,
     key::{Did, PublicKey},
 };
@@ -64,11 +63,6 @@ impl Reissue {
     pub fn new(held: Vec<Held>, nonce: Id) -> Reissue {
         Reissue { held, nonce }
     }
-}
-
-impl Extension for Reissue {
-    const NAME: &'static str = "reissue";
-    type Response = Reissued;
 }
 
 /// The issuer's answer.

@@ -12,10 +12,9 @@ use crate::{
     cell::{Cell, Descriptor},
     consent::Present,
     credential::inflate::{Wrapping, inflate},
-    extension::{Extension, is_named},
     id::Id,
     limits::RANK_QUERY_BYTES_MAX,
-    message::{Envelope, Leads},
+    message::Envelope,
     query::Query,
     ranking::Standing,
     skill::Tier,
@@ -33,11 +32,6 @@ pub struct Rank {
     /// At most so many entries.
     pub limit: u16,
     pub(crate) query: PackedQuery,
-}
-
-impl Extension for Rank {
-    const NAME: &'static str = "rank";
-    type Response = Ranking;
 }
 
 /// A replica's best candidates. Nothing in it is verified.
@@ -64,12 +58,6 @@ pub struct Entry(pub Id, pub u32, pub bool);
 pub struct GetSummaries {
     /// At most [`SUMMARY_IDS_MAX`](crate::limits::SUMMARY_IDS_MAX).
     pub ids: Vec<Id>,
-}
-
-impl Extension for GetSummaries {
-    const NAME: &'static str = "summaries";
-    /// Those that are held.
-    type Response = Vec<Envelope>;
 }
 
 /// The first eight bytes of a summary's id, by which a repeated search and its answer name what the searcher has.
@@ -103,16 +91,6 @@ pub struct Refresh {
     pub limit: u16,
     /// At most [`KNOWN_LEADS_MAX`](crate::limits::KNOWN_LEADS_MAX).
     pub known: BTreeSet<Tag>,
-}
-
-impl Extension for Refresh {
-    const NAME: &'static str = "refresh";
-    type Response = Leads;
-}
-
-/// Whether the bytes are meant as one of these requests, which the [`Peer`](crate::peer::Peer) answers itself.
-pub fn is_request(bytes: &[u8]) -> bool {
-    is_named::<Rank>(bytes) || is_named::<GetSummaries>(bytes) || is_named::<Refresh>(bytes)
 }
 
 /// A query as every replica of a search gets it: a job's 16 KB become a few hundred bytes.

@@ -10,7 +10,6 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     base58, encryption,
-    extension::Extension,
     key::{Did, PublicKey, SecretKey},
     limits::{
         STAFF_CERTIFICATES_MAX, STAFF_CONSENT_MS, STAFF_LINK_BYTES_MAX, STATUS_ENTRIES_MAX,
@@ -113,11 +112,6 @@ impl StaffConsent {
                 None => self.stated.is_empty() && self.certificates.is_empty(),
             }
     }
-}
-
-impl Extension for StaffConsent {
-    const NAME: &'static str = "staff";
-    type Response = Receipt;
 }
 
 /// The employer's answer.

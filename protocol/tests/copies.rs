@@ -8,11 +8,12 @@ use knackmesh_protocol::{
     id::NodeId,
     key::SecretKey,
     limits::{CLOCK_SKEW_MAX_MS, RECONCILE_EVERY_MS},
-    message::{Acknowledgement, Request, Response},
+    message::{Acknowledgement, Response},
     peer::{
         Change, ChannelId, Command, CommandId, GossipId, Identity, Input, Lent, Memory, Output, Peer, Reply,
         RequestId, Verdict, Withdrawn,
     },
+    request::Request,
     signed::Signed,
     skill::SkillId,
     summary::{Content, Terms},

@@ -1,10 +1,10 @@
 //! The request of somebody who erases her account.
 
 use knackmesh_protocol::{
-    extension::{self, Envelope},
     forget::{Forget, Forgotten},
     id::Id,
     key::SecretKey,
+    request::TypedRequest,
 };
 use proptest::prelude::*;
 
@@ -15,7 +15,7 @@ fn requests() -> impl Strategy<Value = Forget> {
 }
 
 fn read(bytes: &[u8]) -> Option<Forget> {
-    Envelope::decode(bytes).ok()?.open()
+    Forget::from_request(bytes)
 }
 
 proptest! {
@@ -23,20 +23,20 @@ proptest! {
 
     #[test]
     fn a_request_is_read_whole_or_not_at_all(request in requests(), at: prop::sample::Index) {
-        let bytes = extension::request(&request);
+        let bytes = request.to_request();
         prop_assert_eq!(read(&bytes), Some(request));
         prop_assert_eq!(read(&bytes[..at.index(bytes.len())]), None);
-        prop_assert!(extension::read_response::<Forget>(&bytes) != Ok(Forgotten::Done));
+        prop_assert!(Forget::read_response(&bytes) != Ok(Forgotten::Done));
     }
 
     #[test]
     fn a_request_has_one_encoding(request in requests(), at: prop::sample::Index, flip in 1..=u8::MAX) {
-        let mut bytes = extension::request(&request);
+        let mut bytes = request.to_request();
         let at = at.index(bytes.len());
         bytes[at] ^= flip;
         if let Some(other) = read(&bytes) {
             prop_assert_ne!(&other, &request);
-            prop_assert_eq!(extension::request(&other), bytes);
+            prop_assert_eq!(other.to_request(), bytes);
         }
     }
 }

@@ -1,10 +1,10 @@
 //! Collection codes as people paste them.
 
 use knackmesh_protocol::{
-    extension::{self, Envelope},
     id::NodeId,
     key::SecretKey,
     pickup::{AddressCode, AddressProof, CodeError, Collect, CollectionCode, PREFIX, Secret, Voucher},
+    request::TypedRequest,
 };
 use proptest::prelude::*;
 
@@ -44,8 +44,8 @@ fn what_is_not_one_code_is_refused_by_name() {
 #[test]
 fn a_claim_names_its_holder_and_the_issuers_node() {
     let (code, holder) = (code(&USUAL, [1; 16]), SecretKey::from_seed([3; 32]));
-    let sent = Envelope::decode(&extension::request(&code.claim(&holder))).unwrap();
-    let claim = sent.open::<Collect>().unwrap().0.body().clone();
+    let sent = code.claim(&holder).to_request();
+    let claim = Collect::from_request(&sent).unwrap().0.body().clone();
     assert_eq!(
         (claim.holder, NodeId::of(&claim.node), claim.secret),
         (holder.public(), code.node(), code.secret())
@@ -67,8 +67,8 @@ fn a_voucher_covers_one_address_for_one_claim() {
         assert!(!voucher.body().covers(subject, address));
     }
     let proof = Some(AddressProof::Voucher(voucher));
-    let sent = extension::request(&code(&USUAL, [1; 16]).claim_with(&holder, proof.clone()));
-    assert_eq!(Envelope::decode(&sent).unwrap().open::<Collect>().unwrap().0.body().proof, proof);
+    let sent = code(&USUAL, [1; 16]).claim_with(&holder, proof.clone()).to_request();
+    assert_eq!(Collect::from_request(&sent).unwrap().0.body().proof, proof);
 }
 
 proptest! {

@@ -12,12 +12,12 @@ use knackmesh_protocol::{
         status::{Purpose, StatusEntry, StatusList},
         token_status::Reference,
     },
-    extension::{self, Envelope},
     hub::mirror::verify_copy,
     id::NodeId,
     key::SecretKey,
     limits::{CONSENT_BYTES_MAX, COPY_KEYS_MAX, STATUS_ENTRIES_MIN, SUMMARY_BYTES_MAX},
     published::{self, Attachable, ProofState, Published, PublishedProof},
+    request::TypedRequest,
     signed::Signed,
     skill::{Level, SkillId},
     summary::{Content, Reach, Selection, Summary, Terms},
@@ -302,9 +302,9 @@ proptest! {
     fn a_changed_request_or_copy_is_refused_or_another_one(at: prop::sample::Index, flip in 1..=127_u8) {
         let (original, bound) = (certificate(None, &[esco(1)]), key(6).public());
         let request = GetCopies::new(bound, Original::Credential("{}".to_owned()));
-        let mut bytes = extension::request(&request);
+        let mut bytes = request.to_request();
         *at.get_mut(&mut bytes) ^= flip;
-        prop_assert_ne!(Envelope::decode(&bytes).ok().and_then(|envelope| envelope.open()), Some(request));
+        prop_assert_ne!(GetCopies::from_request(&bytes), Some(request));
 
         let template = Template::of(&original, NOW).unwrap();
         let mut text = template.sign(bound, Some(&Reference::new(list(), 1)), &school()).unwrap().remove(0).into_bytes();

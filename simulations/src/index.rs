@@ -11,9 +11,10 @@ use std::{
 use knackmesh_protocol::{
     cell::Cell,
     key::PublicKey,
-    message::{Item, Request, Response},
+    message::{Item, Response},
     peer::{Change, Index, Memory, Nominated, Publication},
     query::Query,
+    request::Request,
     signed::Signed,
     skill::SkillId,
     summary::Summary,

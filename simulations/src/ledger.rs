@@ -7,12 +7,12 @@ use std::{
 
 use knackmesh_protocol::{
     consent::Present,
-    extension,
     id::Id,
     key::PublicKey,
-    message::{Envelope, Item, Leads, Request, Response},
+    message::{Envelope, Item, Leads, Response},
     peer::{Change, Output},
-    retrieval::{self, GetSummaries, Rank},
+    request::{Request, TypedRequest},
+    retrieval::{GetSummaries, Rank},
     signed::Signed,
     skill::SkillId,
     summary::Summary,
@@ -167,20 +167,13 @@ impl<'a> Said<'a> {
         Said { what, summaries }
     }
 
-    /// A legal message of ranked retrieval. Checks see the summaries that it names or carries.
+    /// A legal response of ranked retrieval. Checks see the summaries that it names or carries.
     fn of_retrieval(output: &Output, memo: &Memo) -> Option<Self> {
         let summaries = match output {
-            Output::Send { bytes, .. } if retrieval::is_request(bytes) => {
-                let envelope = extension::Envelope::decode(bytes).ok()?;
-                envelope.open::<Rank>().map(drop).or_else(|| envelope.open::<GetSummaries>().map(drop))?;
-                Summaries::Many(Vec::new())
-            }
-            Output::Respond { bytes, .. } if extension::Envelope::is_one(bytes) => {
-                match extension::read_response::<Rank>(bytes) {
-                    Ok(ranking) => Summaries::Many(ranking.best.iter().map(|entry| Some(entry.0)).collect()),
-                    Err(_) => Summaries::of(&extension::read_response::<GetSummaries>(bytes).ok()?, memo),
-                }
-            }
+            Output::Respond { bytes, .. } => match Rank::read_response(bytes) {
+                Ok(ranking) => Summaries::Many(ranking.best.iter().map(|entry| Some(entry.0)).collect()),
+                Err(_) => Summaries::of(&GetSummaries::read_response(bytes).ok()?, memo),
+            },
             _ => return None,
         };
         Some(Said { what: What::Nothing, summaries })

@@ -8,7 +8,8 @@ use std::{
 
 use knackmesh_protocol::{
     id::Id,
-    message::{Item, Request, Response},
+    message::{Item, Response},
+    request::Request,
     signed::Signed,
     summary::Summary,
     time::Timestamp,

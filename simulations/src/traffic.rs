@@ -2,7 +2,7 @@
 //!
 //! Bytes are those of the messages themselves. What carries them (framing, encryption, acknowledgements) is left out.
 
-use knackmesh_protocol::{message::Item, retrieval};
+use knackmesh_protocol::{message::Item, request};
 
 /// What a message is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -75,7 +75,7 @@ impl Kind {
 
     /// The kind of a request, by the name that it begins with, so that nothing is decoded for it.
     pub fn of_request(bytes: &[u8]) -> Self {
-        if retrieval::is_request(bytes) {
+        if request::Kind::of(bytes).is_some_and(request::Kind::is_retrieval) {
             return Kind::Search;
         }
         // A map of one entry: a byte for the map, one for the length of the text, the text.
@@ -191,7 +191,7 @@ fn sum(counts: &[Count]) -> Count {
 
 #[cfg(test)]
 mod tests {
-    use knackmesh_protocol::{id::Id, message::Request};
+    use knackmesh_protocol::{id::Id, request::Request};
 
     use super::*;
 

@@ -9,9 +9,10 @@ use knackmesh_protocol::{
     id::NodeId,
     inquiry::Undertaking,
     key::PublicKey,
-    message::{Replica, Request},
+    message::Replica,
     peer::{Change, Command, CommandId, Input, Outcome, Output, Reply, Specification, Verdict},
     query::{Query, parse},
+    request::Request,
     time::Timestamp,
 };
 

@@ -58,17 +58,13 @@ use knackmesh_node::{
     language, mail, markup, model, network, node, openid, qr, service, settings, socket, storage, store,
     system, taxonomies, vault, verify, wallet_settings, workspace_settings,
 };
-use knackmesh_protocol::{
-    extension::{self, Extension},
-    id::NodeId,
-    message::Refusal,
-};
+use knackmesh_protocol::{id::NodeId, message::Refusal, request::TypedRequest};
 
 pub use self::connection::{Connection, PATIENCE};
 use crate::{
     api::{
         Code, Error, Exit,
-        admin::SendExtension,
+        admin::SendRequest,
         carried::Bytes,
         method::{Call, Method},
     },
@@ -275,20 +271,20 @@ impl Client {
     }
 
     /// Asks another node, through the running node of this home.
-    pub(crate) async fn extension<E: Extension>(
+    pub(crate) async fn ask_peer<E: TypedRequest>(
         &self,
         node: NodeId,
         addresses: Vec<String>,
         body: &E,
     ) -> Result<E::Response, Error> {
-        let request = Bytes(extension::request(body));
-        read_extension::<E>(&self.call(SendExtension { node, addresses, request }).await?.0)
+        let request = Bytes(body.to_request());
+        read_response::<E>(&self.call(SendRequest { node, addresses, request }).await?.0)
     }
 }
 
-/// Another node's response to an extension, or its refusal as an error.
-fn read_extension<E: Extension>(bytes: &[u8]) -> Result<E::Response, Error> {
-    extension::read_response::<E>(bytes).map_err(|refusal| match refusal {
+/// Another node's response, or its refusal as an error.
+fn read_response<E: TypedRequest>(bytes: &[u8]) -> Result<E::Response, Error> {
+    E::read_response(bytes).map_err(|refusal| match refusal {
         Refusal::Busy => Error::new(Exit::Network, "the other node is busy", "try again in a few minutes")
             .with_code(Code::PEER_BUSY),
         Refusal::Malformed => unsupported(),

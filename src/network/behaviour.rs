@@ -76,7 +76,6 @@ pub(super) struct Behaviour {
     pub(super) rpc: request_response::Behaviour<Codec>,
     /// A client's `rpc` only asks. This answers the nodes that it dials besides its hubs.
     pub(super) answering: Toggle<Except<request_response::Behaviour<Codec>>>,
-    pub(super) notices: request_response::Behaviour<Codec>,
     pub(super) relay: RelayServer,
     pub(super) relay_client: Toggle<Guarded<relay::client::Behaviour>>,
     pub(super) hole_punching: Toggle<Guarded<dcutr::Behaviour>>,
@@ -174,7 +173,6 @@ fn behaviour(
         .with_request_timeout(Duration::from_millis(limits::REQUEST_TIMEOUT_MS))
         .with_max_concurrent_streams(limits::STREAMS_PER_CONNECTION_MAX);
     let codec = Codec::new();
-    let notices = protocol(&config.protocols.notices)?;
     let peer = key.public().to_peer_id();
     // A network on this machine alone has no routers, no strangers and no doubt.
     let is_abroad = !config.is_alone();
@@ -201,7 +199,6 @@ fn behaviour(
         gossipsub: gossipsub(&config.topics, counters)?,
         rpc: speaking(if answering.is_some() { ProtocolSupport::Outbound } else { ProtocolSupport::Full }),
         answering: answering.into(),
-        notices: request_response::Behaviour::with_codec(codec, [(notices, ProtocolSupport::Full)], rpc),
         relay: RelayServer::new(peer, relaying()),
         relay_client: None.into(),
         hole_punching: punches.then(|| Guarded::new(dcutr::Behaviour::new(peer), closest)).into(),

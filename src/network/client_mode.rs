@@ -135,7 +135,6 @@ impl Driver {
         }
         let mut old = mem::replace(self, new);
         old.abandon_requests();
-        old.abandon_notices();
         old.abandon_lookups();
         for peer in old.peers.announced().map(|(peer, _)| *peer).collect::<Vec<_>>() {
             old.emit_from(&peer, |peer| Event::Disconnected { peer });

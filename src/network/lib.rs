@@ -51,7 +51,6 @@ mod names;
 #[cfg(not(target_os = "wasi"))]
 mod near;
 #[cfg(not(target_os = "wasi"))]
-mod notices;
 #[cfg(not(target_os = "wasi"))]
 mod peers;
 #[cfg(not(target_os = "wasi"))]
@@ -203,8 +202,6 @@ pub struct Protocols {
     pub kad: String,
     /// Requests and responses.
     pub rpc: String,
-    /// Requests about notices, which nodes need not speak.
-    pub notices: String,
     /// What the node says it is when peers identify each other.
     pub identify: String,
 }
@@ -213,9 +210,8 @@ impl Protocols {
     /// The names of a version. A node speaks only the default; tests play others.
     #[doc(hidden)]
     pub fn of_version(version: u32) -> Self {
-        let [kad, rpc, notices, identify] =
-            ["kad", "rpc", "notice", "id"].map(|name| format!("/knack/{name}/{version}"));
-        Protocols { kad, rpc, notices, identify }
+        let [kad, rpc, identify] = ["kad", "rpc", "id"].map(|name| format!("/knack/{name}/{version}"));
+        Protocols { kad, rpc, identify }
     }
 }
 
@@ -251,15 +247,6 @@ pub enum Command {
         peer: NodeId,
         /// Multiaddrs to dial if the peer is not connected, besides those the network knows.
         addresses: Vec<String>,
-        /// The request, at most [`limits::MESSAGE_BYTES_MAX`].
-        bytes: Vec<u8>,
-    },
-    /// Ask a connected peer about notices; answered by one [`Event::NoticesAnswered`] with the same token.
-    AskNotices {
-        /// Chosen by the node, to tell its requests apart.
-        token: u64,
-        /// Whom to ask.
-        peer: NodeId,
         /// The request, at most [`limits::MESSAGE_BYTES_MAX`].
         bytes: Vec<u8>,
     },
@@ -360,26 +347,12 @@ pub enum Event {
         /// The request, at most [`limits::MESSAGE_BYTES_MAX`].
         bytes: Vec<u8>,
     },
-    /// A peer asks about notices.
-    NoticesAsked {
-        /// The peer.
-        from: peer::Contact,
-        /// Where the answer goes.
-        reply: ReplyTo,
-        /// The request.
-        bytes: Vec<u8>,
-    },
-    /// A request of ours about notices came to an end.
-    NoticesAnswered {
-        /// From [`Command::AskNotices`].
-        token: u64,
-        /// The response, after the group of the address that it came from.
-        result: Result<(peer::Group, Vec<u8>), RequestFailure>,
-    },
     /// A request of ours came to an end.
     Response {
         /// From [`Command::Request`].
         token: u64,
+        /// The group of the address that the response came from.
+        group: peer::Group,
         /// The response, at most [`limits::MESSAGE_BYTES_MAX`].
         result: Result<Vec<u8>, RequestFailure>,
     },

@@ -204,15 +204,12 @@ impl Port {
                 let located = nodes.reach(own, &peer, &addresses);
                 requests.spawn(async move {
                     let _ = timeout(REQUEST_TIMEOUT, located).await;
-                    let result = port.request(&peer, bytes, false).await;
-                    port.nodes().get(&port.own).emit(Event::Response { token, result });
-                });
-            }
-            Command::AskNotices { token, peer, bytes } => {
-                requests.spawn(async move {
-                    let result =
-                        port.request(&peer, bytes, true).await.map(|bytes| (peer::Group::UNGROUPED, bytes));
-                    port.nodes().get(&port.own).emit(Event::NoticesAnswered { token, result });
+                    let result = port.request(&peer, bytes).await;
+                    port.nodes().get(&port.own).emit(Event::Response {
+                        token,
+                        group: peer::Group::UNGROUPED,
+                        result,
+                    });
                 });
             }
             Command::Respond { to, bytes } => {
@@ -262,18 +259,12 @@ impl Port {
         }
     }
 
-    async fn request(
-        &self,
-        peer: &NodeId,
-        bytes: Vec<u8>,
-        is_of_notices: bool,
-    ) -> Result<Vec<u8>, RequestFailure> {
+    async fn request(&self, peer: &NodeId, bytes: Vec<u8>) -> Result<Vec<u8>, RequestFailure> {
         let (sender, response) = futures::channel::oneshot::channel();
         let (from, reply) = (self.own.clone().into(), ReplyTo { channel: Channel::Memory(sender) });
         match self.nodes().running.get(peer).filter(|node| node.links.contains_key(&self.own)) {
             _ if bytes.len() > limits::MESSAGE_BYTES_MAX => return Err(RequestFailure::TooLong),
             None => return Err(RequestFailure::Unreachable),
-            Some(node) if is_of_notices => node.emit(Event::NoticesAsked { from, reply, bytes }),
             Some(node) if node.is_client_of(&self.own) => return Err(RequestFailure::Refused),
             Some(node) => node.emit(Event::Request { from, reply, bytes }),
         }

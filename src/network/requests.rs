@@ -12,7 +12,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-use knackmesh_protocol::limits;
+use knackmesh_protocol::{limits, peer::Group};
 use libp2p::{
     Multiaddr, PeerId,
     core::upgrade::NegotiationError,
@@ -109,6 +109,13 @@ impl Requests {
 
     fn waiting(&self) -> usize {
         self.waiting.values().map(|waiting| waiting.requests.len()).sum()
+    }
+}
+
+impl Event {
+    /// A request of ours got no response.
+    pub(super) fn failed(token: u64, failure: RequestFailure) -> Event {
+        Event::Response { token, group: Group::UNGROUPED, result: Err(failure) }
     }
 }
 
@@ -270,8 +277,9 @@ impl Driver {
                 });
             }
             RpcEvent::Message { message: Message::Response { request_id, response }, .. } => {
-                if let Some((token, _)) = self.requests.sent.remove(&request_id) {
-                    self.emit(Event::Response { token, result: Ok(response) });
+                if let Some((token, peer)) = self.requests.sent.remove(&request_id) {
+                    let group = self.group_of(&peer);
+                    self.emit(Event::Response { token, group, result: Ok(response) });
                 }
             }
             RpcEvent::OutboundFailure { request_id, error, peer, .. } => {
@@ -308,11 +316,11 @@ impl Driver {
     }
 
     fn fail(&mut self, token: u64, failure: RequestFailure) {
-        self.emit(Event::Response { token, result: Err(failure) });
+        self.emit(Event::failed(token, failure));
     }
 }
 
-pub(super) fn failure(error: &OutboundFailure) -> RequestFailure {
+fn failure(error: &OutboundFailure) -> RequestFailure {
     match error {
         OutboundFailure::Timeout => RequestFailure::Timeout,
         OutboundFailure::DialFailure | OutboundFailure::ConnectionClosed => RequestFailure::Unreachable,

@@ -31,7 +31,6 @@ use crate::{
     gossip::Unsent,
     moving::Moves,
     near::Near,
-    notices::Asked,
     peers::{self, Bootstrap, Peers, Said},
     reachability::Reached,
     records::Records,
@@ -62,7 +61,6 @@ pub(super) struct Driver {
     pub(super) swarm: Swarm<Near<Behaviour>>,
     pub(super) peers: Peers,
     pub(super) requests: Requests,
-    pub(super) asked: Asked,
     pub(super) records: Records,
     pub(super) unsent: Unsent,
     pub(super) discovery: bool,
@@ -125,7 +123,6 @@ impl Driver {
             swarm,
             peers: Peers::default(),
             requests: Requests::default(),
-            asked: Asked::default(),
             records: Records::new(now),
             unsent: Unsent::default(),
             discovery: config.discovery,
@@ -257,9 +254,14 @@ impl Driver {
 
     /// Queues an event about a peer, with the group of addresses from which it is connected.
     pub(super) fn emit_from_contact(&mut self, peer: &PeerId, event: impl FnOnce(peer::Contact) -> Event) {
-        let groups = &self.swarm.behaviour().groups;
-        let group = self.peers.address(peer).map_or(peer::Group::UNGROUPED, |address| groups.party(address));
+        let group = self.group_of(peer);
         self.emit_from(peer, |node| event(peer::Contact { node, group }));
+    }
+
+    /// The group of addresses from which a peer is connected.
+    pub(super) fn group_of(&self, peer: &PeerId) -> peer::Group {
+        let groups = &self.swarm.behaviour().groups;
+        self.peers.address(peer).map_or(peer::Group::UNGROUPED, |address| groups.party(address))
     }
 
     fn on_command(&mut self, command: Command) {
@@ -271,12 +273,8 @@ impl Driver {
                     self.request(token, peer, client_mode::dialable(&addresses), bytes);
                 }
                 Some(peer) => self.request(token, peer, address::parse_all(&addresses), bytes),
-                None => {
-                    let result = Err(crate::RequestFailure::Unreachable);
-                    self.emit(Event::Response { token, result });
-                }
+                None => self.emit(Event::failed(token, crate::RequestFailure::Unreachable)),
             },
-            Command::AskNotices { token, peer, bytes } => self.ask_notices(token, &peer, bytes),
             Command::Respond { to: ReplyTo { channel }, bytes } => {
                 let crate::Channel::Swarm { channel, .. } = channel else { return };
                 if bytes.len() > limits::MESSAGE_BYTES_MAX {
@@ -310,7 +308,6 @@ impl Driver {
             SwarmEvent::Behaviour(BehaviourEvent::Rpc(event) | BehaviourEvent::Answering(event)) => {
                 self.on_rpc(event);
             }
-            SwarmEvent::Behaviour(BehaviourEvent::Notices(event)) => self.on_notices(event),
             SwarmEvent::Behaviour(BehaviourEvent::Kad(event)) => self.on_kad(event),
             SwarmEvent::Behaviour(BehaviourEvent::Identify(identify::Event::Received {
                 connection_id,

@@ -102,7 +102,7 @@ impl Node {
 
     async fn response(&mut self) -> Result<Vec<u8>, RequestFailure> {
         self.until(|event| match event {
-            Event::Response { token: 9, result } => Some(result),
+            Event::Response { token: 9, result, .. } => Some(result),
             _ => None,
         })
         .await
@@ -529,7 +529,7 @@ async fn who_cannot_be_reached_is_found_through_its_relay() {
                 response = timeout(PATIENCE, async {
                     loop {
                         match seeker.events.recv().await {
-                            Some(Event::Response { token: 9, result }) => break result,
+                            Some(Event::Response { token: 9, result, .. }) => break result,
                             Some(_) => {}
                             None => panic!("the network stopped"),
                         }

@@ -44,7 +44,7 @@ async fn run(mut orders: mpsc::Receiver<Order>, events: mpsc::Sender<Event>) {
 
 fn failure_of(command: Command) -> Option<Event> {
     Some(match command {
-        Command::Request { token, .. } => Event::Response { token, result: Err(RequestFailure::Unreachable) },
+        Command::Request { token, .. } => Event::failed(token, RequestFailure::Unreachable),
         Command::GetRecord { token, .. } => {
             Event::RecordFound { token, values: Vec::new(), effort: Effort::default() }
         }

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use knackmesh_protocol::{
-    id::Id, key::PublicKey, letter::Tidings, limits::ERASURE_EVENTS_MAX, matter::Matter, message::Request,
-    recall::Recall, time::Timestamp,
+    id::Id, key::PublicKey, letter::Tidings, limits::ERASURE_EVENTS_MAX, matter::Matter, recall::Recall,
+    request::Request, time::Timestamp,
 };
 use serde::{Deserialize, Serialize};
 

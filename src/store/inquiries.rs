@@ -4,8 +4,6 @@
 use std::{collections::BTreeSet, sync::Arc};
 
 use knackmesh_protocol::{
-    extension::{Envelope, Extension},
-    follow_up::Part,
     headers::Headers,
     id::{Id, NodeId},
     inquiry::{Disclosure, Inquiry},
@@ -14,7 +12,7 @@ use knackmesh_protocol::{
     letter::{Letter, Tidings},
     limits::{INBOX_MAX, INBOX_PER_SEEKER_MAX, INQUIRIES_MAX, LETTERS_MAX},
     matter::Matter,
-    message::Request,
+    request::{Kind, Request},
     signed::Signed,
     summary::{Opening, Summary},
     time::Timestamp,
@@ -167,15 +165,11 @@ impl Parcel {
     /// The id of the signed statement in it; all parts of a file have one.
     #[doc(hidden)]
     pub fn item(&self) -> Id {
-        match Envelope::decode(&self.request) {
-            Ok(envelope) if envelope.name() == Signed::<Part>::NAME => return attachment_item(self.inquiry),
-            Ok(envelope) => {
-                return envelope.open::<Signed<Letter>>().map_or(self.inquiry, |letter| letter.id());
-            }
-            Err(_) => {}
+        if Kind::of(&self.request) == Some(Kind::Attachment) {
+            return attachment_item(self.inquiry);
         }
         match Request::decode(&self.request) {
-            Ok(Request::Letter { letter, .. }) => letter.id(),
+            Ok(Request::Letter { letter, .. } | Request::LastMessage(letter)) => letter.id(),
             _ => self.inquiry,
         }
     }

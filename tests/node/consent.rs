@@ -10,9 +10,10 @@ use knackmesh_protocol::{
     key::Did,
     limits::SEARCH_PEERS_MAX,
     linking::Linker,
-    message::{Frame, Item, Request, Response},
+    message::{Frame, Item, Response},
     peer::{ChannelId, Command, CommandId, GossipId, Input, Output, Specification},
     query::{self, Job},
+    request::Request,
     vocabulary::Vocabulary,
     wire::WireError,
 };

@@ -9,9 +9,10 @@ use knackmesh_protocol::{
     },
     inquiry::{Disclosure, Inquiry, Undertaking},
     limits::SEARCH_NEEDS_PER_HOLDER_MAX,
-    message::{Item, Request, Response},
+    message::{Item, Response},
     peer::{ChannelId, Command, CommandId, Input, Memory, Output, RequestId, Specification},
     query,
+    request::Request,
     signed::Signed,
     vocabulary::Vocabulary,
 };

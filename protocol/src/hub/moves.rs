@@ -5,9 +5,9 @@
 use serde::{Deserialize, Serialize};
 
 use super::HubAddress;
-use crate::{extension::Extension, limits::HUBS_MAX, time::Timestamp};
+use crate::{limits::HUBS_MAX, time::Timestamp};
 
-/// The extension `moved`. It travels as a sealed request from the member's view, which proves its sender.
+/// The request `moved`. It travels as a sealed request from the member's view, which proves its sender.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Moved {
@@ -27,9 +27,4 @@ impl Moved {
     pub fn is_legal(&self) -> bool {
         (1..=HUBS_MAX).contains(&self.hubs.len()) && self.hubs.iter().all(HubAddress::is_legal)
     }
-}
-
-impl Extension for Moved {
-    const NAME: &'static str = "moved";
-    type Response = ();
 }

@@ -1,4 +1,4 @@
-//! What is asked of a hub, and what it answers: the extension `hub`, and the body of `POST /hub/2`.
+//! What is asked of a hub, and what it answers: the request `hub`, and the body of `POST /hub/2`.
 
 mod action;
 
@@ -19,7 +19,6 @@ use super::{
     sealed::Sealed,
 };
 use crate::{
-    extension::Extension,
     id::{Id, NodeId},
     key::{PublicKey, SecretKey},
     limits::{
@@ -46,12 +45,7 @@ pub enum Request {
     Order(Signed<Order>),
 }
 
-impl Extension for Request {
-    const NAME: &'static str = "hub";
-    type Response = Response;
-}
-
-/// A sealed request that a hub brings to its receiver: the extension `sealed`.
+/// A sealed request that a hub brings to its receiver: the request `sealed`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Push(pub Stored);
@@ -61,11 +55,6 @@ impl Push {
     pub fn direct(message: Sealed, at: Timestamp) -> Push {
         Push(Stored { at, party: 0, message })
     }
-}
-
-impl Extension for Push {
-    const NAME: &'static str = "sealed";
-    type Response = Sealed;
 }
 
 /// A hub's proof of freshness: its time, and a keyed hash of it.

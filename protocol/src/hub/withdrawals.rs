@@ -21,7 +21,6 @@ use serde::{Deserialize, Serialize};
 
 use super::series::Tombstones;
 use crate::{
-    extension::{self, Extension},
     id::{Id, NodeId},
     key::PublicKey,
     limits::{
@@ -32,6 +31,7 @@ use crate::{
     },
     message::{Frame, Refusal},
     peer::{Contact, RequestId, party_of, storage_of},
+    request::TypedRequest,
     signed::{Kept, Signed},
     summary::Tombstone,
     time::Timestamp,
@@ -45,7 +45,7 @@ const READ_AT_ONCE: usize = 64;
 /// No series that has begun ends later than this.
 const HORIZON_MS: u64 = SERIES_LENGTH_MAX as u64 * SERIES_STEP_MS + LEASE_MAX_MS;
 
-/// The extension `withdrawals`.
+/// The request `withdrawals`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Request {
@@ -53,11 +53,6 @@ pub enum Request {
     Compare(Frame),
     /// Series that the receiver lacks, at most [`TOMBSTONE_SERIES_PER_OFFER`].
     Offer(Vec<Tombstones>),
-}
-
-impl Extension for Request {
-    const NAME: &'static str = "withdrawals";
-    type Response = Response;
 }
 
 /// The answer to a [`Request`].
@@ -320,7 +315,7 @@ impl Withdrawals {
         archive: &dyn Archive,
     ) {
         let Some(session) = self.sessions.remove(&request) else { return };
-        match response.map_or(Err(Refusal::Busy), extension::read_response::<Request>) {
+        match response.map_or(Err(Refusal::Busy), Request::read_response) {
             Ok(Response::Full) => {}
             // Others wait for their turn meanwhile.
             Ok(_) if session.deadline <= now => {
@@ -527,7 +522,7 @@ impl Withdrawals {
     fn send(&mut self, session: Session, request: &Request) {
         let id = RequestId(self.next_request);
         self.next_request += 1;
-        self.requests.push((id, session.with.clone(), extension::request(request)));
+        self.requests.push((id, session.with.clone(), request.to_request()));
         self.sessions.insert(id, session);
     }
 }

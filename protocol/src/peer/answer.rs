@@ -11,7 +11,6 @@ use std::{
 use super::{ChannelId, Lent, Nominated, Output, Peer, catalogue::Holding, nominations::Purpose};
 use crate::{
     cell::{Cell, Descriptor},
-    extension,
     id::Id,
     limits::{
         KNOWN_LEADS_MAX, LEADS_BYTES_MAX, LEADS_MAX, RANKING_ENTRIES_MAX, RANKING_KEPT_MS, SUMMARY_IDS_MAX,
@@ -19,6 +18,7 @@ use crate::{
     message::{Envelope, Leads, Refusal, Replica, Response},
     query::Query,
     ranking::{self, Ranker},
+    request::TypedRequest,
     retrieval::{Entry, GetSummaries, Rank, Ranking, Refresh, Tag, attainable, entry_points},
     signed::Signed,
     summary::Summary,
@@ -110,34 +110,32 @@ impl Peer {
         self.ask_index(now, query, request.skip + usize::from(limit), Purpose::Leads(request), lent)
     }
 
-    /// Answers a request of [`crate::retrieval`].
-    pub(super) fn answer_retrieval(
+    pub(super) fn answer_refresh(
         &mut self,
         now: Timestamp,
         channel: ChannelId,
-        bytes: &[u8],
+        Refresh { query, limit, known }: Refresh,
         lent: &Lent<'_>,
     ) -> Result<(), Refusal> {
-        let envelope = extension::Envelope::decode(bytes).map_err(|_| Refusal::Malformed)?;
-        if !self.admits_search(channel) {
-            return Err(Refusal::NotKept);
-        }
-        if let Some(rank) = envelope.open::<Rank>() {
-            return self.rank(now, channel, rank, lent);
-        }
-        if let Some(Refresh { query, limit, known }) = envelope.open() {
-            let is_legal = usize::from(limit) <= LEADS_MAX && known.len() <= KNOWN_LEADS_MAX;
-            let query = is_legal.then(|| query.open(lent.vocabulary)).flatten().ok_or(Refusal::Malformed)?;
-            let request = LeadsRequest { channel, skip: 0, cell: None, known: Some(known) };
-            return self.ask_index(now, query, limit.into(), Purpose::Leads(request), lent);
-        }
-        let GetSummaries { ids } = envelope.open().ok_or(Refusal::Malformed)?;
+        let is_legal = usize::from(limit) <= LEADS_MAX && known.len() <= KNOWN_LEADS_MAX;
+        let query = is_legal.then(|| query.open(lent.vocabulary)).flatten().ok_or(Refusal::Malformed)?;
+        let request = LeadsRequest { channel, skip: 0, cell: None, known: Some(known) };
+        self.ask_index(now, query, limit.into(), Purpose::Leads(request), lent)
+    }
+
+    pub(super) fn answer_summaries(
+        &mut self,
+        now: Timestamp,
+        channel: ChannelId,
+        ids: &[Id],
+        lent: &Lent<'_>,
+    ) -> Result<(), Refusal> {
         if ids.len() > SUMMARY_IDS_MAX {
             return Err(Refusal::Malformed);
         }
         let held = ids.iter().filter_map(|id| self.summary_by_id(id, lent));
         let current = held.filter(|summary| summary.body().is_current(now));
-        let bytes = extension::response::<GetSummaries>(Ok(current.map(|s| Envelope(s.encode())).collect()));
+        let bytes = GetSummaries::response(Ok(current.map(|s| Envelope(s.encode())).collect()));
         self.outputs.push(Output::Respond { channel, bytes });
         Ok(())
     }
@@ -171,13 +169,13 @@ impl Peer {
             cell,
         };
         let bytes = match known {
-            Some(_) => extension::response::<Refresh>(Ok(leads)),
+            Some(_) => Refresh::response(Ok(leads)),
             None => Response::Leads(leads).encode(),
         };
         self.outputs.push(Output::Respond { channel, bytes });
     }
 
-    fn rank(
+    pub(super) fn rank(
         &mut self,
         now: Timestamp,
         channel: ChannelId,
@@ -242,7 +240,7 @@ impl Peer {
         let best = current.map(|(points, summary)| Entry(summary.id(), *points, cell.covers(summary.body())));
         let (matched, held) = (count(ranked.matched), count(self.summaries()));
         let ranking = Ranking { best: best.take(limit).collect(), matched, held, cell: descriptor };
-        Output::Respond { channel, bytes: extension::response::<Rank>(Ok(ranking)) }
+        Output::Respond { channel, bytes: Rank::response(Ok(ranking)) }
     }
 
     fn summary_by_id(&self, id: &Id, lent: &Lent<'_>) -> Option<Signed<Summary>> {

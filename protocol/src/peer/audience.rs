@@ -9,20 +9,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Change, ChannelId, Contact, Lent, Output, Peer, admission::Source, party::Party, room::Origin};
 use crate::{
-    extension,
     id::NodeId,
     key::PublicKey,
     limits::TOMBSTONES_MAX,
-    message::{Acknowledgement, Item, Refusal, Request, Response},
+    message::{Acknowledgement, Item, Refusal, Response},
     published,
-    retrieval::Refresh,
+    request::{Kind, Request},
     signed::Signed,
     summary::Summary,
     time::Timestamp,
 };
-
-/// How a request to find begins: a map of one entry, its name.
-const FIND: &[u8] = b"\xa1\x64find";
 
 #[derive(Default)]
 pub(super) struct Audience {
@@ -114,17 +110,12 @@ impl Peer {
 
     /// Whether this is a members-only hub, and the request is a search that it answers only after [`Peer::allow_find`].
     pub fn needs_admission(&self, request: &[u8]) -> bool {
-        // The prefix first: decoding other requests verifies signatures.
-        let is_find = || {
-            request.starts_with(FIND)
-                && matches!(Request::decode(request), Ok(Request::Find { cell: None, .. }))
-        };
-        self.is_members_only() && (is_find() || extension::is_named::<Refresh>(request))
-    }
-
-    /// Whether a search on this channel may be answered. A members-only hub shows its members only to those that it has admitted.
-    pub(super) fn admits_search(&mut self, channel: ChannelId) -> bool {
-        self.audience.hub.as_mut().is_none_or(|hub| hub.allowed.take() == Some(channel))
+        // The kind first: decoding other requests verifies signatures.
+        self.is_members_only()
+            && match Kind::of(request) {
+                Some(Kind::Find) => matches!(Request::decode(request), Ok(Request::Find { cell: None, .. })),
+                kind => kind == Some(Kind::Refresh),
+            }
     }
 
     /// Lets a members-only hub answer the next request, if that is a search and comes on this channel.
@@ -184,11 +175,7 @@ impl Peer {
     ) -> Option<Response> {
         let is_allowed = self.audience.hub.as_mut()?.allowed.take() == Some(channel);
         match request {
-            Request::Find { cell: None, .. } if is_allowed => None,
-            Request::Find { .. }
-            | Request::Reconcile { .. }
-            | Request::Fetch { .. }
-            | Request::Store { .. } => Some(Response::Refused(Refusal::NotKept)),
+            Request::Find { cell: None, .. } | Request::Refresh(_) if is_allowed => None,
             // Other nodes answer with a newer summary, so an old tombstone would be a way to ask for it.
             Request::Withdraw(tombstone) => {
                 if !tombstone.body().is_current(now) {
@@ -207,6 +194,7 @@ impl Peer {
             | Request::Team(_)
             | Request::Survey(_)
             | Request::Log(_) => None,
+            _ => Some(Response::Refused(Refusal::NotKept)),
         }
     }
 

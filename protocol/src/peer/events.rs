@@ -140,7 +140,7 @@ pub enum Output {
         request: RequestId,
         /// To whom.
         to: NodeId,
-        /// An encoded [`Request`](crate::message::Request).
+        /// An encoded [`Request`](crate::request::Request).
         bytes: Vec<u8>,
     },
     /// Answer a request.

@@ -11,11 +11,12 @@ use crate::{
     key::{PublicKey, SecretKey},
     letter::{Letter, Tidings},
     limits::{
-        BUDGETS_MAX, EXTENSION_BYTES_PER_REQUEST, INVITATION_CLOCK_SKEW_MAX_MS, LETTERS_BURST,
-        LETTERS_EVERY_MS, MAILBOX_MESSAGE_TTL_MS,
+        BUDGETS_MAX, BYTES_PER_REQUEST, INVITATION_CLOCK_SKEW_MAX_MS, LETTERS_BURST, LETTERS_EVERY_MS,
+        MAILBOX_MESSAGE_TTL_MS,
     },
-    message::{Acknowledgement, Refusal, Request, Response},
+    message::{Acknowledgement, Refusal, Response},
     recall::Recall,
+    request::Request,
     signed::Signed,
     time::Timestamp,
 };
@@ -138,9 +139,9 @@ impl Peer {
         (Response::Deleted(Signed::sign(word, node)), Some(Change::Recalled { recall, at: now }))
     }
 
-    /// Charges an [extension](crate::extension) of so many bytes to the sender's rate limit for requests.
-    pub fn admits_extension(&mut self, now: Timestamp, from: &Contact, bytes: usize) -> bool {
-        self.budgets.take(from, 1 + (bytes / EXTENSION_BYTES_PER_REQUEST) as u64, now)
+    /// Charges a request of so many bytes, which the node answers, to the sender's rate limit for requests.
+    pub fn admits_request(&mut self, now: Timestamp, from: &Contact, bytes: usize) -> bool {
+        self.budgets.take(from, 1 + (bytes / BYTES_PER_REQUEST) as u64, now)
     }
 
     /// Charges a request that will wait for a person to the sender's rate limit for messages.

@@ -17,12 +17,12 @@ pub use self::pulling::{IndexService, Source};
 use self::{audit::Audit, feed::Feed, pulling::Sources};
 use super::{ChannelId, Contact, Failure, Lent, Output, Peer, Pending, answer::count};
 use crate::{
-    extension::{self, Envelope},
     id::{Id, NodeId},
     index_hub::{GetChanges, Holdings, Position, Probe, Status},
     key::PublicKey,
     limits::{INDEX_HUBS_MAX, INDEX_PROBE_MS, INDEX_REFRESH_MS, PEER_TEXT_BYTES_MAX, RECONCILE_EVERY_MS},
     message::{Item, Refusal},
+    request::TypedRequest,
     text::shown,
     time::Timestamp,
 };
@@ -321,7 +321,7 @@ impl Peer {
             }
         }
         let asked = Asked::Probe { head: probe.head, item: item_id, wants_hubs: probe.wants_hubs };
-        self.send_bytes(node.clone(), extension::request(&probe), Pending::Indexing(node, asked));
+        self.send_bytes(node.clone(), probe.to_request(), Pending::Indexing(node, asked));
     }
 
     pub(super) fn take_indexing_response(
@@ -335,8 +335,7 @@ impl Peer {
         match asked {
             _ if self.indexing.role.is_none() => {}
             Asked::Probe { head, item, wants_hubs } => {
-                let status =
-                    result.map_or(Err(Refusal::Busy), |bytes| extension::read_response::<Probe>(&bytes));
+                let status = result.map_or(Err(Refusal::Busy), |bytes| Probe::read_response(&bytes));
                 self.take_status(now, from, status, (head, item), wants_hubs);
             }
             Asked::Changes => self.take_changes(now, from, result, lent),
@@ -388,28 +387,37 @@ impl Peer {
         }
     }
 
-    /// Answers a request of [`crate::index_hub`].
-    pub(super) fn answer_indexing(
+    pub(super) fn answer_index(
         &mut self,
         now: Timestamp,
         from: &Contact,
         channel: ChannelId,
-        bytes: &[u8],
+        probe: Probe,
         lent: &Lent<'_>,
     ) -> Result<(), Refusal> {
-        if self.indexing.role.is_none() || self.is_members_only() {
+        if self.indexing.role.is_none() {
             return Err(Refusal::NotKept);
         }
-        let envelope = Envelope::decode(bytes).map_err(|_| Refusal::Malformed)?;
-        let bytes = match (envelope.open::<Probe>(), envelope.open::<GetChanges>()) {
-            (Some(probe), _) => extension::response::<Probe>(Ok(self.answer_probe(now, from, probe, lent))),
-            (_, Some(_)) if !self.indexing.is_hub() => return Err(Refusal::NotKept),
-            (_, Some(_)) if !self.budgets.take(from, PAGE_COST, now) => return Err(Refusal::Busy),
-            (_, Some(GetChanges { after })) => {
-                extension::response::<GetChanges>(Ok(self.changes(after, lent)))
-            }
-            _ => return Err(Refusal::Malformed),
-        };
+        let bytes = Probe::response(Ok(self.answer_probe(now, from, probe, lent)));
+        self.outputs.push(Output::Respond { channel, bytes });
+        Ok(())
+    }
+
+    pub(super) fn answer_changes(
+        &mut self,
+        now: Timestamp,
+        from: &Contact,
+        channel: ChannelId,
+        after: Position,
+        lent: &Lent<'_>,
+    ) -> Result<(), Refusal> {
+        if self.indexing.role.is_none() || !self.indexing.is_hub() {
+            return Err(Refusal::NotKept);
+        }
+        if !self.budgets.take(from, PAGE_COST, now) {
+            return Err(Refusal::Busy);
+        }
+        let bytes = GetChanges::response(Ok(self.changes(after, lent)));
         self.outputs.push(Output::Respond { channel, bytes });
         Ok(())
     }

@@ -105,12 +105,11 @@ use self::{
 };
 use crate::{
     cell::Cell,
-    extension,
     id::{Id, NodeId},
-    index_hub,
     key::PublicKey,
     limits::{CELL_TEND_MS, RECONCILE_SUMMARIES_PER_REQUEST, SERVER_SUMMARIES_MAX, STORED_PER_REQUEST},
-    message::{Refusal, Replica, Request, Response},
+    message::{Refusal, Replica, Response},
+    request::{Request, TypedRequest},
     retrieval,
     time::Timestamp,
 };
@@ -400,12 +399,6 @@ impl Peer {
         if !self.budgets.take(from, 1, now) {
             return Err(Refusal::Busy);
         }
-        if retrieval::is_request(bytes) {
-            return self.answer_retrieval(now, channel, bytes, lent);
-        }
-        if index_hub::is_request(bytes) {
-            return self.answer_indexing(now, from, channel, bytes, lent);
-        }
         let request = lent.request(bytes);
         if let Ok(request) = &request
             && let Some(response) = self.screen(now, from, channel, request, lent)
@@ -447,7 +440,13 @@ impl Peer {
                 self.outputs.push(Output::AnswerLog { channel, call: Box::new(call) });
                 return Ok(());
             }
-            Err(_) => return Err(Refusal::Malformed),
+            Ok(Request::Rank(rank)) => return self.rank(now, channel, *rank, lent),
+            Ok(Request::Summaries(asked)) => return self.answer_summaries(now, channel, &asked.ids, lent),
+            Ok(Request::Refresh(asked)) => return self.answer_refresh(now, channel, *asked, lent),
+            Ok(Request::Index(probe)) => return self.answer_index(now, from, channel, *probe, lent),
+            Ok(Request::Changes(asked)) => return self.answer_changes(now, from, channel, asked.after, lent),
+            // The node answers the others.
+            Ok(_) | Err(_) => return Err(Refusal::Malformed),
         };
         self.outputs.push(Output::Respond { channel, bytes: response.encode() });
         Ok(())
@@ -469,7 +468,7 @@ impl Peer {
         match *pending {
             Pending::Find { search, node } => self.leads(now, search, &node, response(), lent),
             Pending::Refresh { search, node } => {
-                match result.map(|bytes| extension::read_response::<retrieval::Refresh>(&bytes)) {
+                match result.map(|bytes| retrieval::Refresh::read_response(&bytes)) {
                     Ok(Err(Refusal::Malformed)) => self.ask_afresh(search, node),
                     read => {
                         let response = read.map(|read| read.map_or_else(Response::Refused, Response::Leads));

@@ -33,6 +33,7 @@ use crate::{
     },
     message::{Frame, Refusal},
     notice::{NoticeItem, NoticeRequest, NoticeResponse},
+    request::TypedRequest,
     time::Timestamp,
 };
 
@@ -288,15 +289,14 @@ impl Notices {
     /// Answers another node.
     pub fn respond(&mut self, now: Timestamp, from: &Contact, bytes: &[u8]) -> Vec<u8> {
         let more = (self.ids.len() / RECONCILE_SUMMARIES_PER_REQUEST) as u64;
-        let response = match self.budgets.take(from, 1 + more, now) {
-            false => NoticeResponse::Refused(Refusal::Busy),
-            true => match NoticeRequest::decode(bytes) {
-                Ok(NoticeRequest::Reconcile { as_of, frame }) => self.compare(now, as_of, &frame),
-                Ok(NoticeRequest::Fetch { ids }) => self.fetch(&ids),
-                Err(_) => NoticeResponse::Refused(Refusal::Malformed),
-            },
-        };
-        response.encode()
+        if !self.budgets.take(from, 1 + more, now) {
+            return NoticeRequest::response(Err(Refusal::Busy));
+        }
+        NoticeRequest::response(match NoticeRequest::from_request(bytes) {
+            Some(NoticeRequest::Reconcile { as_of, frame }) => self.compare(now, as_of, &frame),
+            Some(NoticeRequest::Fetch { ids }) if ids.len() <= FETCH_IDS_MAX => Ok(self.fetch(&ids)),
+            _ => Err(Refusal::Malformed),
+        })
     }
 
     /// The response to a request of ours, with the group of the address that it came from.
@@ -308,19 +308,17 @@ impl Notices {
     ) {
         let with = self.sessions.iter().find(|(_, session)| session.awaiting == request);
         let Some(with) = with.map(|(node, _)| node.clone()) else { return };
-        let response =
-            result.ok().and_then(|(group, bytes)| Some((group, NoticeResponse::decode(&bytes).ok()?)));
-        match response {
-            Some((_, NoticeResponse::Reconciled(frame))) => self.compared(now, &with, &frame),
-            Some((group, NoticeResponse::Items(items))) => {
+        match result.map(|(group, bytes)| (group, NoticeRequest::read_response(&bytes))) {
+            Ok((_, Ok(NoticeResponse::Reconciled(frame)))) => self.compared(now, &with, &frame),
+            Ok((group, Ok(NoticeResponse::Items(items)))) => {
                 self.fetched(now, &Contact { node: with, group }, &items)
             }
-            Some((_, NoticeResponse::Refused(Refusal::Busy))) => {
+            Ok((_, Err(Refusal::Busy))) => {
                 self.sessions.remove(&with);
                 self.due.insert(with, now.plus_ms(RECONCILE_EVERY_MS / 2));
             }
             // It knows no notices, or is of no use.
-            Some((_, NoticeResponse::Refused(_))) | None => drop(self.sessions.remove(&with)),
+            Ok((_, Err(_))) | Err(_) => drop(self.sessions.remove(&with)),
         }
         self.tend(now);
     }
@@ -499,15 +497,20 @@ impl Notices {
         items
     }
 
-    fn compare(&mut self, now: Timestamp, as_of: Timestamp, frame: &Frame) -> NoticeResponse {
+    fn compare(
+        &mut self,
+        now: Timestamp,
+        as_of: Timestamp,
+        frame: &Frame,
+    ) -> Result<NoticeResponse, Refusal> {
         if as_of > now.plus_ms(CLOCK_SKEW_MAX_MS) {
-            return NoticeResponse::Refused(Refusal::NotCurrent);
+            return Err(Refusal::NotCurrent);
         }
         let items = self.sealed(as_of);
         let answer = Negentropy::borrowed(&*items, RECONCILE_FRAME_TARGET_BYTES)
             .and_then(|mut negentropy| negentropy.reconcile(frame.as_bytes()));
         let frame = answer.ok().and_then(|bytes| Frame::new(bytes).ok());
-        frame.map_or(NoticeResponse::Refused(Refusal::Malformed), NoticeResponse::Reconciled)
+        frame.map(NoticeResponse::Reconciled).ok_or(Refusal::Malformed)
     }
 
     fn fetch(&self, ids: &[Id]) -> NoticeResponse {
@@ -554,7 +557,7 @@ impl Notices {
         if let Some(session) = self.sessions.get_mut(to) {
             session.awaiting = id;
         }
-        self.acts.push(Act::Send { request: id, to: to.clone(), bytes: request.encode() });
+        self.acts.push(Act::Send { request: id, to: to.clone(), bytes: request.to_request() });
     }
 
     fn compared(&mut self, now: Timestamp, with: &NodeId, frame: &Frame) {

@@ -19,7 +19,8 @@ use crate::{
     limits::{
         EPOCH_OVERLAP_MS, PLACE_AGAIN_MS, PLACE_LOOKUPS_MAX, PLACE_REFRESH_MS, RECEIPTS_MIN, STORE_CELLS_MAX,
     },
-    message::{Item, Placed, Request, Response},
+    message::{Item, Placed, Response},
+    request::Request,
     signed::Signed,
     skill::SkillId,
     summary::Summary,

@@ -34,7 +34,8 @@ use crate::{
         RECONCILE_ROUNDS_LACKING_MAX, RECONCILE_ROUNDS_MAX, RECONCILE_SESSION_MAX_MS, RECONCILE_SESSIONS_MAX,
         REFUSED_IDS_MAX, STORE_ITEMS_MAX, SUMMARIES_MAX, TOMBSTONES_MAX,
     },
-    message::{Frame, Item, Placed, Refusal, Replica, Request, Response, Scope},
+    message::{Frame, Item, Placed, Refusal, Replica, Response, Scope},
+    request::Request,
     time::Timestamp,
 };
 

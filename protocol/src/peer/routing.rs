@@ -31,7 +31,8 @@ use super::{
 use crate::{
     cell::{Cell, Epoch, Half, Path},
     limits::{CROWD_ANSWERS, LEADS_MAX, ROUTE_MS, ROUTES_MAX, SEARCH_CELLS_MAX},
-    message::{Refusal, Request, Response},
+    message::{Refusal, Response},
+    request::Request,
     skill::SkillId,
     time::Timestamp,
 };

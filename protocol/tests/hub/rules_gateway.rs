@@ -1,13 +1,13 @@
 //! A hub searches for its clients, and passes their requests on to other hubs.
 
 use knackmesh_protocol::{
-    extension,
     hub::{
         request::{Action, Denial, Order, Request, Response, Search},
         rules::{Invited, Next},
     },
     limits::{HUB_GATEWAY_BURST, HUB_GATEWAY_EVERY_MS, HUB_PROXIED_MESSAGES_PER_DAY},
     query,
+    request::TypedRequest,
     vocabulary::Vocabulary,
     wire,
 };
@@ -101,7 +101,7 @@ fn an_admitted_node_countersigns_a_message_to_a_members_only_hub() {
 fn only_requests_to_hubs_without_secrets_are_passed_on() {
     let mut bench = Bench::new();
     let (request, proxy) = for_other_hub(&bench, Action::Fetch { member: key(1).public() });
-    let forwarded = Next::Forward { to: node(&key(4)), request: extension::request(&request) };
+    let forwarded = Next::Forward { to: node(&key(4)), request: request.to_request() };
     assert_eq!(bench.next(&key(9), proxy.clone()), forwarded);
     for action in [opening(&key(5), ""), Action::Join { code: "c".into() }, Action::Search(search()), proxy] {
         let (_, proxy) = for_other_hub(&bench, action);

@@ -1,7 +1,6 @@
 //! A hub's rules for sealed requests between nodes.
 
 use knackmesh_protocol::{
-    extension::Envelope,
     hub::{
         request::{Action, Denial, Push, Response},
         sealed::Sealed,
@@ -10,6 +9,7 @@ use knackmesh_protocol::{
     key::SecretKey,
     limits::{MAILBOX_MESSAGE_TTL_MS, NODE_QUEUE_REQUESTS_MAX, NODE_REQUESTS_OUTWARD_PER_DAY},
     message::{self, Refusal},
+    request::TypedRequest,
 };
 
 use super::rules_fixture::*;
@@ -104,7 +104,7 @@ fn a_hub_brings_requests_to_a_node_that_does_not_fetch_them() {
     for (number, response) in [(1, busy.as_slice()), (1, b"one"), (2, b"two")] {
         bench.wait(HOUR_MS);
         let relay = bench.hub.due_relays(&mut bench.storage, bench.now, 10).unwrap().pop().unwrap();
-        let push: Push = Envelope::decode(&relay.request).unwrap().open().unwrap();
+        let push = Push::from_request(&relay.request).unwrap();
         assert_eq!(
             (&relay.to, push.0.message, relay.is_optional),
             (&node(&employer), message(number), false)

@@ -2,7 +2,6 @@
 
 use knackmesh_protocol::{
     advert::{self, GetAdvert},
-    extension,
     growth::Need,
     hub::{
         moderation::Measure,
@@ -15,6 +14,7 @@ use knackmesh_protocol::{
     limits::{HUB_POSTINGS_PAGE_MAX, LEASE_MAX_MS, MESSAGE_BYTES_MAX, OWN_NOTICES_MAX, SERIES_LENGTH_MAX},
     notice::{Announced, Notice, NoticeItem},
     posting::{Details, NO_PAGE, end_of},
+    request::TypedRequest,
     role::{Role, RoleDraft},
     signed::Signed,
     summary::{Terms, Tombstone},
@@ -295,7 +295,7 @@ fn the_advert_of_a_strangers_posting_is_fetched_checked_and_kept_while_it_is_ope
     let (member, job) = (key(1), Job { hub: None, ..job(0) });
     let mut bench = Bench::with_member(&member);
     bench.see(&NoticeItem::Notice(job.lease(start())));
-    let answer = |text: &str| extension::response::<GetAdvert>(Ok(Some(text.to_owned())));
+    let answer = |text: &str| GetAdvert::response(Ok(Some(text.to_owned())));
     for text in ["Another text.", TEXT] {
         assert_eq!(bench.text(TEXT), None);
         let due = bench.hub.due_adverts(&mut bench.storage, bench.now, 8).unwrap();
@@ -307,7 +307,7 @@ fn the_advert_of_a_strangers_posting_is_fetched_checked_and_kept_while_it_is_ope
     bench.see(&NoticeItem::Notice(job.lease(bench.now)));
     bench.wait(6 * DAY_MS);
     assert_eq!(bench.hub.next_at(&bench.storage, Work::Adverts), Ok(None));
-    let request = extension::request(&GetAdvert::new(advert::digest(TEXT)));
+    let request = GetAdvert::new(advert::digest(TEXT)).to_request();
     assert_eq!(
         bench.order(&member, Action::Forward { to: node(&key(8)), request }),
         Response::Forwarded(answer(TEXT))

@@ -1,11 +1,11 @@
 //! A hub's rules for requests that it can read.
 
 use knackmesh_protocol::{
-    extension::{self, Extension},
     hub::{
         request::{Action, Denial},
         rules::Next,
     },
+    request::{Kind, TypedRequest},
 };
 use serde::{Deserialize, Serialize};
 
@@ -14,8 +14,8 @@ use super::rules_fixture::*;
 #[derive(Serialize, Deserialize)]
 struct Named<const IS_ADVERT: bool>(u8);
 
-impl<const IS_ADVERT: bool> Extension for Named<IS_ADVERT> {
-    const NAME: &'static str = if IS_ADVERT { "advert" } else { "apply" };
+impl<const IS_ADVERT: bool> TypedRequest for Named<IS_ADVERT> {
+    const KIND: Kind = if IS_ADVERT { Kind::Advert } else { Kind::Apply };
     type Response = u8;
 }
 
@@ -23,7 +23,7 @@ impl<const IS_ADVERT: bool> Extension for Named<IS_ADVERT> {
 fn only_members_have_only_adverts_forwarded() {
     let (member, to) = (key(1), node(&key(4)));
     let mut bench = Bench::with_member(&member);
-    let (advert, other) = (extension::request(&Named::<true>(0)), extension::request(&Named::<false>(0)));
+    let (advert, other) = (Named::<true>(0).to_request(), Named::<false>(0).to_request());
     let forward = |request: &[u8]| Action::Forward { to: to.clone(), request: request.to_vec() };
     assert_eq!(
         bench.next(&member, forward(&advert)),

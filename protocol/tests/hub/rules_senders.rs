@@ -1,7 +1,6 @@
 //! The limits for first messages of organisations that share an address, and finding a member who has moved.
 
 use knackmesh_protocol::{
-    extension::{self, Envelope},
     hub::{
         HubAddress,
         directory::Introduction,
@@ -10,6 +9,7 @@ use knackmesh_protocol::{
         rules::Errand,
     },
     limits::{HUBS_MAX, SHARED_MESSAGES_PER_MAILBOX, STRANGER_MESSAGES_PER_MAILBOX},
+    request::TypedRequest,
     wire,
 };
 use proptest::{prelude::*, test_runner::RngSeed};
@@ -61,7 +61,7 @@ proptest! {
     fn a_change_of_address_survives_the_wire(hubs in 0..4_usize, ms: u32, noise: Vec<u8>) {
         let moved = Moved::new(vec![HubAddress::of(node(&hub_key())); hubs], start().plus_ms(ms.into()));
         prop_assert_eq!(moved.is_legal(), (1..=HUBS_MAX).contains(&hubs));
-        prop_assert_eq!(Envelope::decode(&extension::request(&moved)).unwrap().open::<Moved>(), Some(moved));
+        prop_assert_eq!(Moved::from_request(&moved.to_request()), Some(moved));
         prop_assert!(wire::decode::<Moved>(&noise, 4096).is_err());
     }
 }

@@ -2,7 +2,6 @@
 
 use knackmesh_protocol::{
     advert::GetAdvert,
-    extension,
     hub::{
         HubAddress,
         directory::Kind,
@@ -12,6 +11,7 @@ use knackmesh_protocol::{
     key::PublicKey,
     limits::{LEASE_MAX_MS, PARTNER_BOARD_SILENCE_MS},
     notice::NoticeItem,
+    request::TypedRequest,
 };
 
 use super::{
@@ -57,7 +57,7 @@ fn arrives(bench: &mut Bench, hub: u8) {
     let mut job = job(0);
     job.hub = Some(node(&key(hub)));
     bench.see(&NoticeItem::Notice(job.lease(bench.now)));
-    let text = extension::response::<GetAdvert>(Ok(Some(TEXT.to_owned())));
+    let text = GetAdvert::response(Ok(Some(TEXT.to_owned())));
     bench.hub.fetched_advert(&mut bench.storage, &job.key.public(), &text).unwrap();
 }
 

@@ -9,7 +9,6 @@ use knackmesh_protocol::{
     cell::Epoch,
     consent::{Consent, Present},
     credential::{Known, TrustList},
-    extension::{self, Envelope},
     hub::{
         series::{Leases, Tombstones},
         withdrawals::{self, Archive, Head, Withdrawals},
@@ -21,6 +20,7 @@ use knackmesh_protocol::{
     peer::{
         Change, ChannelId, Contact, GossipId, Identity, Input, Keeping, Lent, Memory, Output, Peer, Verdict,
     },
+    request::TypedRequest,
     signed::Signed,
     skill::Level,
     summary::{Content, Reach, Summary, Terms},
@@ -242,12 +242,12 @@ impl Network {
             let to = self.position(&to);
             let Node { withdrawals, disk, asked, .. } = &mut self.nodes[to];
             *asked += 1;
-            let body = Envelope::decode(&bytes).unwrap().open().unwrap();
+            let body = withdrawals::Request::from_request(&bytes).unwrap();
             let result = withdrawals.as_mut().map_or(Err(Refusal::Malformed), |series| {
                 series.respond(now, &NODE_IDS[at].clone().into(), &body, disk)
             });
             let Node { withdrawals: Some(series), disk, .. } = &mut self.nodes[at] else { return };
-            series.answered(now, request, Some(&extension::response::<withdrawals::Request>(result)), disk);
+            series.answered(now, request, Some(&withdrawals::Request::response(result)), disk);
             requests.extend(series.take_requests());
         }
     }
@@ -339,7 +339,7 @@ fn days_found(tombstones: usize) -> Vec<u64> {
         assert_eq!(network.shows(hub, &view), number < 90, "the hub on day {number}");
         found.extend(network.shows(plain, &view).then_some(number));
     }
-    assert!(network.nodes[plain].asked <= 1, "it refuses the extension, and is not asked again");
+    assert!(network.nodes[plain].asked <= 1, "it refuses the request, and is not asked again");
     network.now = day(91);
     network.run(1);
     assert!(network.nodes[other].disk.0.is_empty());
@@ -578,10 +578,10 @@ proptest! {
     #[test]
     fn a_changed_offer_or_any_frame_withdraws_nobody(at in any::<prop::sample::Index>(), flip in 1..=255_u8, frame in prop::collection::vec(any::<u8>(), 0..40)) {
         let (mut series, mut disk) = (Withdrawals::new(Vec::new(), 0, START), Disk::default());
-        let mut bytes = extension::request(&withdrawals::Request::Offer(vec![Tombstones::sign(&person(0), 1, START, day(9))]));
+        let mut bytes = withdrawals::Request::Offer(vec![Tombstones::sign(&person(0), 1, START, day(9))]).to_request();
         let at = at.index(bytes.len());
         bytes[at] ^= flip;
-        let changed = Envelope::decode(&bytes).ok().and_then(|envelope| envelope.open());
+        let changed = withdrawals::Request::from_request(&bytes);
         let compare = withdrawals::Request::Compare(Frame::new([&[0x61], frame.as_slice()].concat()).unwrap());
         for request in changed.into_iter().chain([compare]) {
             let _ = series.respond(START, &node_id(0).into(), &request, &mut disk);

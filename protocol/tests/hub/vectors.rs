@@ -4,7 +4,6 @@ use std::{collections::BTreeMap, env, fs, path::PathBuf};
 
 use cddl::validate_cbor_from_slice;
 use knackmesh_protocol::{
-    extension::{self, Envelope},
     forget::{Forget, Forgotten},
     hub::{
         HubAddress,
@@ -21,6 +20,7 @@ use knackmesh_protocol::{
     key::{PublicKey, SecretKey},
     limits::HUB_CHALLENGE_TTL_MS,
     pickup::{Secret, Voucher},
+    request::TypedRequest,
     signed::Signed,
     vault::SignInKey,
     wire::{self, hex},
@@ -58,7 +58,7 @@ fn secret(value: &Value) -> SecretKey {
 
 fn outcome(case: &Value) -> Value {
     if let Some(request) = case.get("forget").map(bytes) {
-        return match Envelope::decode(&request).ok().and_then(|envelope| envelope.open::<Forget>()) {
+        return match Forget::from_request(&request) {
             Some(one) => {
                 let courses = Vec::from_iter(one.courses.iter().map(|course| hex(course.as_bytes())));
                 json!({ "courses": courses, "nonce": hex(&one.nonce.0) })
@@ -165,7 +165,7 @@ fn pass() -> Pass {
 fn account_cases() -> Vec<(&'static str, Value)> {
     let asked =
         |description: &str, request: &[u8]| json!({ "description": description, "forget": hex(request) });
-    let request = extension::request(&forget());
+    let request = forget().to_request();
     let mut misnamed = request.clone();
     misnamed[request.windows(5).position(|word| word == b"nonce").unwrap()] = b'o';
     let vouched = |description: &str, voucher: &[u8], holder: u8, address: &str| {
@@ -181,10 +181,7 @@ fn account_cases() -> Vec<(&'static str, Value)> {
     let lock = order(0, 1, Action::Lock { pass: pass(), folder: None });
     vec![
         ("forget", asked("an erasure with two enrolments", &request)),
-        (
-            "forget-no-courses",
-            asked("one without any", &extension::request(&Forget::new(Vec::new(), Id([7; 32])))),
-        ),
+        ("forget-no-courses", asked("one without any", &Forget::new(Vec::new(), Id([7; 32])).to_request())),
         ("bad-forget-field", asked("an unknown field in place of the nonce", &misnamed)),
         ("voucher", vouched("the case of an address is ignored", &signed, 2, "Ada@Example.org")),
         ("voucher-other-address", vouched("it is for another address", &signed, 2, "eve@example.org")),
@@ -224,8 +221,7 @@ fn cases() -> Vec<(&'static str, Value)> {
 
     let sealed =
         Sealed::new(&key(2), member, conversation, Vec::new(), Body::Request(b"request".to_vec())).unwrap();
-    let moved =
-        knackmesh_protocol::extension::request(&Moved::new(vec![HubAddress::of(node(&hub_key()))], start()));
+    let moved = Moved::new(vec![HubAddress::of(node(&hub_key()))], start()).to_request();
     let moved =
         Sealed::new(&view, key(2).public(), key(2).public(), Vec::new(), Body::Request(moved)).unwrap();
     let board = order(0, 4, Action::Jobs(JobRequest::Board { after: None }));

@@ -9,13 +9,13 @@ use knackmesh_protocol::{
     cell::{Cell, Epoch, Half, Path},
     consent::Present,
     credential::TrustList,
-    extension::{self, Envelope, Extension},
     id::Id,
     limits::{MESSAGE_BYTES_MAX, RANKING_ENTRIES_MAX, SUMMARY_IDS_MAX},
     message::{Refusal, Replica},
     published::Published,
     query::{Job, Query, parse},
     ranking::{self, Ranker},
+    request::{Kind, TypedRequest},
     retrieval::{self, GetSummaries, Rank},
     skill::Tier,
     vocabulary::Occupation,
@@ -194,8 +194,8 @@ struct AskSummaries {
     ids: Vec<Id>,
 }
 
-impl Extension for AskSummaries {
-    const NAME: &'static str = GetSummaries::NAME;
+impl TypedRequest for AskSummaries {
+    const KIND: Kind = GetSummaries::KIND;
     type Response = ();
 }
 
@@ -213,8 +213,8 @@ struct Packed {
     reach: u16,
 }
 
-impl Extension for AskRanking {
-    const NAME: &'static str = Rank::NAME;
+impl TypedRequest for AskRanking {
+    const KIND: Kind = Rank::KIND;
     type Response = ();
 }
 
@@ -225,7 +225,7 @@ fn ask_ranking(limit: usize) -> Vec<u8> {
     let deflated = [&[1][..], &length.to_le_bytes(), &(!length).to_le_bytes(), &bytes].concat();
     let cell =
         Cell { skill: electrician().id.clone(), path: Path::ALL, half: Half::First, epoch: Epoch::of(NOW) };
-    extension::request(&AskRanking { cell, limit, query: Packed { deflated, reach: 188 } })
+    AskRanking { cell, limit, query: Packed { deflated, reach: 188 } }.to_request()
 }
 
 fn accepts(root: &str, bytes: &[u8]) {
@@ -237,26 +237,25 @@ fn accepts(root: &str, bytes: &[u8]) {
 fn the_messages_are_as_the_schema_says() {
     let mut replica = Machine::new(Replica::Full, PEOPLE[..20].to_vec());
     let request = ask_ranking(3);
-    let ranking = extension::read_response::<Rank>(&replica.answer(request.clone())).unwrap();
+    let ranking = Rank::read_response(&replica.answer(request.clone())).unwrap();
     assert!(ranking.best.len() == 3 && ranking.best.is_sorted_by(|a, b| a.1 >= b.1), "{ranking:?}");
-    let fetch = extension::request(&AskSummaries { ids: ranking.best.iter().map(|entry| entry.0).collect() });
-    let summaries = extension::read_response::<GetSummaries>(&replica.answer(fetch.clone())).unwrap();
-    assert!(summaries.len() == 3 && retrieval::is_request(&request) && retrieval::is_request(&fetch));
-    accepts("rank", Envelope::decode(&request).unwrap().body());
+    let fetch = AskSummaries { ids: ranking.best.iter().map(|entry| entry.0).collect() }.to_request();
+    let summaries = GetSummaries::read_response(&replica.answer(fetch.clone())).unwrap();
+    assert!(summaries.len() == 3);
+    accepts("rank", Kind::Rank.body_of(&request).unwrap());
     accepts("ranking", &wire::encode(&ranking));
-    accepts("get-summaries", Envelope::decode(&fetch).unwrap().body());
+    accepts("get-summaries", Kind::Summaries.body_of(&fetch).unwrap());
     accepts("summaries", &wire::encode(&summaries));
 }
 
 #[test]
 fn requests_over_their_bounds_and_those_to_a_members_only_hub_are_refused() {
-    let refusal =
-        |replica: &mut Machine, request| extension::read_response::<Rank>(&replica.answer(request)).err();
-    let ask_summaries = |count| extension::request(&AskSummaries { ids: vec![PEOPLE[0].id(); count] });
+    let refusal = |replica: &mut Machine, request| Rank::read_response(&replica.answer(request)).err();
+    let ask_summaries = |count| AskSummaries { ids: vec![PEOPLE[0].id(); count] }.to_request();
     let mut replica = Machine::new(Replica::Full, PEOPLE[..20].to_vec());
     assert_eq!(refusal(&mut replica, ask_ranking(RANKING_ENTRIES_MAX)), None);
     assert_eq!(refusal(&mut replica, ask_ranking(RANKING_ENTRIES_MAX + 1)), Some(Refusal::Malformed));
-    let many = extension::read_response::<GetSummaries>(&replica.answer(ask_summaries(SUMMARY_IDS_MAX + 1)));
+    let many = GetSummaries::read_response(&replica.answer(ask_summaries(SUMMARY_IDS_MAX + 1)));
     assert_eq!(many, Err(Refusal::Malformed));
     assert_eq!(
         refusal(&mut Machine::new(Replica::Cells, Vec::new()), ask_ranking(3)),
@@ -284,8 +283,8 @@ struct AskAgain {
     query: Packed,
 }
 
-impl Extension for AskAgain {
-    const NAME: &'static str = retrieval::Refresh::NAME;
+impl TypedRequest for AskAgain {
+    const KIND: Kind = retrieval::Refresh::KIND;
     type Response = ();
 }
 
@@ -293,9 +292,9 @@ impl Extension for AskAgain {
 fn a_repeated_search_is_answered_with_tags_for_what_it_has() {
     let mut replica = Machine::new(Replica::Full, PEOPLE[..20].to_vec());
     let mut ask = |known| {
-        let AskRanking { query, .. } = Envelope::decode(&ask_ranking(3)).unwrap().open().unwrap();
-        let answer = replica.answer(extension::request(&AskAgain { known, limit: 3, query }));
-        extension::read_response::<retrieval::Refresh>(&answer).unwrap().summaries
+        let AskRanking { query, .. } = AskRanking::from_request(&ask_ranking(3)).unwrap();
+        let answer = replica.answer(AskAgain { known, limit: 3, query }.to_request());
+        retrieval::Refresh::read_response(&answer).unwrap().summaries
     };
     let whole = ask([].into());
     let second = PEOPLE.iter().find(|one| one.encode() == whole[1].0).unwrap();
@@ -319,7 +318,7 @@ fn the_messages_of_index_hubs_are_as_the_schema_says() {
     (role.is_hub, role.service) = (true, Some(IndexService::default()));
     hub.peer.set_index_role(NOW, Some(role));
     (probe.head, probe.is_index, probe.wants_hubs) = (Some(Default::default()), true, true);
-    let status = extension::read_response::<Probe>(&hub.answer(extension::request(&probe))).unwrap();
+    let status = Probe::read_response(&hub.answer(probe.to_request())).unwrap();
     assert!(status.index.as_ref().is_some_and(|index| !index.complete), "it has only just started");
     accepts("index", &wire::encode(&probe));
     accepts("index-answer", &wire::encode(&status));

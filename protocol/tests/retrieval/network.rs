@@ -4,16 +4,16 @@ use std::{collections::BTreeMap, sync::LazyLock};
 
 use knackmesh_protocol::{
     credential::{Credential, Known, TrustList},
-    extension::{self, Envelope},
     id::{Id, NodeId},
     key::{PublicKey, SecretKey},
-    message::{Item, Replica, Request},
+    message::{Item, Replica},
     peer::{
         ChannelId, Command, CommandId, Contact, Identity, Index, Input, Keeping, Lent, Memory, Nominated,
         Outcome, Output, Peer, Reply, Specification, Wallet,
     },
     query::Query,
     ranking::{self, Ranker},
+    request::{Request, TypedRequest},
     retrieval::{GetSummaries, Rank, Ranking},
     signed::Signed,
     skill::SkillId,
@@ -201,8 +201,7 @@ impl<'a> Network<'a> {
     /// A node's response and how long it takes, if it gives one. Liars are the quickest.
     fn respond(&mut self, node: &NodeId, request: Vec<u8>) -> Option<(u64, Vec<u8>)> {
         let conduct = (self.conduct)(u64::from_be_bytes(*node.as_bytes().first_chunk().unwrap()));
-        let envelope = Envelope::decode(&request).ok();
-        let rank = envelope.as_ref().and_then(Envelope::open::<Rank>);
+        let rank = Rank::from_request(&request);
         let cell = match Request::decode(&request) {
             Ok(Request::Find { cell, .. }) => cell.map(|cell| *cell),
             _ => rank.as_ref().map(|rank| rank.cell.clone()),
@@ -224,12 +223,12 @@ impl<'a> Network<'a> {
         let lie = match (conduct, rank) {
             (Conduct::Honest, _) => return Some((ROUND_TRIP_MS, truth)),
             (Conduct::Slow, _) => return Some((1500, truth)),
-            (Conduct::Hides, _) => extension::response::<Rank>(Ok(Ranking::default())),
+            (Conduct::Hides, _) => Rank::response(Ok(Ranking::default())),
             (Conduct::Baits(_), Some(_)) => {
                 let entries: Vec<_> =
                     self.bait.iter().map(|summary| (summary.id(), u32::MAX, true)).collect();
                 let ranking = Ranking { best: super::recoded(&entries), ..Ranking::default() };
-                extension::response::<Rank>(Ok(ranking))
+                Rank::response(Ok(ranking))
             }
             (Conduct::Baits(Delivery::Never), None) => return None,
             (Conduct::Baits(Delivery::Prompt), None) => {
@@ -237,9 +236,9 @@ impl<'a> Network<'a> {
             }
             (Conduct::Corrupts, Some(_)) => truth,
             (Conduct::Corrupts, None) => {
-                let mut summaries = extension::read_response::<GetSummaries>(&truth).unwrap();
+                let mut summaries = GetSummaries::read_response(&truth).unwrap();
                 summaries.iter_mut().for_each(|envelope| *envelope.0.last_mut().unwrap() ^= 1);
-                extension::response::<GetSummaries>(Ok(summaries))
+                GetSummaries::response(Ok(summaries))
             }
         };
         Some((1, lie))

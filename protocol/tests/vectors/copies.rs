@@ -6,9 +6,9 @@ use knackmesh_protocol::{
         Credential,
         copy::{self, CopyLists, Template},
     },
-    extension::{self, Envelope},
     key::SecretKey,
     limits::COPY_KEYS_MAX,
+    request::TypedRequest,
     wire,
 };
 use serde_json::{Value, json};
@@ -24,7 +24,7 @@ pub fn request(original: &Credential) -> GetCopies {
 
 pub fn cases() -> Vec<Case> {
     let issuer = hex(Who::Issuer.key().seed());
-    let case = |description: &str, original: &Credential| json!({"description": description, "issuer_seed": issuer, "now": NOW, "request": hex(extension::request(&request(original)))});
+    let case = |description: &str, original: &Credential| json!({"description": description, "issuer_seed": issuer, "now": NOW, "request": hex(request(original).to_request())});
     let mut unknown = case("The body has a field that the request lacks.", &credential());
     let body = json!({"key": null, "original": {"credential": ""}, "slot": 1});
     unknown["request"] = json!(hex(wire::encode(&json!({"extension": {"name": "copies", "body": body}}))));
@@ -54,8 +54,7 @@ pub fn outcome(case: &Value) -> Value {
     if let Some(index) = case["index"].as_u64() {
         return (0..COPY_KEYS_MAX).map(|slot| CopyLists::of(&issuer).index(index, slot)).collect();
     }
-    let request =
-        Envelope::decode(&unhex(&case["request"])).ok().and_then(|envelope| envelope.open::<GetCopies>());
+    let request = GetCopies::from_request(&unhex(&case["request"]));
     let Some(GetCopies { key, original: Original::Credential(text), .. }) = request else {
         return json!({"error": "malformed"});
     };
@@ -64,5 +63,5 @@ pub fn outcome(case: &Value) -> Value {
     let answer = template
         .and_then(|one| one.sign(key, None, &(&issuer).into()))
         .map_or(Copies::Unprovable, Copies::Issued);
-    json!({"answer": answer, "response": hex(extension::response::<GetCopies>(Ok(answer.clone())))})
+    json!({"answer": answer, "response": hex(GetCopies::response(Ok(answer.clone())))})
 }

@@ -9,8 +9,9 @@ use knackmesh_protocol::{
     limits::{FETCH_IDS_MAX, FIND_SKIP_MAX, LEADS_MAX, RECONCILE_FRAME_BYTES_MAX, STORE_CELLS_MAX},
     log::call::{self, Call},
     matter::{Matter, ProjectInvitation},
-    message::{Envelope, Frame, Item, Leads, Placed, Refusal, Replica, Request, Response, Scope},
+    message::{Envelope, Frame, Item, Leads, Placed, Refusal, Replica, Response, Scope},
     query::parse,
+    request::Request,
     retention::latest_day,
     signed::Signed,
     team::{Answer, Exchange, Part},
@@ -35,7 +36,7 @@ pub fn outcome(case: &Value) -> Value {
         .find_map(|kind| Some((kind, unhex(case.get(kind)?))))
         .unwrap();
     let decoded = match kind {
-        "request" => Request::decode(&bytes).map(|m| (name_of_request(&m), m.encode())),
+        "request" => Request::decode(&bytes).map(|m| (m.kind().name(), m.encode())),
         "response" => Response::decode(&bytes).map(|m| (name_of_response(&m), m.encode())),
         _ => Item::decode(&bytes).map(|m| (name_of_item(&m), m.encode())),
     };
@@ -45,22 +46,6 @@ pub fn outcome(case: &Value) -> Value {
             json!({"is": name})
         }
         Err(error) => refused(&error),
-    }
-}
-
-fn name_of_request(request: &Request) -> &'static str {
-    match request {
-        Request::Find { .. } => "find",
-        Request::Inquire(_) => "inquire",
-        Request::Letter { .. } => "letter",
-        Request::Recall(_) => "recall",
-        Request::Withdraw(_) => "withdraw",
-        Request::Reconcile { .. } => "reconcile",
-        Request::Fetch { .. } => "fetch",
-        Request::Store { .. } => "store",
-        Request::Team(_) => "team",
-        Request::Survey(_) => "survey",
-        Request::Log(_) => "log",
     }
 }
 

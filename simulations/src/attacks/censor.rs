@@ -5,11 +5,11 @@
 use std::collections::BTreeSet;
 
 use knackmesh_protocol::{
-    extension,
     id::Id,
     key::PublicKey,
-    message::{Envelope, Item, Request, Response},
+    message::{Envelope, Item, Response},
     peer::{Change, Input, Output, Verdict},
+    request::{Request, TypedRequest},
     retrieval::Rank,
     signed::Signed,
     summary::Summary,
@@ -59,12 +59,10 @@ impl Behaviour for Censor {
                 self.hidden.insert(item.id());
             }
             let Output::Respond { bytes, .. } = output else { continue };
-            if extension::Envelope::is_one(bytes)
-                && let Ok(mut ranking) = extension::read_response::<Rank>(bytes)
-            {
+            if let Ok(mut ranking) = Rank::read_response(bytes) {
                 ranking.best.retain(|entry| !self.hidden.contains(&entry.0));
                 ranking.matched = u32::try_from(ranking.best.len()).unwrap_or(u32::MAX);
-                *bytes = extension::response::<Rank>(Ok(ranking));
+                *bytes = Rank::response(Ok(ranking));
             }
             match Response::decode(bytes) {
                 Ok(Response::Leads(mut leads)) => {

@@ -5,8 +5,9 @@ use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
     limits::REQUEST_TIMEOUT_MS,
-    message::{Frame, Request, Response},
+    message::{Frame, Response},
     peer::{ChannelId, Input, Output},
+    request::Request,
     time::Timestamp,
 };
 use rand_core::Rng;

@@ -7,8 +7,9 @@ use knackmesh_protocol::{
     cell::{Cell, Epoch, Half, Path},
     key::SecretKey,
     limits::{CELL_REPLICAS, STORE_ITEMS_MAX},
-    message::{Item, Request},
+    message::Item,
     peer::{Contact, Input, LookUpId, Output},
+    request::Request,
     summary::Content,
 };
 

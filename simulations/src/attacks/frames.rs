@@ -2,8 +2,9 @@
 
 use knackmesh_protocol::{
     limits::{MESSAGE_BYTES_MAX, RECONCILE_FRAME_BYTES_MAX},
-    message::{Frame, Request},
+    message::Frame,
     peer::Output,
+    request::Request,
     time::Timestamp,
 };
 use rand_core::Rng;

@@ -2,8 +2,9 @@
 
 use knackmesh_protocol::{
     inquiry::{Inquiry, Nonce, Undertaking},
-    message::{Item, Request},
+    message::Item,
     peer::{Input, Output},
+    request::Request,
     signed::Signed,
     summary::Summary,
 };

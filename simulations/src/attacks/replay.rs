@@ -5,8 +5,9 @@ use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
     id::Id,
-    message::{Envelope, Item, Leads, Request, Response},
+    message::{Envelope, Item, Leads, Response},
     peer::{Input, Output, Verdict},
+    request::Request,
 };
 
 use super::{Behaviour, Stage};

@@ -5,9 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh_protocol::{
     limits::LEADS_MAX,
-    message::{Envelope, Item, Request, Response},
+    message::{Envelope, Item, Response},
     peer::{Change, Input, Output, RequestId},
     query::{Expr, Query, SkillTerm},
+    request::Request,
     signed::Signed,
     skill::{Level, SkillId},
     summary::Summary,

@@ -4,10 +4,10 @@
 
 use knackmesh_protocol::{
     cell::Descriptor,
-    extension,
-    message::{Frame, Leads, Request, Response},
+    message::{Frame, Leads, Response},
     peer::{Input, Output, Verdict},
-    retrieval::{self, Rank, Ranking},
+    request::{Kind, Request, TypedRequest},
+    retrieval::{Rank, Ranking},
 };
 
 use super::Stage;
@@ -19,8 +19,8 @@ const NOTHING_LEFT: [u8; 1] = [0x61];
 pub(super) fn instead(stage: &Stage<'_>, input: &Input) -> Option<Vec<Output>> {
     match input {
         Input::Gossip { message, .. } => Some(vec![Output::Verdict(*message, Verdict::Ignore)]),
-        Input::Request { channel, bytes, .. } if retrieval::is_request(bytes) => {
-            let bytes = extension::response::<Rank>(Ok(Ranking::default()));
+        Input::Request { channel, bytes, .. } if Kind::of(bytes).is_some_and(Kind::is_retrieval) => {
+            let bytes = Rank::response(Ok(Ranking::default()));
             Some(vec![Output::Respond { channel: *channel, bytes }])
         }
         Input::Request { channel, bytes, .. } => {
@@ -33,6 +33,7 @@ pub(super) fn instead(stage: &Stage<'_>, input: &Input) -> Option<Vec<Output>> {
                 Request::Store { cells, items } => stage.receipt(&cells, &items),
                 Request::Reconcile { .. } => Response::reconciled(Frame::new(NOTHING_LEFT.to_vec()).ok()?),
                 Request::Fetch { .. } => Response::Items(Vec::new()),
+                Request::Index(_) | Request::Changes(_) => return None,
                 _ => Response::Received,
             };
             Some(vec![Output::Respond { channel: *channel, bytes: response.encode() }])

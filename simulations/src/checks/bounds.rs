@@ -5,8 +5,9 @@ use knackmesh_protocol::{
         GOSSIP_BYTES_MAX, LEADS_MAX, MESSAGE_BYTES_MAX, RECONCILE_SESSIONS_MAX, RECORD_BYTES_MAX,
         RECORD_KEY_BYTES_MAX, SEARCH_INQUIRIES_MAX, SEARCH_PEERS_MAX, SEARCHES_MAX, SUMMARIES_MAX,
     },
-    message::{Request, Response},
+    message::Response,
     peer::{Input, Output},
+    request::Request,
 };
 
 use super::{Check, Scene, ensure};

@@ -4,8 +4,9 @@
 
 use knackmesh_protocol::{
     consent::Present,
-    message::{Request, Response},
+    message::Response,
     peer::{Change, Output, Publication},
+    request::Request,
 };
 
 use super::{Check, Scene, ensure};

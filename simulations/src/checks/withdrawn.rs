@@ -5,8 +5,9 @@ use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
     key::PublicKey,
-    message::{Item, Request},
+    message::Item,
     peer::{Input, Output},
+    request::Request,
     signed::Signed,
     summary::Tombstone,
     time::Timestamp,

@@ -9,10 +9,11 @@ use knackmesh_protocol::{
         MESSAGE_BYTES_MAX, RECONCILE_AGAIN_MS, RECONCILE_LASTING_MS, RECONCILE_SESSIONS_MAX,
         RECORD_BYTES_MAX, REQUEST_TIMEOUT_MS,
     },
-    message::{Frame, Item, Leads, Replica, Request, Response},
+    message::{Frame, Item, Leads, Replica, Response},
     peer::{
         ChannelId, Contact, Failure, GossipId, Group, Input, Keeping, Lent, Memory, Output, Peer, RequestId,
     },
+    request::Request,
     time::Timestamp,
 };
 use knackmesh_simulations::{

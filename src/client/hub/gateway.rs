@@ -29,7 +29,7 @@ use crate::{
     clock::now,
     home::Keys,
     partial::Partial,
-    read_extension,
+    read_response,
 };
 
 /// A hub that the owner uses or has joined. Only such a hub's URL is ever requested.
@@ -99,7 +99,7 @@ impl Hubs<'_> {
             for own in gateways {
                 let action = Action::Proxy { hub: to.clone(), request: wire::encode(request) };
                 match self.order(&own.hub, &own.key(self.client.home()?.keys()?), action).await {
-                    Ok(Response::Forwarded(bytes)) => return read_extension::<Request>(&bytes),
+                    Ok(Response::Forwarded(bytes)) => return read_response::<Request>(&bytes),
                     Ok(_) => {}
                     // A limit for sending must not stop the fetches at that hub.
                     Err(error) if error.code == Code::HUB_BUSY => failure = error,

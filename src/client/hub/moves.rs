@@ -1,7 +1,6 @@
 //! Conversations that follow a member to another hub: she tells her correspondents, and they look for her.
 
 use knackmesh_protocol::{
-    extension::{self, Extension},
     hub::{
         moves::Moved,
         request::{Action, Response},
@@ -9,6 +8,7 @@ use knackmesh_protocol::{
     },
     id::{Id, NodeId},
     limits::HUB_SUMMARIES_MAX,
+    request::TypedRequest,
 };
 
 use super::{Hubs, outbox::NodeRequest};
@@ -23,16 +23,10 @@ impl Hubs<'_> {
     /// Leaves a member's change of address for each searcher who has not confirmed it.
     pub(super) async fn announce_move(&self) -> Result<(), Error> {
         for one in self.client.call(ListUnconfirmedMoves {}).await? {
-            let (view, topic) = (self.client.home()?.keys()?.view, Id::of(Moved::NAME.as_bytes()));
+            let (view, topic) = (self.client.home()?.keys()?.view, Id::of(Moved::KIND.name().as_bytes()));
             let request = NodeRequest {
                 is_quiet: true,
-                ..NodeRequest::new(
-                    one.to.clone(),
-                    one.hubs.clone(),
-                    view,
-                    topic,
-                    extension::request(&one.moved),
-                )
+                ..NodeRequest::new(one.to.clone(), one.hubs.clone(), view, topic, one.moved.to_request())
             };
             match self.leave_request(&request).await {
                 Ok(true) => self.establish(&one).await?,

@@ -5,7 +5,6 @@
 use std::{collections::BTreeSet, time::Duration};
 
 use knackmesh_protocol::{
-    extension::{self, Extension},
     hub::{
         HubAddress,
         request::{Action, Denial, Push, Response},
@@ -14,6 +13,7 @@ use knackmesh_protocol::{
     id::{Id, NodeId},
     key::{PublicKey, SecretKey},
     limits::HUBS_MAX,
+    request::TypedRequest,
 };
 use tokio::time::sleep;
 
@@ -31,7 +31,7 @@ use crate::{
     backoff::Backoff,
     duties::Pass,
     partial::Partial,
-    read_extension, unsupported,
+    read_response, unsupported,
 };
 
 /// The pauses between passes after something has happened.
@@ -123,7 +123,7 @@ impl Hubs<'_> {
 
     /// Leaves a request at a hub, unless it is there, and returns the answer; `None` while it waits there. An answer that is not
     /// `is_final` is asked for again. `on_waiting` is polled once the hub has the request.
-    pub(crate) async fn ask_node<E: Extension>(
+    pub(crate) async fn ask_node<E: TypedRequest>(
         &self,
         request: &NodeRequest,
         is_final: impl Fn(&E::Response) -> bool,
@@ -132,7 +132,7 @@ impl Hubs<'_> {
         let (slot, polled) = self.find_slot(request, None).await?;
         let is_new = match polled {
             Polled::Answered(bytes) => {
-                if let Some(answer) = Some(read_extension::<E>(&bytes)?).filter(&is_final) {
+                if let Some(answer) = Some(read_response::<E>(&bytes)?).filter(&is_final) {
                     return Ok(Some(answer));
                 }
                 self.fill(&slot, request, true).await?;
@@ -143,7 +143,7 @@ impl Hubs<'_> {
         };
         on_waiting.await;
         let answer = if is_new { self.poll_briefly(&slot, request).await } else { None };
-        answer.map(|bytes| read_extension::<E>(&bytes)).transpose()
+        answer.map(|bytes| read_response::<E>(&bytes)).transpose()
     }
 
     /// Leaves a request at a hub, unless it is there. Returns whether the hub lacked it.
@@ -152,29 +152,29 @@ impl Hubs<'_> {
     }
 
     /// The same, and also if the hub has an answer to it that is not `is_final`.
-    pub(crate) async fn renew_request<E: Extension>(
+    pub(crate) async fn renew_request<E: TypedRequest>(
         &self,
         request: &NodeRequest,
         is_final: impl Fn(&E::Response) -> bool,
     ) -> Result<(), Error> {
         let (slot, polled) = self.find_slot(request, None).await?;
         let Polled::Answered(bytes) = polled else { return Ok(()) };
-        if is_final(&read_extension::<E>(&bytes)?) {
+        if is_final(&read_response::<E>(&bytes)?) {
             return Ok(());
         }
         self.fill(&slot, request, true).await
     }
 
     /// The answer to a request that was left, unless that is a refusal. With `waits`, a receiver that is online has time for it.
-    pub(crate) async fn await_answer<E: Extension>(
+    pub(crate) async fn await_answer<E: TypedRequest>(
         &self,
         request: &NodeRequest,
         waits: bool,
     ) -> Option<E::Response> {
         let (slot, polled) = self.find_slot(request, None).await.or_log("a request's answer")?;
         match polled {
-            Polled::Answered(bytes) => read_extension::<E>(&bytes).ok(),
-            _ if waits => read_extension::<E>(&self.poll_briefly(&slot, request).await?).ok(),
+            Polled::Answered(bytes) => read_response::<E>(&bytes).ok(),
+            _ if waits => read_response::<E>(&self.poll_briefly(&slot, request).await?).ok(),
             _ => None,
         }
     }
@@ -190,15 +190,15 @@ impl Hubs<'_> {
     }
 
     /// Brings a sealed request to its receiver without a hub.
-    pub(crate) async fn ask_directly<E: Extension>(
+    pub(crate) async fn ask_directly<E: TypedRequest>(
         &self,
         request: &NodeRequest,
         addresses: Vec<String>,
     ) -> Result<E::Response, Error> {
         let push = Push::direct(seal(request, &[])?, crate::clock::now());
-        read_extension::<E>(&unseal(
+        read_response::<E>(&unseal(
             request,
-            &self.client.extension(request.to.clone(), addresses, &push).await?,
+            &self.client.ask_peer(request.to.clone(), addresses, &push).await?,
         )?)
     }
 
@@ -453,7 +453,7 @@ fn seal(request: &NodeRequest, hubs: &[HubAddress]) -> Result<Sealed, Error> {
 
 /// The response, if the receiver signed it for this very request. Whatever else a hub returns decides nothing.
 fn open(request: &NodeRequest, bytes: &[u8]) -> Result<Vec<u8>, Error> {
-    let sealed = extension::read_response::<Push>(bytes).map_err(|_| unsupported())?;
+    let sealed = Push::read_response(bytes).map_err(|_| unsupported())?;
     unseal(request, &sealed)
 }
 

@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use futures::future::join_all;
 use knackmesh_protocol::{
-    extension::{self, Extension},
     hub::{
         HubAddress,
         request::{Action, Challenge, Denial, Info, Order, Request, Response},
@@ -13,6 +12,7 @@ use knackmesh_protocol::{
     id::NodeId,
     key::SecretKey,
     limits::{HUB_CHALLENGE_TTL_MS, HUB_TEXT_BYTES_MAX, MESSAGE_BYTES_MAX},
+    request::TypedRequest,
     version::OtherVersion,
     wire,
 };
@@ -30,7 +30,7 @@ use crate::{
     },
     clock::now,
     fetch::{FetchConfig, FetchError, Fetcher},
-    read_extension,
+    read_response,
     system::is_browser,
 };
 
@@ -221,7 +221,7 @@ impl Hubs<'_> {
     }
 
     /// Asks another node: a member through a hub, which hides the member's address; anybody else directly.
-    pub(crate) async fn forward<E: Extension + Sync>(
+    pub(crate) async fn forward<E: TypedRequest + Sync>(
         &self,
         to: NodeId,
         addresses: Vec<String>,
@@ -236,20 +236,20 @@ impl Hubs<'_> {
         }
         match failure {
             Some(error) => Err(error),
-            None => self.client.extension(to, addresses, body).await,
+            None => self.client.ask_peer(to, addresses, body).await,
         }
     }
 
-    async fn forward_by<E: Extension + Sync>(
+    async fn forward_by<E: TypedRequest + Sync>(
         &self,
         hub: &HubAddress,
         to: &NodeId,
         body: &E,
     ) -> Result<E::Response, Error> {
-        let action = Action::Forward { to: to.clone(), request: extension::request(body) };
+        let action = Action::Forward { to: to.clone(), request: body.to_request() };
         let keys = self.client.home()?.keys()?;
         match self.order(hub, &keys.view, action).await? {
-            Response::Forwarded(bytes) => read_extension::<E>(&bytes),
+            Response::Forwarded(bytes) => read_response::<E>(&bytes),
             _ => Err(unexpected()),
         }
     }
@@ -473,7 +473,7 @@ impl Hubs<'_> {
     }
 
     async fn over_libp2p(&self, hub: &HubAddress, request: &Request) -> Result<Response, Error> {
-        self.client.extension(hub.node.clone(), hub.addresses.clone(), request).await.map_err(|error| {
+        self.client.ask_peer(hub.node.clone(), hub.addresses.clone(), request).await.map_err(|error| {
             if error.code == Code::PEER_UNREACHABLE {
                 unreachable("no connection could be made, or it did not answer in time")
             } else if let Some(version) = error.other_version() {

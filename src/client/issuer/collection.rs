@@ -3,13 +3,13 @@
 use knackmesh_protocol::{
     copies::Original,
     credential::Credential,
-    extension,
     hub::{
         HubAddress,
         request::{Action, Response},
     },
     limits::PICKUP_CODE_TTL_MAX_MS,
     pickup::{AddressCode, AddressProof, Collect, CollectionCode, Handover, Voucher},
+    request::TypedRequest,
     text::shown,
 };
 use tracing::{debug, warn};
@@ -450,7 +450,7 @@ impl Wallet<'_> {
             self.client.hub().introduce(hubs.first().unwrap_or(&issuer)).await;
         }
         let dial = if hubs.is_empty() { Dial::First } else { Dial::Fallback };
-        let (from, bytes) = (self.client.home()?.keys()?.root, extension::request(claim));
+        let (from, bytes) = (self.client.home()?.keys()?.root, claim.to_request());
         let request =
             NodeRequest { dial, ..NodeRequest::new(code.node(), hubs, from, code.secret().id(), bytes) };
         let hubs = self.client.hub();
@@ -460,7 +460,7 @@ impl Wallet<'_> {
             _ => true,
         };
         let through_hub = hubs.ask_node::<Collect>(&request, is_final, async {});
-        hubs.send(&request, through_hub, self.client.extension(code.node(), code.addresses(), claim)).await
+        hubs.send(&request, through_hub, self.client.ask_peer(code.node(), code.addresses(), claim)).await
     }
 
     async fn keep_collection(

@@ -5,7 +5,6 @@ use std::time::Duration;
 use futures::future::join_all;
 use knackmesh_protocol::{
     application::{Applied, Apply, Complete, is_of_member},
-    extension,
     follow_up::Part,
     growth::{Coverage, Holding},
     host_notice,
@@ -13,6 +12,7 @@ use knackmesh_protocol::{
     id::{Id, NodeId},
     key::PublicKey,
     limits::ATTACHMENT_PART_BYTES,
+    request::TypedRequest,
     role::Role,
     signed::Signed,
     skill::{Level, SkillId, Tier},
@@ -162,7 +162,7 @@ impl Jobs<'_> {
         let Some((node, apply)) = waiting.filter(|_| row.at_hub) else { return Ok(row) };
         let requests = match sending {
             Some(mut sending) => self.sealed_whole(&node, &mut sending).await?,
-            None => vec![self.sealed(&node, Id::of(posting.as_bytes()), extension::request(&apply)).await?],
+            None => vec![self.sealed(&node, Id::of(posting.as_bytes()), apply.to_request()).await?],
         };
         for request in &requests {
             row.at_hub = self.client.hub().retract(request).await.is_err();
@@ -229,12 +229,12 @@ impl Jobs<'_> {
     async fn sealed_whole(&self, to: &NodeId, sending: &mut Sending) -> Result<Vec<NodeRequest>, Error> {
         let (Sending { complete, cv, .. }, view) = (sending, self.client.home()?.keys()?.view);
         let topic = Id::of(complete.apply.posting.as_bytes());
-        let mut requests = vec![self.sealed(to, topic, extension::request(&*complete)).await?];
+        let mut requests = vec![self.sealed(to, topic, complete.to_request()).await?];
         let Some(cv) = cv.take() else { return Ok(requests) };
         let (file, chunks) =
             (cv.after(&complete.acceptance), cv.bytes.chunks(ATTACHMENT_PART_BYTES).enumerate());
         for part in chunks.filter_map(|(at, bytes)| file.part(at * ATTACHMENT_PART_BYTES, bytes.to_vec())) {
-            let mut bytes = extension::request(&Signed::sign(part, &view));
+            let mut bytes = Signed::sign(part, &view).to_request();
             bytes.shrink_to_fit();
             let request = self.sealed(to, Id::of(&bytes), bytes).await?;
             requests.push(NodeRequest { is_quiet: true, ..request });
@@ -278,7 +278,7 @@ impl Jobs<'_> {
 
     /// Sends an application that is stored without its acceptance, as by 0.6.0. `None` while it waits at a hub.
     async fn send_stored(&self, to: &NodeId, apply: &Apply) -> Result<Option<Applied>, Error> {
-        let request = self.sealed(to, Id::of(apply.posting.as_bytes()), extension::request(apply)).await?;
+        let request = self.sealed(to, Id::of(apply.posting.as_bytes()), apply.to_request()).await?;
         let (hubs, request) = (self.client.hub(), NodeRequest { dial: dial_for(apply), ..request });
         // An inquiry that expired at the hub cannot be accepted, and the employer makes another.
         let is_final =

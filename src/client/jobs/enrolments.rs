@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use knackmesh_protocol::{
     enrolment::{Enrol, Progress},
-    extension,
     id::Id,
     key::PublicKey,
     pickup::{CollectionCode, Secret},
+    request::TypedRequest,
 };
 use tokio::time::timeout;
 use tracing::debug;
@@ -197,7 +197,7 @@ impl Jobs<'_> {
         // The hub sees the topic, which must not name the course.
         let context = [root.seed().as_slice(), one.request.course.as_bytes()].concat();
         let topic = Id(blake3::derive_key("knackmesh/1 enrolment topic", &context));
-        let (of_school, bytes) = (hubs.hubs_of(&one.node).await?, extension::request(&one.request));
+        let (of_school, bytes) = (hubs.hubs_of(&one.node).await?, one.request.to_request());
         let is_quiet = one.state == EnrolmentState::Enrolled;
         let dial = if hubs.is_member().await? { Dial::Never } else { Dial::Fallback };
         let request = NodeRequest {

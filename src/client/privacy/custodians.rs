@@ -3,7 +3,6 @@
 use std::time::Duration;
 
 use knackmesh_protocol::{
-    extension,
     forget::{Forget, Forgotten},
     hub::{
         HubAddress,
@@ -11,6 +10,7 @@ use knackmesh_protocol::{
     },
     id::Id,
     limits::{HOSTED_ISSUERS_MAX, ISSUER_LOOKUP_WAIT_MS},
+    request::TypedRequest,
 };
 use tokio::time::{sleep, timeout};
 use tracing::debug;
@@ -125,7 +125,7 @@ impl Privacy<'_> {
             "knackmesh/1 forget topic",
             &[&from.seed()[..], source.node.as_bytes()].concat(),
         ));
-        let bytes = extension::request(&one.request);
+        let bytes = one.request.to_request();
         let request = NodeRequest {
             dial,
             is_quiet: !one.custody.is_by_did(),

@@ -3,11 +3,11 @@
 use knackmesh_protocol::{
     copies::{Copies, GetCopies, Original},
     credential::copy,
-    extension,
     hub::HubAddress,
     id::{Id, NodeId},
     key::PublicKey,
     limits::COPY_SOURCES_MAX,
+    request::TypedRequest,
 };
 use tracing::debug;
 
@@ -154,7 +154,7 @@ impl Wallet<'_> {
         let key = copy::key(&keys.view, topic).public();
         // The hub sees the topic, so it must not be found in a summary, or in the request of another profile.
         let topic = Id(blake3::derive_key("knackmesh/1 copy topic", &[keys.view.seed(), topic.0].concat()));
-        let bytes = extension::request(&GetCopies::new(key, original));
+        let bytes = GetCopies::new(key, original).to_request();
         Ok(NodeRequest {
             reader,
             is_quiet: true,

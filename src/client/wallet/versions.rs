@@ -4,10 +4,10 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use knackmesh_protocol::{
     credential::Credential,
-    extension,
     id::{Id, NodeId},
     key::PublicKey,
     reissue::{Reissue, Reissued, Update},
+    request::TypedRequest,
 };
 use tracing::debug;
 
@@ -137,7 +137,7 @@ impl Wallet<'_> {
         may_dial: bool,
     ) -> Result<Option<(Vec<Update>, bool)>, Error> {
         let (hubs, source) = (self.client.hub(), &check.source);
-        let (from, bytes) = (self.client.home()?.keys()?.root, extension::request(&check.request));
+        let (from, bytes) = (self.client.home()?.keys()?.root, check.request.to_request());
         let dials = may_dial && source.hubs.is_empty() && check.reader.is_none();
         let request = NodeRequest {
             reader: check.reader,

@@ -160,9 +160,9 @@ impl From<SettingError> for Error {
     }
 }
 
-/// Sends an extension of the request protocol to another node. The output is its response.
+/// Sends a request to another node. The output is its response.
 #[derive(Clone, Serialize, Deserialize)]
-pub struct SendExtension {
+pub struct SendRequest {
     pub node: knackmesh_protocol::id::NodeId,
     /// Where to dial it first; may be empty.
     pub addresses: Vec<String>,
@@ -196,5 +196,5 @@ methods! {
         => |home, _| home.trusted_time().map_err(crate::api::Error::from);
     /// The output is what the clock shows.
     ConfirmClock "node.confirm_clock" {} -> Timestamp where Computer, WithoutIndex => |node, _| node.confirm_clock();
-    SendExtension "send_extension" _ -> Bytes => |node, p, sender| node.send_extension(p, sender).await;
+    SendRequest "send_request" _ -> Bytes => |node, p, sender| node.send_request(p, sender).await;
 }

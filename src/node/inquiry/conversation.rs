@@ -12,7 +12,7 @@ use knackmesh_protocol::{
     letter::{Letter, LetterError, Tidings},
     limits::{LATE_REPLY_MS, LETTER_DELIVERY_MS, LETTERS_MAX},
     matter::Matter,
-    message::Request as PeerRequest,
+    request::Request as PeerRequest,
     signed::Signed,
     skill::SkillId,
     text::shown,

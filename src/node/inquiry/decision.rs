@@ -1,7 +1,7 @@
 //! An employer's decision, and the status that a candidate reads from the letters.
 
 use knackmesh_protocol::{
-    decision::Decision, interview::Step, letter::Tidings, matter::Matter, message::Request, posting,
+    decision::Decision, interview::Step, letter::Tidings, matter::Matter, posting, request::Request,
 };
 
 use crate::{

@@ -5,15 +5,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use knackmesh_protocol::{
     application::Complete,
     credential::Credential,
-    extension::{self, Envelope},
     follow_up::{File, Part, safe_name},
     id::Id,
     inquiry::{Disclosure, Inquiry},
     letter::{Letter, Tidings},
     limits::{ATTACHMENT_PART_BYTES, LOG_PROOFS_MAX},
-    message::Request as PeerRequest,
     peer::{Answering, Wallet},
     reissue::stated_name,
+    request::{Request as PeerRequest, TypedRequest},
     signed::Signed,
     skill::SkillId,
     summary::Opening,
@@ -43,7 +42,7 @@ pub(crate) struct Consented {
 }
 
 fn part_in(parcel: &Parcel) -> Option<Signed<Part>> {
-    Envelope::decode(&parcel.request).ok()?.open()
+    Signed::<Part>::from_request(&parcel.request)
 }
 
 impl OpenHome {
@@ -329,7 +328,7 @@ impl OpenHome {
             .and_then(|bytes| file.part(offset, bytes))
             .filter(|_| file.from == self.identity.view.public())
             .ok_or(StoreError::Entry("attachments"))?;
-        Ok(extension::request(&Signed::sign(part, &self.identity.view)))
+        Ok(Signed::sign(part, &self.identity.view).to_request())
     }
 
     /// How many requests a parcel stands for: one, or for a file the parts from the parcel's own on.

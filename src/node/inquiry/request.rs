@@ -2,12 +2,11 @@
 
 use knackmesh_protocol::{
     decision::Decision,
-    extension,
     inquiry::{Inquiry, Nonce, Undertaking},
     letter::{Invitation, Tidings},
     limits::{CLAIMS_MAX, INVITATION_AGE_MAX_MS},
     matter::Matter,
-    message::Request as PeerRequest,
+    request::{Request as PeerRequest, TypedRequest},
     signed::Signed,
     summary::Summary,
 };
@@ -202,7 +201,7 @@ impl OpenHome {
                     let is_accepted = thread.state == Progress::Accepted;
                     self.queue_letter(&mut thread, message.clone(), |letter| match is_accepted {
                         true => PeerRequest::Letter { letter: Box::new(letter), disclosure: None }.encode(),
-                        false => extension::request(&letter),
+                        false => letter.to_request(),
                     })?;
                 }
                 self.queue_letter(&mut thread, Tidings::Ended, |letter| {

@@ -3,14 +3,13 @@
 use std::collections::BTreeSet;
 
 use knackmesh_protocol::{
-    extension,
     follow_up::{File, Resend},
     id::Id,
     inquiry::Disclosure,
     key::PublicKey,
     letter::{Letter, Tidings},
     limits::{RESENDS_MAX, RESTORE_NOTICE_MS},
-    message::Request,
+    request::{Request, TypedRequest},
     signed::Signed,
 };
 
@@ -41,7 +40,7 @@ impl OpenHome {
                 let mut asked = Resend::new(inquiry, restored, theirs.map(Signed::id).collect());
                 asked.has_file =
                     self.store.inquiries.attachment(number)?.is_some_and(|(file, held)| held == file.size);
-                let request = extension::request(&asked);
+                let request = asked.to_request();
                 self.post(&Parcel { to: route.newest.node, request, inquiry, until: route.open_until })?;
             }
         }

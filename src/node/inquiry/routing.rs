@@ -9,7 +9,7 @@ use knackmesh_protocol::{
     inquiry::Inquiry,
     key::PublicKey,
     limits::{LEASE_MAX_MS, LETTER_DELIVERY_MS, RETENTION_DAYS_MAX},
-    message::Request,
+    request::Request,
     signed::Signed,
     summary::Summary,
     time::Timestamp,

@@ -1,12 +1,11 @@
-//! The extensions `pickup` and `enrol`: another node collects a credential, or enrols for one.
+//! The requests `pickup` and `enrol`: another node collects a credential, or enrols for one.
 
 use knackmesh_protocol::{
     enrolment::{Enrol, Progress},
-    extension::{self, Envelope, Extension},
-    limits::PICKUP_REQUEST_BYTES_MAX,
     message::{Refusal, Response},
     peer::Contact,
     pickup::{Collect, Handover},
+    request::TypedRequest,
 };
 use tracing::warn;
 
@@ -14,15 +13,13 @@ use crate::node::Node;
 use crate::{clock::now, store::pickups::Stage};
 
 impl Node {
-    /// Answers within the rate limit of collecting, so that a class's other requests cannot use it up. `None` for another request.
-    pub(crate) fn answer_pickup_attempt(&mut self, from: &Contact, bytes: &[u8]) -> Option<Vec<u8>> {
-        let envelope = (bytes.len() <= PICKUP_REQUEST_BYTES_MAX).then(|| Envelope::decode(bytes))?.ok();
-        let envelope = envelope.filter(|envelope| envelope.name() == Collect::NAME)?;
-        if !self.extensions.pickup_attempts.admits(from, now()) {
-            self.extensions.pickups_refused += 1;
-            return Some(Response::Refused(Refusal::Busy).encode());
+    /// Answers within the rate limit of collecting, so that a class's other requests cannot use it up.
+    pub(crate) fn answer_pickup_attempt(&mut self, from: &Contact, bytes: &[u8]) -> Vec<u8> {
+        if !self.asking.pickup_attempts.admits(from, now()) {
+            self.asking.pickups_refused += 1;
+            return Response::Refused(Refusal::Busy).encode();
         }
-        let request: Option<Collect> = envelope.open();
+        let request = Collect::from_request(bytes);
         let stage = |node: &Node| {
             let record = node.own.store.pickups().of_secret(&request.as_ref()?.0.body().secret);
             record.ok().flatten().map(|record| record.stage)
@@ -30,9 +27,9 @@ impl Node {
         let before = stage(self);
         let response = request.as_ref().and_then(|request| self.answer_pickup(request));
         if (before, stage(self)) != (Some(Stage::Waiting), Some(Stage::Collected)) {
-            self.extensions.pickup_attempts.charge(from, now());
+            self.asking.pickup_attempts.charge(from, now());
         }
-        Some(response.unwrap_or_else(|| Response::Refused(Refusal::Malformed).encode()))
+        response.unwrap_or_else(|| Response::Refused(Refusal::Malformed).encode())
     }
 
     pub(crate) fn answer_enrolment(&mut self, from: &Contact, request: &Enrol) -> Vec<u8> {
@@ -41,7 +38,7 @@ impl Node {
             warn!(%error, hint = error.hint, "an enrolment could not be recorded");
             Progress::Unavailable
         });
-        extension::response::<Enrol>(Ok(progress))
+        Enrol::response(Ok(progress))
     }
 
     /// `None` for a claim that was made for another node.
@@ -55,6 +52,6 @@ impl Node {
             warn!(%error, hint = error.hint, "a certificate could not be issued to the person who collects it");
             Handover::Unavailable
         });
-        Some(extension::response::<Collect>(Ok(handover)))
+        Some(Collect::response(Ok(handover)))
     }
 }

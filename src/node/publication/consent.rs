@@ -14,9 +14,9 @@ use knackmesh_protocol::{
         DISCLOSED_ROWS_MAX, DISCLOSURES_MAX, INVITATION_CLOCK_SKEW_MAX_MS, LETTER_DELIVERY_MS,
         RETENTION_DAYS_MAX,
     },
-    message::Request as PeerRequest,
     peer::{Change, Publication, Withdrawn},
     recall,
+    request::Request as PeerRequest,
     text::shown,
     time::Timestamp,
 };

@@ -69,7 +69,7 @@ impl Node {
         if let Some(snapshot) = self.looked_at().await {
             counts.add(Reason::Connections, snapshot.crowded_out);
             counts.add(Reason::Requests, self.peer.rate_limited() + self.notices.rate_limited());
-            counts.add(Reason::Pickups, self.extensions.pickups_refused);
+            counts.add(Reason::Pickups, self.asking.pickups_refused);
         }
         // A server that has stopped leaves its file behind.
         let has_site = self.network.is_some() && self.hub_server.as_ref().is_some_and(|hub| hub.has_site());

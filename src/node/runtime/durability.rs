@@ -2,8 +2,9 @@
 //! a full disk must not keep anybody listed.
 
 use knackmesh_protocol::{
-    message::{Item, Request},
+    message::Item,
     peer::{Change, Failure, Input, Output, Reply},
+    request::Request,
 };
 
 use super::Node;

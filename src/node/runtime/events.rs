@@ -1,15 +1,12 @@
 //! What the network tells a node, and which part of it each thing goes to.
 
 use knackmesh_protocol::{
-    extension::Envelope,
-    index_hub,
     log::rumour,
-    peer::{ChannelId, Failure, GossipId, Input, LookUpId, RequestId},
-    retrieval,
+    peer::{Failure, GossipId, Input, LookUpId, RequestId},
 };
 use tracing::{debug, info, warn};
 
-use super::{Calls, Extensions, Node, Post, Rounds, Spreading};
+use super::{Asking, Calls, Node, Post, Rounds, Spreading};
 use crate::hub::node::forwarding::Outgoing;
 use crate::{network, system::is_browser};
 
@@ -28,8 +25,6 @@ impl Node {
                 info!(%address, "listening");
                 return;
             }
-            // Dealt with before.
-            network::Event::NoticesAsked { .. } | network::Event::NoticesAnswered { .. } => return,
             network::Event::Connected { peer } => {
                 self.remember_at
                     .get_or_insert_with(|| tokio::time::Instant::now() + super::joining::REMEMBER_EVERY);
@@ -61,39 +56,29 @@ impl Node {
                 self.gossip.insert(id, message);
                 Input::Gossip { message: id, from, topic, bytes }
             }
-            network::Event::Request { from, reply, bytes }
-                if Envelope::is_one(&bytes)
-                    && !retrieval::is_request(&bytes)
-                    && !index_hub::is_request(&bytes) =>
-            {
-                return self.answer_extension(&from, reply, &bytes).await;
-            }
             network::Event::Request { from, reply, bytes } => {
-                let channel = ChannelId(self.next_channel);
-                self.next_channel += 1;
-                self.channels.insert(channel, reply);
-                Input::Request { from, channel, bytes }
+                return self.answer_peer(from, reply, bytes).await;
             }
-            network::Event::Response { token, result } if Post::is_parcel(token) => {
+            network::Event::Response { token, result, .. } if Post::is_parcel(token) => {
                 self.delivered(token, result);
                 return;
             }
-            network::Event::Response { token, result } if Rounds::is_round(token) => {
+            network::Event::Response { token, result, .. } if Rounds::is_round(token) => {
                 return self.conferred(token, result);
             }
-            network::Event::Response { token, result } if Spreading::is_own(token) => {
+            network::Event::Response { token, result, .. } if Spreading::is_own(token) => {
                 return self.spreading.answered(&self.shelf.items, token, result);
             }
-            network::Event::Response { token, result } if !is_browser() && Outgoing::is_own(token) => {
+            network::Event::Response { token, result, .. } if !is_browser() && Outgoing::is_own(token) => {
                 return self.hub_request_ended(token, result).await;
             }
-            network::Event::Response { token, result } if Calls::is_call(token) => {
+            network::Event::Response { token, result, .. } if Calls::is_call(token) => {
                 return self.calls.answered(token, result);
             }
-            network::Event::Response { token, result } if Extensions::is_own(token) => {
-                return self.extensions.answered(token, result);
+            network::Event::Response { token, result, .. } if Asking::is_own(token) => {
+                return self.asking.answered(token, result);
             }
-            network::Event::Response { token, result } => {
+            network::Event::Response { token, result, .. } => {
                 let result = result.map_err(|failure| match failure {
                     network::RequestFailure::Timeout => Failure::Timeout,
                     _ => Failure::Unreachable,

@@ -4,10 +4,10 @@
 //! flushed. When the disk refuses, the node stops with an error rather than confirm what it cannot keep.
 
 pub(crate) mod capacity;
+pub(crate) mod dispatch;
 pub(crate) mod durability;
 pub(crate) mod error;
 pub(crate) mod events;
-pub(crate) mod extensions;
 pub(crate) mod joining;
 pub(crate) mod methods;
 pub(crate) mod nominations;
@@ -45,17 +45,17 @@ use tokio::{
 };
 use tracing::{debug, info, warn};
 
-pub use self::{
-    error::NodeError, opened::Opened, requests::read_query, running::Running, summary_store::ShelfError,
-    witness::Witness,
-};
 use self::{
-    extensions::Extensions,
+    dispatch::Asking,
     obtaining::{Obtaining, Refresh},
     outbox::Post,
     recovery::Extent,
     requests::Wait,
     summary_store::Shelf,
+};
+pub use self::{
+    error::NodeError, opened::Opened, requests::read_query, running::Running, summary_store::ShelfError,
+    witness::Witness,
 };
 use crate::{
     api::{
@@ -128,7 +128,7 @@ pub struct Node {
     pub(crate) rounds: Rounds,
     /// What cosigners were asked.
     pub(crate) calls: Calls,
-    pub(crate) extensions: Extensions,
+    pub(crate) asking: Asking,
     /// The hub that this node runs, if it is one.
     pub(crate) hub_server: Option<crate::hub::node::server::Server>,
     pub(crate) doorbell: crate::hub::node::workspaces::Doorbell,
@@ -207,7 +207,7 @@ impl Node {
             post: Post::default(),
             rounds: Rounds::default(),
             calls: Calls::default(),
-            extensions: Extensions::default(),
+            asking: Asking::default(),
             hub_server: None,
             news: watch::Sender::new(0),
             summaries: watch::Sender::new(0),

@@ -10,13 +10,13 @@ use std::{
 };
 
 use knackmesh_protocol::{
-    extension::{self, Envelope},
     follow_up::Part,
     id::NodeId,
     inquiry::Disclosure,
     letter::{Letter, Tidings},
-    message::{Acknowledgement, Refusal as Refused, Request, Response},
+    message::{Acknowledgement, Refusal as Refused, Response},
     peer::{Change, Contact, Output},
+    request::{Kind, Request, TypedRequest},
     signed::Signed,
     time::Timestamp,
 };
@@ -132,7 +132,7 @@ impl Node {
                 let Some(Parcel { to, .. }) = self.direct_parcel(number) else { continue };
                 // An older parcel that is backing off would hold up the new one.
                 self.post.hurry(&to);
-                let is_ordered = !matches!(self.request_in(number), Some(Request::Withdraw(_)));
+                let is_ordered = self.kind_in(number) != Some(Kind::Withdraw);
                 let wait = if is_ordered && self.is_hub_member() { HEAD_START } else { Duration::ZERO };
                 let new =
                     Waiting { to, at: Instant::now() + wait, tries: 0, is_on_its_way: false, is_ordered };
@@ -206,7 +206,7 @@ impl Node {
         }
         let bytes = result.unwrap_or_default();
         // The responses to a part and to a last message are the same.
-        if extension::read_response::<Signed<Part>>(&bytes).is_ok() && self.take_receipt(number) {
+        if Signed::<Part>::read_response(&bytes).is_ok() && self.take_receipt(number) {
             return;
         }
         self.take_response(number, &bytes, now());
@@ -216,7 +216,7 @@ impl Node {
     /// the disk refused to record it.
     pub(crate) fn parcel_fetched(&mut self, number: u64, bytes: &[u8], at: Timestamp) -> bool {
         self.post.is_unrecorded = false;
-        if extension::read_response::<Signed<Part>>(bytes).is_ok() && self.request_in(number).is_none() {
+        if Signed::<Part>::read_response(bytes).is_ok() && self.has_typed_request(number) {
             self.record_outcome(number, Ok(at));
         } else {
             self.take_response(number, bytes, at);
@@ -249,7 +249,9 @@ impl Node {
             Some(Response::Refused(Refused::NotKept)) => {
                 let reason = match request {
                     Some(Request::Letter { .. }) => "the conversation is closed or unknown on their node",
-                    None => "the conversation is closed on their node, or it has no room for files",
+                    Some(Request::Attachment(_) | Request::LastMessage(_) | Request::Resend(_)) | None => {
+                        "the conversation is closed on their node, or it has no room for files"
+                    }
                     Some(Request::Recall(recall))
                         if self
                             .post
@@ -276,9 +278,9 @@ impl Node {
         }
     }
 
-    /// Goes on after an extension in a parcel was taken. False when the parcel holds none, or is to be tried again.
+    /// Goes on after a part or a last message was taken. False when the parcel holds another request, or is to be tried again.
     fn take_receipt(&mut self, number: u64) -> bool {
-        if self.request_in(number).is_some() {
+        if !self.has_typed_request(number) {
             return false;
         }
         match self.own.advance_parcel(number) {
@@ -298,9 +300,8 @@ impl Node {
     }
 
     /// Answers a part of a candidate's file.
-    pub(crate) fn take_part(&mut self, envelope: &Envelope) -> Option<Vec<u8>> {
-        let part = envelope.open::<Signed<Part>>().filter(|part| part.body().is_legal())?;
-        Some(extension::response::<Signed<Part>>(self.keep_part(part.body())))
+    pub(crate) fn take_part(&mut self, part: &Signed<Part>) -> Option<Vec<u8>> {
+        part.body().is_legal().then(|| Signed::<Part>::response(self.keep_part(part.body())))
     }
 
     pub(crate) fn keep_part(&mut self, part: &Part) -> Result<(), Refused> {
@@ -314,12 +315,9 @@ impl Node {
     }
 
     /// Answers an employer's last message alike whether or not its inquiry was kept.
-    pub(crate) fn take_last_message(&mut self, from: &Contact, envelope: &Envelope) -> Option<Vec<u8>> {
-        if let Err(refusal) = self.peer.take_turn(now(), from) {
-            return Some(Response::Refused(refusal).encode());
-        }
-        let result = self.keep_last_message(&envelope.open()?);
-        Some(extension::response::<Signed<Letter>>(result))
+    pub(crate) fn take_last_message(&mut self, from: &Contact, letter: &Signed<Letter>) -> Vec<u8> {
+        let result = self.peer.take_turn(now(), from).and_then(|()| self.keep_last_message(letter));
+        Signed::<Letter>::response(result)
     }
 
     pub(crate) fn keep_last_message(&mut self, letter: &Signed<Letter>) -> Result<(), Refused> {
@@ -335,6 +333,15 @@ impl Node {
             warn!(%error, "a message was not saved");
             Refused::Busy
         })
+    }
+
+    fn kind_in(&self, parcel: u64) -> Option<Kind> {
+        Kind::of(&self.own.store.inquiries.parcel(parcel).ok()??.request)
+    }
+
+    /// Whether its response is not a [`Response`].
+    fn has_typed_request(&self, parcel: u64) -> bool {
+        !self.kind_in(parcel).is_some_and(Kind::is_for_peer)
     }
 
     fn request_in(&self, parcel: u64) -> Option<Request> {

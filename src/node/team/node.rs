@@ -9,7 +9,8 @@ use std::{
 use knackmesh_protocol::{
     id::{Id, NodeId},
     limits::{TEAM_EVERY_MS, TEAM_MESSAGE_BYTES_MAX},
-    message::{Request, Response},
+    message::Response,
+    request::Request,
     team::{Answer, Exchange, Part, invitation_key},
 };
 use tokio::time::Instant;

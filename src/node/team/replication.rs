@@ -6,7 +6,7 @@ use knackmesh_protocol::{
     hub::HubAddress,
     id::{Id, NodeId},
     limits::{TEAM_MESSAGE_BYTES_MAX, TEAM_NODES_MAX},
-    message::Request,
+    request::Request,
     team::{Answer, Exchange, Held, Part, State},
     wire,
 };

@@ -10,6 +10,7 @@ use knackmesh_protocol::{
         rumour::{Rumour, TOPIC},
     },
     message::{self, Response},
+    request::Request,
 };
 use tracing::warn;
 
@@ -80,7 +81,7 @@ impl Node {
         let token = CALL | self.calls.next_token;
         self.calls.next_token += 1;
         self.calls.waiting.extend(sender.map(|sender| (token, sender)));
-        let (addresses, bytes) = (address.into_iter().collect(), message::Request::Log(call).encode());
+        let (addresses, bytes) = (address.into_iter().collect(), Request::Log(call).encode());
         self.send(network::Command::Request { token, peer, addresses, bytes }).await
     }
 

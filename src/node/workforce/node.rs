@@ -1,9 +1,9 @@
 //! Consents to a survey or a staff map that arrive from the network.
 
 use knackmesh_protocol::{
-    extension,
     limits::LETTER_DELIVERY_MS,
     peer::Contact,
+    request::TypedRequest,
     signed::Signed,
     staff_map::{Receipt, StaffConsent},
     time::Timestamp,
@@ -23,7 +23,7 @@ impl Node {
             tracing::warn!(%error, "a consent to the staff map was not saved");
             Receipt::Unavailable
         });
-        extension::response::<StaffConsent>(Ok(receipt))
+        StaffConsent::response(Ok(receipt))
     }
 
     /// Takes in an employee's consent to a survey of this home, or its end.

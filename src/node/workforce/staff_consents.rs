@@ -4,12 +4,12 @@
 use std::collections::BTreeSet;
 
 use knackmesh_protocol::{
-    extension,
     id::Id,
     key::PublicKey,
     limits::{
         STAFF_CERTIFICATES_MAX, STAFF_CONSENT_MS, STAFF_EXPIRING_MS, STAFF_MAPS_JOINED_MAX, SURVEY_CLAIMS_MAX,
     },
+    request::TypedRequest,
     skill::{Level, Tier},
     staff_map::{Certified, Invitation, Receipt, StaffConsent, StatusTicket, start_of_day, start_of_week},
     text::shown,
@@ -166,14 +166,14 @@ impl OpenHome {
             if one.own.is_active() && !is_barred && self.follow_wallet(one).await? {
                 one.note_change();
             }
-            requests.push((one.own.clone(), Bytes(extension::request(&one.sent))));
+            requests.push((one.own.clone(), Bytes(one.sent.to_request())));
         }
         self.save_joined_maps(all).map(|()| requests)
     }
 
     pub(crate) fn note_staff_receipt(&self, request: Id, receipt: Receipt) -> Result<(), Error> {
         let mut all = self.joined_maps()?;
-        for one in all.iter_mut().filter(|one| Id::of(&extension::request(&one.sent)) == request) {
+        for one in all.iter_mut().filter(|one| Id::of(&one.sent.to_request()) == request) {
             one.own.receipt = Some(receipt);
         }
         self.save_joined_maps(all)

@@ -6,7 +6,7 @@ use knackmesh_protocol::{
     id::NodeId,
     key::{Did, PublicKey},
     limits::{LETTER_DELIVERY_MS, MAP_K_MAX, MAP_K_MIN, SURVEY_CLAIMS_MAX},
-    message::Request as PeerRequest,
+    request::Request as PeerRequest,
     signed::Signed,
     skill::SkillId,
     time::Timestamp,

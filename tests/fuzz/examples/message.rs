@@ -2,22 +2,13 @@
 #![no_main]
 
 use knackmesh_fuzz::NOW;
-use knackmesh_protocol::{
-    consent::Consent,
-    credential::{TrustList, Verifier},
-    limits::NEEDS_MAX,
-    message::{Item, Request, Response},
-    query::Query,
-    signed::{Signed, peek_id},
-    summary::{Summary, Tombstone},
-    wire,
-};
+use knackmesh_protocol::{consent::Consent, credential::{TrustList, Verifier}, id::Id, limits::NEEDS_MAX, message::{Item, Response}, query::Query, signed::{Signed, peek_id}, summary::{Summary, Tombstone}, wire, request::{Request, has_id}};
 
 libfuzzer_sys::fuzz_target!(|data: &[u8]| {
     let is_canonical = wire::check_canonical(data).is_ok();
-    // Whatever is read has this one encoding.
+    // Whatever is read has this one encoding, or that of format 1.
     if let Ok(request) = Request::decode(data) {
-        assert!(is_canonical && request.encode() == data);
+        assert!(is_canonical && has_id(&request.encode(), Id::of(data)));
     }
     if let Ok(response) = Response::decode(data) {
         assert!(is_canonical && response.encode() == data);

@@ -7,15 +7,15 @@ use knackmesh::{
     node::now,
 };
 use knackmesh_protocol::{
-    extension,
     hub::{
         request::{self, Action, Denial, Order},
         sealed::Sealed,
     },
     id::NodeId,
     key::SecretKey,
-    message::{Frame, Refusal, Request, Response, Scope},
+    message::{Frame, Refusal, Response, Scope},
     query,
+    request::{Request, TypedRequest},
     vocabulary::Vocabulary,
 };
 use serde_json::json;
@@ -72,9 +72,8 @@ fn assert_refuses_a_stranger(hub: &Knack, member: &Knack) {
                 Ok(Response::Refused(Refusal::NotKept))
             );
         }
-        let read = |bytes: Vec<u8>| extension::read_response::<request::Request>(&bytes).expect("an answer");
-        let request::Response::Info(info) = read(ask(extension::request(&request::Request::Info)).await)
-        else {
+        let read = |bytes: Vec<u8>| request::Request::read_response(&bytes).expect("an answer");
+        let request::Response::Info(info) = read(ask(request::Request::Info.to_request()).await) else {
             panic!("no information about the hub");
         };
         let put = Action::Put {
@@ -84,7 +83,7 @@ fn assert_refuses_a_stranger(hub: &Knack, member: &Knack) {
         };
         let order =
             Order::sign(&SecretKey::from_seed([8; 32]), node.clone(), info.challenge, put).expect("small");
-        let answer = read(ask(extension::request(&request::Request::Order(order))).await);
+        let answer = read(ask(request::Request::Order(order).to_request()).await);
         assert_eq!(answer, request::Response::Denied(Denial::NotMember));
         network.shutdown().await;
     });

@@ -12,7 +12,6 @@ use knackmesh_node::{
     system::{disk_space, set_aside},
 };
 use knackmesh_protocol::{
-    extension,
     hub::{
         request::{Action, Challenge, Denial, Order, Request, Response},
         sealed::{Body, Sealed},
@@ -23,6 +22,7 @@ use knackmesh_protocol::{
     id::NodeId,
     key::SecretKey,
     limits::{MAILBOX_MESSAGES_MAX, SERIES_DEFAULT_MS, STRANGER_MESSAGES_PER_MAILBOX},
+    request::TypedRequest,
     signed::Signed,
     skill::Level,
     summary::{Content, Summary, Terms},
@@ -93,19 +93,17 @@ impl Caller {
     }
 
     fn ask(&mut self, bytes: Vec<u8>) -> Response {
-        extension::read_response::<Request>(&self.send(bytes)).expect("a hub's response")
+        Request::read_response(&self.send(bytes)).expect("a hub's response")
     }
 
     fn sign(&mut self, signer: &SecretKey, action: Action) -> Vec<u8> {
-        let challenge =
-            self.challenge.unwrap_or_else(|| match self.ask(extension::request(&Request::Info)) {
-                Response::Info(info) => info.challenge,
-                other => panic!("{other:?}"),
-            });
+        let challenge = self.challenge.unwrap_or_else(|| match self.ask(Request::Info.to_request()) {
+            Response::Info(info) => info.challenge,
+            other => panic!("{other:?}"),
+        });
         self.challenge = Some(challenge);
-        extension::request(&Request::Order(
-            Order::sign(signer, self.hub.clone(), challenge, action).expect("it fits"),
-        ))
+        Request::Order(Order::sign(signer, self.hub.clone(), challenge, action).expect("it fits"))
+            .to_request()
     }
 
     fn order(&mut self, signer: &SecretKey, action: Action) -> Response {

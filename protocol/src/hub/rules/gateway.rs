@@ -2,7 +2,6 @@
 
 use super::{Failure, Hub, Next, Outcome, Result, admission, mailboxes::Account, require};
 use crate::{
-    extension,
     hub::{
         HubAddress,
         request::{Action, Denial, DocumentKind, Request, Response, Search},
@@ -18,6 +17,7 @@ use crate::{
         Contact,
         party::{Party, Rate, Turns},
     },
+    request::TypedRequest,
     time::Timestamp,
     wire,
 };
@@ -174,7 +174,7 @@ impl Hub {
             require(!(is_message && self.has_barred(storage, &client.contact.node)?), Denial::NotMember)?;
             self.charge_proxied(storage, now, client, &order.body().action)?;
         }
-        Ok(Next::Forward { to: hub, request: extension::request(&request) }.into())
+        Ok(Next::Forward { to: hub, request: request.to_request() }.into())
     }
 
     pub(super) fn errand(

@@ -8,7 +8,6 @@ use super::{
 };
 use crate::{
     advert::GetAdvert,
-    extension::{self, Envelope},
     hub::{
         postings::{PostingPage, details_of},
         request::Response,
@@ -21,6 +20,7 @@ use crate::{
         LEADS_BYTES_MAX, NOTICES_MAX,
     },
     notice::{Announced, Notice, NoticeItem},
+    request::TypedRequest,
     signed::Signed,
     terms::Region,
     time::Timestamp,
@@ -292,9 +292,9 @@ impl Hub {
         storage: &dyn Storage,
         request: &[u8],
     ) -> Result<Option<Response>> {
-        let asked = Envelope::decode(request).ok().and_then(|envelope| envelope.open::<GetAdvert>());
+        let asked = GetAdvert::from_request(request);
         let text = asked.map(|asked| self.advert(storage, asked.digest)).transpose()?.flatten();
-        Ok(text.map(|text| Response::Forwarded(extension::response::<GetAdvert>(Ok(Some(text))))))
+        Ok(text.map(|text| Response::Forwarded(GetAdvert::response(Ok(Some(text))))))
     }
 
     /// The requests for adverts that are due, of at most `limit` postings. The next attempt of each is scheduled.
@@ -330,7 +330,7 @@ impl Hub {
         posting: &PublicKey,
         response: &[u8],
     ) -> Result<()> {
-        let Ok(Some(text)) = extension::read_response::<GetAdvert>(response) else { return Ok(()) };
+        let Ok(Some(text)) = GetAdvert::read_response(response) else { return Ok(()) };
         match storage.read::<Seen>(&seen_key(posting))? {
             Some(Seen { digest: Some(digest), expires, .. })
                 if GetAdvert::new(digest).accept(&text).is_some() && self.has_room_for_advert(storage)? =>

@@ -9,11 +9,11 @@ use super::{
     tables::{ALL, Table},
 };
 use crate::{
-    extension::{self, Envelope},
     hub::{request::Push, storage::Storage},
     id::{Id, NodeId},
     limits::HUB_RELAY_RETRY_MAX_MS,
     message::{Refusal, Response},
+    request::{Kind, TypedRequest},
     time::Timestamp,
 };
 
@@ -42,7 +42,7 @@ struct Route {
 
 /// A hub is no general proxy.
 pub(super) fn is_forwarded(request: &[u8]) -> bool {
-    Envelope::decode(request).is_ok_and(|envelope| envelope.name() == "advert")
+    Kind::of(request) == Some(Kind::Advert)
 }
 
 impl Hub {
@@ -68,7 +68,7 @@ impl Hub {
         let mut oldest = nodes::in_fair_order(Queue::for_node(&node_key(&to)).heads(storage, ALL)?);
         oldest.retain(|(rank, _)| *rank == 0);
         let Some((_, row)) = oldest.get(route.tries as usize % oldest.len().max(1)) else { return Ok(None) };
-        let request = extension::request(&Push(nodes::stored(storage, row)?));
+        let request = Push(nodes::stored(storage, row)?).to_request();
         let is_optional = self.is_receiver(storage, &to)?;
         Ok(Some(Relay { to, request, is_optional, sealed: row.1.id }))
     }

@@ -8,7 +8,6 @@ use serde::{Deserialize, Serialize};
 
 use super::Asked;
 use crate::{
-    extension,
     hub::series,
     id::NodeId,
     index_hub::{Changes, GetChanges, Position},
@@ -18,6 +17,7 @@ use crate::{
     },
     message::{Envelope, Item, Refusal},
     peer::{Contact, Failure, Lent, Peer, Pending, admission, party::Party},
+    request::TypedRequest,
     signed,
     summary::{Summary, Tombstone},
     time::Timestamp,
@@ -245,7 +245,7 @@ impl Peer {
             if source.taken < quota {
                 source.pulled = source.skipped_from.take().unwrap_or(source.pulled);
             }
-            let request = extension::request(&GetChanges { after: source.pulled });
+            let request = GetChanges { after: source.pulled }.to_request();
             (pull.due, pull.has_news) = (None, false);
             self.indexing.sources.under_way += 1;
             self.send_bytes(hub.clone(), request, Pending::Indexing(hub, Asked::Changes));
@@ -263,21 +263,20 @@ impl Peer {
         sources.under_way = sources.under_way.saturating_sub(1);
         let Some(mut source) = sources.hubs.get(from).map(|pull| pull.source.clone()) else { return };
         // The pause until the next request, the least pause even if there is news, and whether the hub has more.
-        let (pause, least, has_more) =
-            match result.map(|bytes| extension::read_response::<GetChanges>(&bytes)) {
-                Ok(Ok(page)) => {
-                    self.admit_changes(now, from, &page, &mut source, lent);
-                    (source.pulled, source.heard) = (page.reached, now);
-                    (if page.more { 0 } else { INDEX_REFRESH_MS }, PAGE_PAUSE_MS, page.more)
-                }
-                Ok(Err(Refusal::Busy)) => (0, BUSY_PAUSE_MS, true),
-                Ok(Err(_)) => return self.indexing.sources.remove(from),
-                Err(_) if !source.is_productive || source.heard.plus_ms(LEASE_MAX_MS) <= now => {
-                    return self.indexing.sources.remove(from);
-                }
-                Err(Failure::Unreachable) => (INDEX_REFRESH_MS, PAGE_PAUSE_MS, false),
-                Err(Failure::Timeout) => (0, INDEX_PROBE_MS, false),
-            };
+        let (pause, least, has_more) = match result.map(|bytes| GetChanges::read_response(&bytes)) {
+            Ok(Ok(page)) => {
+                self.admit_changes(now, from, &page, &mut source, lent);
+                (source.pulled, source.heard) = (page.reached, now);
+                (if page.more { 0 } else { INDEX_REFRESH_MS }, PAGE_PAUSE_MS, page.more)
+            }
+            Ok(Err(Refusal::Busy)) => (0, BUSY_PAUSE_MS, true),
+            Ok(Err(_)) => return self.indexing.sources.remove(from),
+            Err(_) if !source.is_productive || source.heard.plus_ms(LEASE_MAX_MS) <= now => {
+                return self.indexing.sources.remove(from);
+            }
+            Err(Failure::Unreachable) => (INDEX_REFRESH_MS, PAGE_PAUSE_MS, false),
+            Err(Failure::Timeout) => (0, INDEX_PROBE_MS, false),
+        };
         let sources = &mut self.indexing.sources;
         let Some(pull) = sources.hubs.get_mut(from) else { return };
         let was_catching_up = pull.first_pages > 0;

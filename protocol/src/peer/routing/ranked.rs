@@ -15,7 +15,6 @@ use super::{
 };
 use crate::{
     cell::{Cell, Path},
-    extension,
     id::Id,
     key::PublicKey,
     limits::{RANKING_ENTRIES_MAX, SEARCH_CELLS_MAX, SEARCH_LEADS_MAX, SUMMARY_IDS_MAX},
@@ -23,6 +22,7 @@ use crate::{
     peer::{CommandId, Failure, Lent, Peer, Pending, search::Search},
     query::Shards,
     ranking::{self, Ranker},
+    request::TypedRequest,
     retrieval::{Entry, GetSummaries, PackedQuery, Rank, Ranking, attainable, entry_points},
     signed::{self, Signed},
     skill::SkillId,
@@ -96,7 +96,7 @@ impl Ranked {
     /// The bytes of the request for a ranking.
     pub fn request(&self, cell: &Cell, asked: &Asked) -> Vec<u8> {
         let limit = u16::try_from(self.limit(asked.probe, asked.is_witness)).unwrap_or(u16::MAX);
-        extension::request(&Rank { cell: cell.clone(), limit, query: self.query.clone() })
+        Rank { cell: cell.clone(), limit, query: self.query.clone() }.to_request()
     }
 
     /// The shards of the next wave, with `asked` shards asked before.
@@ -171,7 +171,7 @@ impl Peer {
             search.routing.fetches += 1;
             self.send_bytes(
                 node,
-                extension::request(&GetSummaries { ids }),
+                GetSummaries { ids }.to_request(),
                 Pending::Summaries { search: id, fetch },
             );
         }
@@ -185,7 +185,7 @@ impl Peer {
         result: Result<Vec<u8>, Failure>,
         lent: &Lent<'_>,
     ) {
-        let ranking = match result.map(|bytes| extension::read_response::<Rank>(&bytes)) {
+        let ranking = match result.map(|bytes| Rank::read_response(&bytes)) {
             Ok(Ok(ranking)) => ranking,
             Ok(Err(refusal)) => return self.sought(now, asked, Ok(Response::Refused(refusal)), lent),
             Err(failure) => return self.sought(now, asked, Err(failure), lent),
@@ -242,7 +242,7 @@ impl Peer {
             return;
         };
         let Some(mut search) = self.searches.remove(&id) else { return };
-        let summaries = result.ok().and_then(|bytes| extension::read_response::<GetSummaries>(&bytes).ok());
+        let summaries = result.ok().and_then(|bytes| GetSummaries::read_response(&bytes).ok());
         let mut leads = Leads { summaries: summaries.unwrap_or_default(), ..Leads::default() };
         leads.summaries.truncate(SUMMARY_IDS_MAX);
         self.take_leads(now, &mut search, &node, &leads, lent);

@@ -6,16 +6,16 @@ use rand_core::Rng;
 
 use super::Search;
 use crate::{
-    extension,
     id::NodeId,
     key::PublicKey,
     limits::{LEADS_MAX, SEARCH_PEERS_MAX},
-    message::{Envelope, Item, Leads, Replica, Request, Response},
+    message::{Envelope, Item, Leads, Replica, Response},
     peer::{
         CommandId, Failure, Lent, Peer, Pending, admission::Source, catalogue::Holding, party::Party,
         routing::HEDGE_MS,
     },
     ranking,
+    request::{Request, TypedRequest},
     retrieval::{PackedQuery, Refresh},
     signed::{self, Signed},
     summary::Summary,
@@ -53,7 +53,7 @@ impl Peer {
             let (query, limit) = (&search.specification.query, search.limit_for(&node));
             if let Some(known) = search.repetition.known_to(&node).cloned() {
                 let query = packed.get_or_insert_with(|| PackedQuery::new(query, lent.vocabulary)).clone();
-                let request = extension::request(&Refresh { query, limit, known });
+                let request = Refresh { query, limit, known }.to_request();
                 self.send_bytes(node.clone(), request, Pending::Refresh { search: id, node });
             } else {
                 let request =

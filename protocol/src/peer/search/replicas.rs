@@ -9,8 +9,9 @@ use super::Search;
 use crate::{
     id::NodeId,
     limits::{FIND_SKIP_MAX, LEADS_MAX, SEARCH_REPLICA_TRIES_MAX, SEARCH_REPLICAS},
-    message::{Refusal, Replica, Request, Response},
+    message::{Refusal, Replica, Response},
     peer::{CommandId, Coverage, Failure, Lent, Peer, Pending, routing::HEDGE_MS},
+    request::Request,
     time::Timestamp,
 };
 

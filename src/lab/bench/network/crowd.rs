@@ -11,8 +11,9 @@ use knackmesh_protocol::{
     id::NodeId,
     key::SecretKey,
     limits::{CELL_PARTY_BURST, CELL_REPLICAS, STORE_ITEMS_MAX},
-    message::{Item, Placed, Request, Response},
+    message::{Item, Placed, Response},
     peer::Contact,
+    request::Request,
     signed::Signed,
     skill::{Level, SkillId},
     summary::{Content, Reach, Summary, Terms},
@@ -324,7 +325,7 @@ impl Carrier {
         while !waiting.is_empty() {
             let (token, result) = self
                 .until(|event| match event {
-                    Event::Response { token, result } => Some((token, result)),
+                    Event::Response { token, result, .. } => Some((token, result)),
                     _ => None,
                 })
                 .await?;

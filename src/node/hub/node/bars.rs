@@ -6,10 +6,10 @@
 use knackmesh_protocol::{
     application::{Applied, Apply},
     enrolment::{Enrol, Progress},
-    extension::{self, Envelope},
     id::NodeId,
-    message::{Refusal, Request, Response},
+    message::{Refusal, Response},
     pickup::{Collect, Handover},
+    request::{Request, TypedRequest},
 };
 
 use crate::{
@@ -37,23 +37,17 @@ impl Node {
         self.host.as_ref().is_some_and(|host| host.has_barred)
     }
 
-    /// The response to a request that a bar keeps out, in terms that every release understands.
-    pub(super) fn refusal_by_bar(&self, request: &[u8]) -> Option<Vec<u8>> {
-        if !self.is_barred() || matches!(Request::decode(request), Ok(Request::Recall(_))) {
-            return None;
-        }
-        let refused = Response::Refused(Refusal::NotKept).encode();
-        let Ok(envelope) = Envelope::decode(request) else { return Some(refused) };
-        match envelope.name() {
-            // It says where her erasure request waits.
-            "moved" => None,
-            // Its handler takes only withdrawals.
-            "staff" => None,
-            "enrol" if envelope.open::<Enrol>().is_some_and(|asked| asked.cancels) => None,
-            "enrol" => Some(extension::response::<Enrol>(Ok(Progress::Unavailable))),
-            "pickup" => Some(extension::response::<Collect>(Ok(Handover::Unavailable))),
-            "apply" | "application" => Some(extension::response::<Apply>(Ok(Applied::Closed))),
-            _ => Some(refused),
+    /// The response to a request that a bar keeps out.
+    pub(super) fn refusal_by_bar(&self, request: &Request) -> Option<Vec<u8>> {
+        match request {
+            _ if !self.is_barred() => None,
+            // `Moved` says where her erasure request waits, and the handler of `Staff` takes only withdrawals.
+            Request::Recall(_) | Request::Moved(_) | Request::Staff(_) => None,
+            Request::Enrol(asked) if asked.cancels => None,
+            Request::Enrol(_) => Some(Enrol::response(Ok(Progress::Unavailable))),
+            Request::Pickup(_) => Some(Collect::response(Ok(Handover::Unavailable))),
+            Request::Apply(_) | Request::Application(_) => Some(Apply::response(Ok(Applied::Closed))),
+            _ => Some(Response::Refused(Refusal::NotKept).encode()),
         }
     }
 }

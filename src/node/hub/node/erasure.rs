@@ -1,8 +1,6 @@
 //! Erasure between a hub, its workspaces and its members: what the hub passes on, and the answer to `forget`.
 
 use knackmesh_protocol::{
-    enrolment::Enrol,
-    extension::Envelope,
     forget::{Forget, Forgotten},
     hub::{
         cases::Outcome,
@@ -12,9 +10,8 @@ use knackmesh_protocol::{
     },
     id::{Id, NodeId},
     key::PublicKey,
-    message::Request,
     peer::Index,
-    reissue::Reissue,
+    request::Request,
 };
 use tracing::warn;
 
@@ -126,18 +123,17 @@ impl Node {
         };
         let Body::Request(request) = &message.body else { return };
         let from = NodeId::of(&message.from);
-        let noted = if let Ok(envelope) = Envelope::decode(request) {
-            match (envelope.open::<Enrol>(), envelope.open::<Reissue>()) {
-                (Some(asked), _) if !asked.cancels => {
-                    self.own.note_student_party(&from, &asked.course, stored.party)
-                }
-                (_, Some(asked)) => self.own.note_holder_party(&asked, &message.from.did(), stored.party),
-                _ => return,
+        let noted = match Request::decode(request) {
+            Ok(Request::Enrol(asked)) if !asked.cancels => {
+                self.own.note_student_party(&from, &asked.course, stored.party)
             }
-        } else if let Ok(Request::Team(exchange)) = Request::decode(request) {
-            self.own.note_applicant_party(exchange.contract, &from, stored.party).map_err(Error::from)
-        } else {
-            return;
+            Ok(Request::Reissue(asked)) => {
+                self.own.note_holder_party(&asked, &message.from.did(), stored.party)
+            }
+            Ok(Request::Team(exchange)) => {
+                self.own.note_applicant_party(exchange.contract, &from, stored.party).map_err(Error::from)
+            }
+            _ => return,
         };
         if let Err(error) = self.own.commit(noted) {
             warn!(%error, "an erasure by the operator may miss a student or an applicant");

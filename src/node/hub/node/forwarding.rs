@@ -6,7 +6,6 @@ use std::{
 };
 
 use knackmesh_protocol::{
-    extension,
     hub::{
         request::{Denial, Request, Response},
         rules::Relay,
@@ -15,6 +14,7 @@ use knackmesh_protocol::{
     id::NodeId,
     key::PublicKey,
     limits::{ADDRESSES_MAX, HUB_OUTGOING_MAX},
+    request::{Kind, TypedRequest},
 };
 use tokio::time::Instant;
 use tracing::debug;
@@ -94,7 +94,7 @@ impl Node {
         if self.is_hub_congested() {
             return self.respond_as_hub(requester, Response::Denied(Denial::Busy)).await;
         }
-        if !extension::Envelope::decode(&request).is_ok_and(|one| one.name() == "hub") {
+        if Kind::of(&request) != Some(Kind::Hub) {
             return self.send_as_hub(to, Vec::new(), request, Purpose::Forward(requester)).await;
         }
         // A members-only hub that has admitted this node has not admitted its clients.
@@ -108,7 +108,7 @@ impl Node {
             return self.send_as_hub(to, Vec::new(), request, purpose).await;
         }
         if may_probe {
-            let probe = extension::request(&Request::Info);
+            let probe = Request::Info.to_request();
             self.send_as_hub(to.clone(), Vec::new(), probe, Purpose::Probe(to)).await;
         }
         self.respond_as_hub(requester, Response::Denied(Denial::Unreachable)).await;
@@ -119,7 +119,7 @@ impl Node {
         if self.is_hub_congested() {
             return self.respond_as_hub(requester, Response::Denied(Denial::Busy)).await;
         }
-        let request = extension::request(&Request::Info);
+        let request = Request::Info.to_request();
         self.send_as_hub(node.clone(), Vec::new(), request, Purpose::Locate(node, requester)).await;
     }
 
@@ -144,7 +144,7 @@ impl Node {
         let due: Vec<_> =
             due.into_iter().map(|first| (first.node, server.dialable(first.addresses))).collect();
         for (node, addresses) in due {
-            let request = extension::request(&Request::Info);
+            let request = Request::Info.to_request();
             self.send_as_hub(node.clone(), addresses, request, Purpose::Probe(node)).await;
         }
         Ok(())
@@ -183,7 +183,7 @@ impl Node {
             }
             Purpose::Probe(node) => {
                 // A hub that is busy is there.
-                let response = result.ok().and_then(|bytes| extension::read_response::<Request>(&bytes).ok());
+                let response = result.ok().and_then(|bytes| Request::read_response(&bytes).ok());
                 let _ =
                     server.transact(store, |hub, table| hub.probed(table, now(), &node, response.is_some()));
             }

@@ -3,8 +3,7 @@
 //! An error means that the disk refused, so nothing may be acknowledged. A message that is not what it claims is dropped.
 
 use knackmesh_protocol::{
-    extension::{self, Envelope},
-    follow_up::{Part, Resend},
+    follow_up::Part,
     hub::{
         HubAddress,
         request::{Action, Stored},
@@ -12,11 +11,11 @@ use knackmesh_protocol::{
     },
     id::{Id, NodeId},
     inquiry::Inquiry,
-    letter::Letter,
     limits::INVITATION_CLOCK_SKEW_MAX_MS,
-    message::{Refusal, Request, Response},
+    message::{Refusal, Response},
     peer::Change,
     recall::Recall,
+    request::{Kind, Request, TypedRequest, has_id},
     signed::Signed,
     time::Timestamp,
 };
@@ -35,26 +34,6 @@ use crate::{
 
 /// How many of a member's erasure requests are recognised when they are repeated.
 const ERASURES_KEPT: usize = 16;
-
-/// A request of a kind that mailboxes carry.
-enum Carried {
-    Request(Box<Request>),
-    Part(Box<Signed<Part>>),
-    LastMessage(Box<Signed<Letter>>),
-}
-
-impl Carried {
-    fn decode(bytes: &[u8]) -> Option<Carried> {
-        if !Envelope::is_one(bytes) {
-            return Request::decode(bytes).ok().map(Box::new).map(Carried::Request);
-        }
-        let envelope = Envelope::decode(bytes).ok()?;
-        let part = envelope.open::<Signed<Part>>().filter(|part| part.body().is_legal());
-        part.map(Box::new)
-            .map(Carried::Part)
-            .or_else(|| envelope.open().map(Box::new).map(Carried::LastMessage))
-    }
-}
 
 impl Node {
     /// Takes in messages, and returns the actions that tell their sender.
@@ -96,15 +75,13 @@ impl Node {
             }
             _ => return Ok(()),
         };
-        if conversation.is_some()
-            && let Some(asked) = Envelope::decode(bytes).ok().and_then(|envelope| envelope.open::<Resend>())
-        {
-            return match self.own.resend(message.from, &asked) {
+        let Ok(carried) = Request::decode(bytes) else { return Ok(()) };
+        if let (Some(_), Request::Resend(asked)) = (conversation, &carried) {
+            return match self.own.resend(message.from, asked) {
                 Err(error) if error.exit == Exit::Refused => Ok(()),
                 result => result,
             };
         }
-        let Some(carried) = Carried::decode(bytes) else { return Ok(()) };
         let Some((inquiry, is_known)) = self.received_inquiry(&carried)? else { return Ok(()) };
         let known = self.own.store.inquiries.member_route(inquiry.id())?;
         let is_senders = conversation.is_none_or(|key| {
@@ -134,18 +111,14 @@ impl Node {
     }
 
     /// The inquiry to the owner that a searcher's request is about, and whether it is held already.
-    fn received_inquiry(&self, carried: &Carried) -> Result<Option<(Signed<Inquiry>, bool)>, Error> {
+    fn received_inquiry(&self, carried: &Request) -> Result<Option<(Signed<Inquiry>, bool)>, Error> {
         let inquiries = &self.own.store.inquiries;
         let letter = match carried {
-            Carried::Request(request) => match &**request {
-                Request::Inquire(inquiry) if inquiry.body().view() == self.peer.view() => {
-                    return Ok(Some((inquiry.clone(), inquiries.of_inquiry(inquiry.id())?.is_some())));
-                }
-                Request::Letter { letter, .. } => letter.body(),
-                _ => return Ok(None),
-            },
-            Carried::LastMessage(letter) => letter.body(),
-            Carried::Part(_) => return Ok(None),
+            Request::Inquire(inquiry) if inquiry.body().view() == self.peer.view() => {
+                return Ok(Some((inquiry.clone(), inquiries.of_inquiry(inquiry.id())?.is_some())));
+            }
+            Request::Letter { letter, .. } | Request::LastMessage(letter) => letter.body(),
+            _ => return Ok(None),
         };
         let thread = inquiries.of_inquiry(letter.inquiry())?.map(|(_, thread)| thread);
         let thread = thread.filter(|thread| !thread.sent && thread.other() == letter.from());
@@ -168,7 +141,7 @@ impl Node {
                 _ => false,
             };
             if is_theirs
-                && Id::of(&self.own.request_of(&parcel, OpenHome::requests_in(&parcel) - 1)?) == request
+                && has_id(&self.own.request_of(&parcel, OpenHome::requests_in(&parcel) - 1)?, request)
             {
                 // A failure to record the response would undo what earlier messages have changed.
                 self.own.store.flush()?;
@@ -212,28 +185,26 @@ impl Node {
     fn answer_member(&mut self, route: &SearcherRoute, request: &[u8]) -> Result<Option<Vec<u8>>, Error> {
         let refused = |refusal| Ok(Some(Response::Refused(refusal).encode()));
         let is_theirs = |inquiry, from| (inquiry, from) == (route.inquiry, route.view);
-        match Carried::decode(request) {
-            Some(Carried::Part(part)) if is_theirs(part.body().file.inquiry, part.body().file.from) => {
+        let Ok(request) = Request::decode(request) else { return refused(Refusal::Malformed) };
+        match &request {
+            Request::Attachment(part)
+                if part.body().is_legal() && is_theirs(part.body().file.inquiry, part.body().file.from) =>
+            {
                 let is_last = part.body().offset + part.body().bytes.len() == part.body().file.size;
-                Ok(Some(self.handle_carried(Carried::Part(part), 0)?).filter(|_| is_last))
+                Ok(Some(self.handle_carried(request, 0)?).filter(|_| is_last))
             }
-            Some(Carried::Request(request)) => match &*request {
-                Request::Letter { letter, .. }
-                    if is_theirs(letter.body().inquiry(), letter.body().from()) =>
-                {
-                    let written = letter.body().written();
-                    // The erasure request overtook it, at another hub or in another conversation.
-                    if route.withdrawn.is_some_and(|withdrawn| written <= withdrawn) {
-                        return refused(Refusal::NotKept);
-                    }
-                    if !self.is_barred() {
-                        self.own.drop_answered(route.inquiry, written)?;
-                    }
-                    self.handle_carried(Carried::Request(request), 0).map(Some)
+            Request::Letter { letter, .. } if is_theirs(letter.body().inquiry(), letter.body().from()) => {
+                let written = letter.body().written();
+                // The erasure request overtook it, at another hub or in another conversation.
+                if route.withdrawn.is_some_and(|withdrawn| written <= withdrawn) {
+                    return refused(Refusal::NotKept);
                 }
-                Request::Recall(recall) => self.erase_once(route, recall).map(Some),
-                _ => refused(Refusal::Malformed),
-            },
+                if !self.is_barred() {
+                    self.own.drop_answered(route.inquiry, written)?;
+                }
+                self.handle_carried(request, 0).map(Some)
+            }
+            Request::Recall(recall) => self.erase_once(route, recall).map(Some),
             _ => refused(Refusal::Malformed),
         }
     }
@@ -244,7 +215,7 @@ impl Node {
         if route.erasures.contains(&recall.id()) {
             return Ok(self.peer.answer_fetched(now(), 0, request).0.encode());
         }
-        let response = self.handle_carried(Carried::Request(Box::new(request)), 0)?;
+        let response = self.handle_carried(request, 0)?;
         // The member dates a request ahead by this much.
         let withdrawn = recall.body().at.minus_ms(INVITATION_CLOCK_SKEW_MAX_MS);
         for mut route in self.own.store.inquiries.routes_to_view(&route.view)? {
@@ -257,21 +228,19 @@ impl Node {
     }
 
     /// Handles a request as if it had come directly, and returns the response.
-    fn handle_carried(&mut self, carried: Carried, party: u64) -> Result<Vec<u8>, Error> {
-        let is_recall =
-            matches!(&carried, Carried::Request(request) if matches!(**request, Request::Recall(_)));
-        if self.is_barred() && !is_recall {
+    fn handle_carried(&mut self, carried: Request, party: u64) -> Result<Vec<u8>, Error> {
+        if self.is_barred() && carried.kind() != Kind::Recall {
             return Ok(Response::Refused(Refusal::NotKept).encode());
         }
         let result = match carried {
-            Carried::Request(request) => return self.handle_request(*request, party),
-            Carried::Part(part) => self.keep_part(part.body()),
-            Carried::LastMessage(letter) => self.keep_last_message(&letter),
+            Request::Attachment(part) => self.keep_part(part.body()),
+            Request::LastMessage(letter) => self.keep_last_message(&letter),
+            request => return self.handle_request(request, party),
         };
         match result {
             Err(Refusal::Busy) => Err(not_saved()),
             // The responses to a part and to a last message are the same.
-            result => Ok(extension::response::<Signed<Part>>(result)),
+            result => Ok(Signed::<Part>::response(result)),
         }
     }
 

@@ -1,7 +1,6 @@
 //! Members who have changed hubs: a searcher takes their change of address, and a hub looks their summaries up.
 
 use knackmesh_protocol::{
-    extension::{self, Envelope},
     hub::{
         moves::Moved,
         request::{Found, Response},
@@ -9,16 +8,17 @@ use knackmesh_protocol::{
     key::PublicKey,
     message::{self, Refusal},
     peer::Contact,
+    request::TypedRequest,
 };
 
 use crate::node::Node;
 
 impl Node {
     /// The response is the same whether or not there is a conversation with the sender.
-    pub(crate) fn answer_move(&mut self, from: &Contact, envelope: &Envelope) -> Option<Vec<u8>> {
-        let moved = envelope.open::<Moved>().filter(Moved::is_legal)?;
+    pub(crate) fn answer_move(&mut self, from: &Contact, moved: Moved) -> Option<Vec<u8>> {
+        let moved = Some(moved).filter(Moved::is_legal)?;
         let taken = self.own.take_move(&from.node.key()?, moved);
-        Some(extension::response::<Moved>(self.own.commit(taken).map_err(|_| Refusal::Busy)))
+        Some(Moved::response(self.own.commit(taken).map_err(|_| Refusal::Busy)))
     }
 
     pub(super) fn summaries_of(&self, views: &[PublicKey]) -> Response {

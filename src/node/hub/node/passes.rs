@@ -2,12 +2,7 @@
 //!
 //! Any key can leave a sealed request at the hub, which cannot see whose it is. So the workspace asks once it has opened it.
 
-use knackmesh_protocol::{
-    id::NodeId,
-    key::PublicKey,
-    message::{Refusal, Request},
-    signed::Statement,
-};
+use knackmesh_protocol::{id::NodeId, key::PublicKey, message::Refusal, request::Request, signed::Statement};
 
 use crate::{
     api::{Error, hub::referrals::LacksPass},
@@ -26,12 +21,12 @@ impl Node {
         &mut self,
         (sender, receiver): (PublicKey, PublicKey),
         party: Option<u64>,
-        request: &[u8],
+        request: &Request,
     ) -> Result<(), Refusal> {
         let Some(host) = &mut self.host else { return Ok(()) };
-        let signer = match Request::decode(request) {
-            Ok(Request::Letter { letter, .. }) => letter.body().signer(),
-            Ok(Request::Recall(recall)) => recall.body().signer(),
+        let signer = match request {
+            Request::Letter { letter, .. } => letter.body().signer(),
+            Request::Recall(recall) => recall.body().signer(),
             _ => sender,
         };
         let ask = async {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use knackmesh_protocol::{
-    advert, extension,
+    advert,
     hub::{
         moderation::Measure,
         request::Response,
@@ -13,6 +13,7 @@ use knackmesh_protocol::{
     id::Id,
     key::PublicKey,
     limits::HUB_ADVERT_FETCHES_MAX,
+    request::TypedRequest,
     text::shown,
 };
 
@@ -124,7 +125,7 @@ impl Node {
                 let response = self.answer_advert(fetch.request);
                 self.cache_advert(&fetch.posting, &response);
             } else {
-                let request = extension::request(&fetch.request);
+                let request = fetch.request.to_request();
                 self.send_as_hub(fetch.to, Vec::new(), request, Purpose::Advert(fetch.posting)).await;
             }
         }

@@ -4,7 +4,6 @@
 //! until the message would expire, so that they are no read receipts. The hub drops any report for a stranger.
 
 use knackmesh_protocol::{
-    extension::{self, Envelope},
     hub::{
         request::{Action, Stored},
         sealed::{Body, Message, Sealed},
@@ -12,7 +11,8 @@ use knackmesh_protocol::{
     id::Id,
     letter::{Letter, Tidings},
     limits::MAILBOX_REPORT_DELAY_MS,
-    message::{Refusal, Request, Response},
+    message::{Refusal, Response},
+    request::{Request, TypedRequest, has_id},
     signed::Signed,
     time::Timestamp,
 };
@@ -24,17 +24,19 @@ const UNPLACED: &str = "their computer does not know this conversation, or has c
 
 /// The letter in a request, and whether its sender is told of a refusal. Endings are legal in any state.
 fn letter_in(request: &[u8]) -> Option<(Signed<Letter>, bool)> {
-    if Envelope::is_one(request) {
-        return Some((Envelope::decode(request).ok()?.open()?, false));
+    match Request::decode(request).ok()? {
+        Request::LastMessage(letter) => Some((*letter, false)),
+        Request::Letter { letter, .. } => {
+            let is_refusable = *letter.body().tidings() != Tidings::Ended;
+            Some((*letter, is_refusable))
+        }
+        _ => None,
     }
-    let Request::Letter { letter, .. } = Request::decode(request).ok()? else { return None };
-    let is_refusable = *letter.body().tidings() != Tidings::Ended;
-    Some((*letter, is_refusable))
 }
 
 fn is_request_for(request: Id, letter: &Signed<Letter>) -> bool {
     let plain = Request::Letter { letter: Box::new(letter.clone()), disclosure: None }.encode();
-    request == Id::of(&plain) || request == Id::of(&extension::request(letter))
+    request == Id::of(&plain) || has_id(&letter.to_request(), request)
 }
 
 impl Node {

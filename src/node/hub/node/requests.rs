@@ -6,7 +6,6 @@ use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
     copies::{Copies, GetCopies, Original},
-    extension::{self, Envelope},
     forget::Forget,
     hub::{
         request::{Action, Push, Stored},
@@ -14,9 +13,10 @@ use knackmesh_protocol::{
     },
     id::{Id, NodeId},
     key::PublicKey,
-    message::{Refusal, Request, Response},
+    message::{Refusal, Response},
     peer::{ChannelId, Contact, Group, Identity, Input, Output},
     reissue::{Reissue, Reissued},
+    request::{Kind, Request, TypedRequest},
 };
 use tracing::warn;
 
@@ -33,22 +33,6 @@ use crate::{
     node::Node,
     service::{OpenHome, inquiry::routing::Way},
 };
-
-/// The extensions that may be sealed. The others are between neighbours.
-const EXTENSIONS: [&str; 9] =
-    ["advert", "application", "apply", "attachment", "enrol", "last-message", "moved", "pickup", "staff"];
-
-/// Whether a request is one between two parties.
-fn is_sealable(request: &[u8]) -> bool {
-    use Request::{Inquire, Letter, Recall, Survey, Team};
-    match Envelope::decode(request) {
-        Ok(envelope) => EXTENSIONS.contains(&envelope.name()),
-        Err(_) => matches!(
-            Request::decode(request),
-            Ok(Inquire(_) | Letter { .. } | Recall(_) | Survey(_) | Team(_))
-        ),
-    }
-}
 
 /// The hub's name for a sender's party, as a group for the rate limits.
 fn group_of(stored: &Stored) -> Group {
@@ -89,7 +73,7 @@ impl Node {
                 && let Way::Direct(to) = self.own.way(&parcel)?
                 && now() < parcel.until
                 && self.is_wanted(&parcel)
-                && is_sealable(&parcel.request)
+                && Kind::of(&parcel.request).is_some_and(Kind::is_sealable)
             {
                 let has_failed = self.post.has_failed(&to);
                 add(to, Subject::Parcel(number), OpenHome::requests_in(&parcel), has_failed);
@@ -156,7 +140,7 @@ impl Node {
                 Err(Refusal::Busy) => held.push(stored.party),
                 result => {
                     self.note_party(stored);
-                    let response = extension::response::<Push>(result);
+                    let response = Push::response(result);
                     actions.push(Action::Respond { id: stored.message.id(), response });
                 }
             }
@@ -169,7 +153,7 @@ impl Node {
         let stored = push.0;
         let party = self.is_own_hub(&from.node).then_some(stored.party);
         let group = if party.is_some() { group_of(&stored) } else { from.group };
-        extension::response::<Push>(self.answer_sealed(group, party, &stored.message).await)
+        Push::response(self.answer_sealed(group, party, &stored.message).await)
     }
 
     pub(crate) fn is_own_hub(&self, node: &NodeId) -> bool {
@@ -195,35 +179,33 @@ impl Node {
             let body = Body::Response { request: Id::of(request), bytes };
             Sealed::new(&key, message.from, key.public(), Vec::new(), body).map_err(|_| Refusal::Malformed)
         };
-        let envelope = Envelope::decode(request).ok();
-        if let Some(asked) = envelope.as_ref().and_then(Envelope::open::<Forget>).filter(|_| !is_to_did) {
+        if let Some(asked) = Forget::from_request(request).filter(|_| !is_to_did) {
             self.peer.take_turn(now(), &Contact { node: NodeId::of(&message.from), group })?;
-            return respond(extension::response::<Forget>(Ok(self.answer_forget(&asked, message.from))));
+            return respond(Forget::response(Ok(self.answer_forget(&asked, message.from))));
         }
-        if let Some(asked) = envelope.as_ref().and_then(Envelope::open::<Reissue>) {
+        if let Some(asked) = Reissue::from_request(request) {
             return match self.answer_reissue(&asked, &message.from) {
                 Reissued::Unknown if is_to_did => Err(Refusal::NotKept),
-                answer => respond(extension::response::<Reissue>(Ok(answer))),
+                answer => respond(Reissue::response(Ok(answer))),
             };
         }
-        let asked = envelope.and_then(|envelope| envelope.open::<GetCopies>());
+        let asked = GetCopies::from_request(request);
         match asked.map(|asked| self.answer_copies(&asked, &message.from)) {
             // Only the subject of one of its credentials learns that this node has the DID.
             None | Some(Copies::Unknown) if is_to_did => return Err(Refusal::NotKept),
-            Some(copies) => return respond(extension::response::<GetCopies>(Ok(copies))),
+            Some(copies) => return respond(GetCopies::response(Ok(copies))),
             None => {}
         }
-        if !is_sealable(request) {
-            return Err(Refusal::Malformed);
-        }
-        if let Some(refusal) = self.refusal_by_bar(request) {
+        let asked = Request::decode(request).ok().filter(|asked| asked.kind().is_sealable());
+        let asked = asked.ok_or(Refusal::Malformed)?;
+        if let Some(refusal) = self.refusal_by_bar(&asked) {
             return respond(refusal);
         }
-        self.ask_about_pass((message.from, key.public()), party, request).await?;
+        self.ask_about_pass((message.from, key.public()), party, &asked).await?;
         let from = Contact { node: NodeId::of(&message.from), group };
-        let bytes = match Envelope::decode(request) {
-            Ok(envelope) => self.extension(&from, &envelope).await.ok_or(Refusal::Malformed)?,
-            Err(_) => self.answer_as_peer(&from, request).await.ok_or(Refusal::Busy)?,
+        let bytes = match asked.kind().is_for_peer() {
+            true => self.answer_as_peer(&from, request).await.ok_or(Refusal::Busy)?,
+            false => self.answer_admitted(&from, asked).ok_or(Refusal::Malformed)?,
         };
         let refusal = match Response::decode(&bytes) {
             Ok(Response::Refused(Refusal::Busy)) => return Err(Refusal::Busy),

@@ -11,7 +11,6 @@ use std::{
 };
 
 use knackmesh_protocol::{
-    extension::{self, Envelope},
     hub::{
         HubAddress,
         request::{Denial, Request, Response},
@@ -25,6 +24,7 @@ use knackmesh_protocol::{
     limits::{HUB_DISK_RESERVE_BYTES, HUB_DOCUMENTS_AT_ONCE_MAX, MESSAGE_BYTES_MAX},
     message::Refusal,
     peer::{CommandId, Contact, Group, Input},
+    request::TypedRequest,
     time::Timestamp,
 };
 use tokio::{sync::Semaphore, time::Instant};
@@ -348,7 +348,7 @@ impl Node {
         }
     }
 
-    /// Answers the body of the extension `hub`, or of `POST /hub/2`.
+    /// Answers the body of the request `hub`, or of `POST /hub/2`.
     pub(crate) async fn answer_hub(&mut self, from: &Contact, bytes: &[u8], requester: Requester) {
         if !matches!(requester, Requester::Workspace(_)) {
             self.notice_arrival(&from.node, bytes);
@@ -446,9 +446,7 @@ impl Node {
 
     async fn send_hub_response(&mut self, requester: Requester, response: Response) {
         match requester {
-            Requester::Peer(to) => {
-                self.respond_to_peer(to, extension::response::<Request>(Ok(response))).await
-            }
+            Requester::Peer(to) => self.respond_to_peer(to, Request::response(Ok(response))).await,
             Requester::Http(sender) | Requester::Workspace(sender) => {
                 sender.send(Ok(Cbor(response)));
             }
@@ -510,10 +508,9 @@ impl Node {
 
     /// Treats a withdrawal without a mailbox as a neighbour's offer, so that it is bounded by party. False if there is no room.
     fn take_from_stranger(&mut self, from: &Contact, tombstones: Tombstones) -> bool {
-        let offer = Envelope::decode(&extension::request(&withdrawals::Request::Offer(vec![tombstones])));
-        let response = offer.ok().and_then(|offer| self.answer_withdrawals(from, &offer)).unwrap_or_default();
+        let response = self.answer_withdrawals(from, withdrawals::Request::Offer(vec![tombstones]));
         // `NotKept`: a members-only hub passes nothing on, and has nothing of that view.
-        match extension::read_response::<withdrawals::Request>(&response) {
+        match withdrawals::Request::read_response(&response) {
             Ok(withdrawals::Response::Taken) => self.spreading.is_saved(),
             other => matches!(other, Err(Refusal::NotKept)),
         }

@@ -4,7 +4,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh_protocol::{
-    extension::{self, Envelope},
     hub::{
         rules::clock_jump,
         series::Tombstones,
@@ -14,6 +13,7 @@ use knackmesh_protocol::{
     key::PublicKey,
     message::{Item, Refusal, Replica},
     peer::{Change, Contact, Index, Output, RequestId, Wallet},
+    request::TypedRequest,
     signed::Signed,
     summary::Summary,
     time::Timestamp,
@@ -289,16 +289,15 @@ impl Node {
         }
     }
 
-    /// The response to the extension `withdrawals`; `None` for an illegal body.
-    pub(crate) fn answer_withdrawals(&mut self, from: &Contact, envelope: &Envelope) -> Option<Vec<u8>> {
-        let refused = |refusal| Some(extension::response::<Request>(Err(refusal)));
+    /// The response to the request `withdrawals`.
+    pub(crate) fn answer_withdrawals(&mut self, from: &Contact, mut request: Request) -> Vec<u8> {
+        let refused = |refusal| Request::response(Err(refusal));
         if !self.exchanges_series() {
             return refused(Refusal::NotKept);
         }
         if !self.spreading.unsaved.is_empty() {
             return refused(Refusal::Busy);
         }
-        let mut request: Request = envelope.open()?;
         if let Request::Offer(all) = &mut request {
             all.retain(|series| !self.own.is_guarded(&series.view()));
             all.iter().for_each(|series| self.await_series(series.view()));
@@ -315,7 +314,7 @@ impl Node {
                 self.hub_saw_withdrawal(view, ceiling);
             }
         }
-        Some(extension::response::<Request>(response))
+        Request::response(response)
     }
 
     /// Has a view's series kept if its summary is stored here. Hubs and full replicas keep all series.

@@ -4,7 +4,6 @@ mod reposting;
 
 use knackmesh_protocol::{
     advert::{self, GetAdvert},
-    extension,
     hub::postings::Renewal,
     key::PublicKey,
     limits::{LEASE_MAX_MS, OWN_NOTICES_MAX},
@@ -12,6 +11,7 @@ use knackmesh_protocol::{
     notice::{Announced, Notice, NoticeItem, TOPIC},
     peer::{Act, Contact, Failure, RequestId, Verdict},
     posting::{Details, end_of},
+    request::TypedRequest,
     signed::Signed,
     summary::Tombstone,
     text::shown,
@@ -35,6 +35,9 @@ use crate::{
     service::jobs::postings::{Own, OwnNotice, SETTING, naming_hub, retention_terms},
     store::StoreError,
 };
+
+/// The highest bit that is set in the tokens of requests about notices.
+const NOTICES: u64 = 1 << 59;
 
 impl Node {
     /// Takes up what the owner had announced before the start.
@@ -152,9 +155,9 @@ impl Node {
         let cached =
             self.hub_server.as_ref().and_then(|server| server.advert(&self.own.store, request.digest));
         if cached.is_some() {
-            return extension::response::<GetAdvert>(Ok(cached));
+            return GetAdvert::response(Ok(cached));
         }
-        extension::response::<GetAdvert>(self.own.store.own_advert(request.digest, now()).map_err(|error| {
+        GetAdvert::response(self.own.store.own_advert(request.digest, now()).map_err(|error| {
             warn!(%error, "the text of a posting was not read");
             Refusal::Busy
         }))
@@ -373,13 +376,9 @@ impl Node {
             network::Event::Gossip { message, from, topic, bytes } if topic == TOPIC => {
                 self.notice_gossiped(message, &from, &bytes).await?;
             }
-            network::Event::NoticesAsked { from, reply, bytes } => {
-                let bytes = self.notices.respond(now(), &from, &bytes);
-                self.send(network::Command::Respond { to: reply, bytes }).await?;
-            }
-            network::Event::NoticesAnswered { token, result } => {
-                let result = result.map_err(|_| Failure::Unreachable);
-                self.notices.answered(now(), RequestId(token), result);
+            network::Event::Response { token, group, result } if token / NOTICES == 1 => {
+                let result = result.map(|bytes| (group, bytes)).map_err(|_| Failure::Unreachable);
+                self.notices.answered(now(), RequestId(token % NOTICES), result);
             }
             other => {
                 match &other {
@@ -425,7 +424,8 @@ impl Node {
                     self.send(network::Command::Gossip { topic: TOPIC.to_owned(), bytes }).await?;
                 }
                 Act::Send { request, to, bytes } => {
-                    self.send(network::Command::AskNotices { token: request.0, peer: to, bytes }).await?;
+                    let (token, addresses) = (NOTICES | request.0, Vec::new());
+                    self.send(network::Command::Request { token, peer: to, addresses, bytes }).await?;
                 }
             }
         }
