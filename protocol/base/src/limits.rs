@@ -285,11 +285,11 @@ limits! {
     TITLE_BYTES_MAX: usize = 256;
     /// Occupations that one job title is read as.
     TITLE_OCCUPATIONS_MAX: usize = 5;
-    /// Own job titles in a summary's headline.
+    /// Own job titles in a summary.
     OWN_TITLES_MAX: usize = 3;
     /// One of them, in bytes of UTF-8.
     OWN_TITLE_BYTES_MAX: usize = 64;
-    /// Keywords in a summary's headline.
+    /// Keywords in a summary.
     KEYWORDS_MAX: usize = 12;
     /// One of them, in bytes of UTF-8.
     KEYWORD_BYTES_MAX: usize = 32;

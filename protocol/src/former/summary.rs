@@ -3,6 +3,8 @@
 //!
 //! Specification: `spec/summary.md`, "Format 1".
 
+use std::collections::BTreeSet;
+
 use serde::{Deserialize, Serialize};
 
 use super::Format2;
@@ -11,9 +13,10 @@ use crate::{
     id::Id,
     key::PublicKey,
     keywords::OwnWords,
-    limits::SUMMARY_BYTES_MAX,
+    limits::{CLAIMS_MAX, SUMMARY_BYTES_MAX},
     percent,
     place::{Area, Hours},
+    signed::Signed,
     skill::{Level, SkillId},
     summary::{
         CAREER_URI, Claim, Content, ContentDraft, Details, INTRODUCTION_URI, Introduction, Reach, Summary,
@@ -104,6 +107,18 @@ pub fn lift_content(literal: Content) -> Result<Content, SummaryError> {
     ContentDraft { claims, headline: labels.to_owned(), terms, proofs, details }.try_into()
 }
 
+/// Whether a summary was signed in format 1.
+pub fn is_lifted(summary: &Signed<Summary>) -> bool {
+    summary.bytes().starts_with(&[HEAD])
+}
+
+/// Those of the holder's `own` claims that a lifted content lacks, if format 1 had no room for them all.
+pub fn crowded_out(content: &Content, mut own: BTreeSet<SkillId>) -> BTreeSet<SkillId> {
+    own.retain(|skill| content.claim(skill).is_none());
+    let hidden = ContentDraft::from(content.clone()).details.as_claims().len();
+    if hidden > 0 && content.claims().len() + hidden + own.len() > CLAIMS_MAX { own } else { BTreeSet::new() }
+}
+
 /// Whether an id stood for a part of an introduction, an area or hours. Some inquiries name these among their skills.
 pub fn is_detail_claim(id: &SkillId) -> bool {
     is_of_introduction(id) || Area::of_id(id).is_some() || Hours::of_id(id).is_some()
@@ -148,13 +163,8 @@ mod tests {
 
     use super::*;
     use crate::{
-        consent::Consent,
-        id::NodeId,
-        key::SecretKey,
-        limits::{CLAIMS_MAX, LEASE_MAX_MS},
-        signed::{Signed, Statement},
-        summary::CareerStage,
-        text::is_visible,
+        consent::Consent, id::NodeId, key::SecretKey, limits::LEASE_MAX_MS, signed::Statement,
+        summary::CareerStage, text::is_visible,
     };
 
     const IDS: [&str; 6] = [
@@ -235,6 +245,14 @@ mod tests {
         for label in ["cook, SQL", "a [b]", "a[b|c]", "[<b>|c]", "[|=1+1]", "[a; b; c; d|]"] {
             assert_eq!(split(label), None);
         }
+    }
+
+    #[test]
+    fn a_claim_was_crowded_out_only_of_a_full_summary() {
+        let lifted = content(&IDS, "").lift().unwrap();
+        let own = |count: usize| (0..count).map(|n| SkillId::known(format!("urn:skill:{n}"))).collect();
+        let room = CLAIMS_MAX - IDS.len();
+        assert_eq!([room, room + 1].map(|count| crowded_out(&lifted, own(count)).len()), [0, room + 1]);
     }
 
     proptest! {

@@ -106,7 +106,7 @@ impl ContentDraft {
 }
 
 impl Details {
-    fn as_claims(&self) -> Vec<Claim> {
+    pub(crate) fn as_claims(&self) -> Vec<Claim> {
         let career = self.introduction.career().map(|stage| format!("{CAREER_URI}{stage}"));
         let introduction = career.into_iter().chain(parts(self.introduction.text())).map(SkillId::known);
         let ids = introduction.chain(self.area.map(Area::id)).chain(self.hours.map(Hours::id));

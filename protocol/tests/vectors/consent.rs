@@ -43,6 +43,14 @@ pub fn cases() -> Vec<Case> {
         at("good-last-instant", "It covers the last millisecond before its end.", end.minus_ms(1)),
         at("good-ended", "It does not cover its end.", end),
         at("good-not-begun", "It does not cover what lies before it was given.", start.minus_ms(1)),
+        (
+            "good-format-1",
+            json!({
+                "description": "Without `format`, it is of format 1.",
+                "now": NOW,
+                "envelope": hex(signed_by(Who::View, "consent", &body.clone().without("", "format"))),
+            }),
+        ),
         edited("lease-zero", "it ends when it begins", body.clone().with("expires", from(0)), illegal()),
         edited(
             "lease-too-long",

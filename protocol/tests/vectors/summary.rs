@@ -69,6 +69,12 @@ fn summary_outcome(signed: Signed<Summary>, at: Timestamp) -> Value {
         "expires": body.expires().to_string(),
         "headline": body.content().headline(),
         "claims": claims,
+        "area": body.content().area(),
+        "hours": body.content().hours(),
+        "career": body.content().introduction().career(),
+        "introduction": body.content().introduction().text(),
+        "titles": body.content().own_words().titles(),
+        "keywords": body.content().own_words().keywords(),
         "languages": terms.languages,
         "region": terms.region,
         "modes": terms.modes,
@@ -151,7 +157,52 @@ fn summaries() -> Vec<Case> {
         let envelope = hex(signed_by(Who::View, "summary", &edit));
         (name, json!({"description": description, "now": NOW, "summary": envelope, "expect": illegal()}))
     };
+    let field = |name: &str, value: Cbor| body.clone().and("content", name, value);
+    let hidden = [
+        "urn:s:0",
+        "urn:knackmesh:career:senior",
+        "urn:knackmesh:intro:1:A+sample.",
+        "urn:knackmesh:area:715-595",
+        "urn:knackmesh:hours:either",
+    ];
+    let hidden = Cbor::Array(hidden.map(|uri| claim(uri).with("level", Cbor::Unsigned(1))).into());
+    let disguised = body
+        .clone()
+        .with("content.claims", hidden)
+        .with("content.headline", Cbor::text("cook, [Chef|HACCP]"));
     cases.extend([
+        good(
+            "good-every-field",
+            "CLAIMS_MAX claims beside an area, hours, an introduction and own words",
+            field("area", Cbor::text("715-595"))
+                .and("content", "hours", Cbor::text("either"))
+                .and("content", "career", Cbor::text("senior"))
+                .and("content", "introduction", Cbor::text("A sample."))
+                .and("content", "titles", texts(&["Chef"]))
+                .and("content", "keywords", texts(&["HACCP"]))
+                .with("content.claims", claims(CLAIMS_MAX)),
+        ),
+        good(
+            "good-format-1",
+            "the same fields in claims and the headline",
+            disguised.clone().without("", "format"),
+        ),
+        good("good-like-format-1", "in format 2 these are claims and a headline", disguised),
+        bad(
+            "format-1-with-a-field",
+            "format 1 has no area",
+            field("area", Cbor::text("715-595")).without("", "format"),
+        ),
+        bad("format-3", "an unknown format", body.clone().with("format", Cbor::Unsigned(3))),
+        bad("area-unknown", "no cell of the grid", field("area", Cbor::text("900-0"))),
+        bad("introduction-too-long", "281 characters", field("introduction", Cbor::Text("a".repeat(281)))),
+        bad("introduction-two-lines", "a line feed", field("introduction", Cbor::text("a\nb"))),
+        bad("keyword-twice", "SQL, sql", field("keywords", texts(&["SQL", "sql"]))),
+        bad(
+            "keyword-an-address",
+            "a character that no keyword has",
+            field("keywords", texts(&["a@example.org"])),
+        ),
         good(
             "good-most-claims",
             "CLAIMS_MAX claims",

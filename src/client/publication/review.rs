@@ -174,6 +174,7 @@ impl Publication<'_> {
         };
         let is_safe = keeps_proofs
             && has_effect
+            && state.crowded_out.iter().all(|id| added.contains(id) || draft.content.claim(id).is_none())
             && self.edits(&state).await?.iter().all(is_expected)
             && state.obstacle.is_none()
             && lease_ms >= LEASE_MIN_MS

@@ -477,6 +477,7 @@ impl OpenHome {
             return Err(Error::new(Exit::Usage, message, "remove one: `knack profile --drop NAME`"));
         }
         if changed {
+            self.keep_crowded_out()?;
             self.store.put(PROFILE, &profile)?;
             self.store.flush()?;
         }

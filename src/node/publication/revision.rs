@@ -7,7 +7,7 @@ use std::{collections::BTreeSet, time::SystemTime};
 use knackmesh_protocol::{
     consent::Present,
     credential::Credential,
-    former::{Format2, summary::lift_content},
+    former::{self, Format2},
     id::{Id, NodeId},
     key::PublicKey,
     limits::{CLOCK_SKEW_MAX_MS, WALLET_DIGEST_AGE_MAX_MS},
@@ -43,18 +43,12 @@ struct Approved {
     openings: Vec<Opening>,
     /// Claims that the current version of their credential does not state.
     lost: BTreeSet<SkillId>,
+    /// If she published in format 1: her own claims for which it had no room, as they were before her next edit.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    crowded_out: Option<BTreeSet<SkillId>>,
     /// Set while nothing is left to publish.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pause: Option<Pause>,
-}
-
-impl Approved {
-    fn lifted(mut self) -> Result<Approved, StoreError> {
-        if self.format.replace(Format2).is_none() {
-            self.content = lift_content(self.content).map_err(|_| StoreError::Entry("settings"))?;
-        }
-        Ok(self)
-    }
 }
 
 /// For whom, and until when, something is published.
@@ -236,15 +230,40 @@ impl OpenHome {
         self.store.remove(APPROVED)
     }
 
+    /// The own claims for which the last publication had no room, and the draft has. They are no edit of the owner's.
+    pub(super) fn crowded_out(
+        &self,
+        publication: Option<&Publication>,
+    ) -> Result<BTreeSet<SkillId>, StoreError> {
+        Ok(self.approved(publication)?.and_then(|approved| approved.crowded_out).unwrap_or_default())
+    }
+
+    /// Before an edit of the profile, so that a new claim does not count among them.
+    pub(super) fn keep_crowded_out(&self) -> Result<(), StoreError> {
+        let approved = self.approved(self.store.published()?.publication.as_deref())?;
+        approved.filter(|one| one.crowded_out.is_some()).map_or(Ok(()), |one| self.store.put(APPROVED, &one))
+    }
+
+    fn crowded_out_of(&self, content: &Content) -> Result<BTreeSet<SkillId>, StoreError> {
+        Ok(former::summary::crowded_out(content, self.claimed()?.into_keys().collect()))
+    }
+
     /// What is stored, or else the publication as it began.
     fn approved(&self, publication: Option<&Publication>) -> Result<Option<Approved>, StoreError> {
         let (view, is_discreet) = (self.identity.view.public(), self.is_discreet()?);
-        let stored = self.store.get(APPROVED)?.map(Approved::lifted).transpose()?;
-        let stored = stored.filter(|one| (one.view, one.is_discreet) == (view, is_discreet));
+        let stored = self.store.get(APPROVED)?;
+        let mut stored = stored.filter(|one| (one.view, one.is_discreet) == (view, is_discreet));
+        if let Some(old) = stored.as_mut().filter(|one| one.format.is_none()) {
+            let lifted = former::summary::lift_content(old.content.clone());
+            old.content = lifted.map_err(|_| StoreError::Entry("settings"))?;
+            (old.format, old.crowded_out) = (Some(Format2), Some(self.crowded_out_of(&old.content)?));
+        }
         let Some(publication) = publication.filter(|_| stored.is_none()) else { return Ok(stored) };
         let leases = self.staged_leases(publication)?;
         let content = leases.as_ref().map_or(publication.summary.body(), |all| all.first()).content().clone();
         let openings = publication.openings.clone();
+        let is_lifted = former::summary::is_lifted(&publication.summary);
+        let crowded_out = is_lifted.then(|| self.crowded_out_of(&content)).transpose()?;
         Ok(Some(Approved {
             format: Some(Format2),
             view,
@@ -252,6 +271,7 @@ impl OpenHome {
             content,
             openings,
             lost: BTreeSet::new(),
+            crowded_out,
             pause: None,
         }))
     }

@@ -58,6 +58,7 @@ impl OpenHome {
         Ok(PublicationState {
             published: published.map(|one| self.published_content(one)).transpose()?,
             obstacle,
+            crowded_out: Vec::from_iter(self.crowded_out(publication.as_deref())?),
             paused: current.is_none() && self.publication_pause()?.is_some(),
             expiring,
             removed: Vec::from_iter(removed),

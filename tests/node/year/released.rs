@@ -24,6 +24,7 @@ const MARTAS_TOKEN: &str =
 const OPEN_CODE: &str = "KNACK1-384mCoVsUbQcphTEPNssJYqeeLF8B6t2u52AU7Yt2EYGCqJDNEhh9k7aCRY7WpBbjofEJ1JTaiKXFJoUpGZ1UxvB8iqDNo23AKDU9FoHnktRWBwQ2n4vgjCzNWsWN";
 const ADA: &str = "did:key:z6MkkC68eRqoYmgFeD1od4Det8AzfoA9HiPcsqaSAZ94YksF";
 const BEN: &str = "did:key:z6MkfFbyTrTkS4Tst7jP6TTmEP6AJDmHNkyNxD4JdnAbzwmG";
+const INES: &str = "did:key:z6Mki9Qc3AtebFmV4bapupy4qEz3PRZ2pZ5tw2F8YkvqQD13";
 const FAY: &str = "fay@example.org";
 
 /// A folder of an archive, as a home.
@@ -137,6 +138,14 @@ fn what_waits_at_a_hub_arrives_and_absent_members_and_postings_stay() {
     board.sees("Sample Foods").follow("Baker").sees("Sample Bakery").sees("Leeds").sees("£28,000");
     board.sees("Part time").sees("17 February 2027").sees("This is a sample advert.");
     assert_eq!(chamber.finds("baker").len(), 2);
+    for (query, is_found) in [
+        ("baker Leeds + 20 km hours:part-time", true),
+        ("baker Bremen + 20 km", false),
+        ("baker hours:full-time", false),
+        ("\"Night Baker\"", true),
+    ] {
+        assert_eq!(chamber.finds(query).iter().any(|view| view == INES), is_found, "{query}");
+    }
 
     let jon = running(HOMES, "jon");
     let message =

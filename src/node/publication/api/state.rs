@@ -35,6 +35,10 @@ pub struct PublicationState {
     /// The revoked or expired credentials whose claims were taken out since the owner last published.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub removed: Vec<String>,
+    /// Own claims for which it had no room in 0.6.0 or earlier. The next publication includes them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(with = "Vec<String>")]
+    pub crowded_out: Vec<SkillId>,
     /// Whether it was withdrawn because no claim was left. It returns if a credential does, unless the owner withdraws it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub paused: bool,
@@ -129,6 +133,7 @@ impl PublicationState {
         let mut changes: Vec<Change> = old.claims().iter().filter_map(of_claim).collect();
         let Some(new) = draft else { return changes };
         let added = new.claims().iter().filter(|claim| old.claim(claim.skill()).is_none());
+        let added = added.filter(|claim| !self.crowded_out.contains(claim.skill()));
         changes.extend(added.map(|claim| Change::Added(claim.skill().clone())));
         let (was, is) = (old.terms(), new.terms());
         let terms = [

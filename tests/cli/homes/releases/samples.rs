@@ -18,6 +18,20 @@ static SAMPLES: Release = Release {
 };
 
 #[test]
+fn the_upgrade_is_no_change_of_a_published_profile() {
+    let ines = SAMPLES.home("ines");
+    let (published, draft) =
+        (ines.json(&["status"])["published"].clone(), ines.json(&["preview"])["content"].clone());
+    for field in ["area", "hours", "career", "introduction", "titles", "keywords"] {
+        assert!(!published[field].is_null() && published[field] == draft[field], "{field}: {published:#}");
+    }
+    let is_draft = || ines.run(&["preview"]).ok().stderr.contains("this is a draft");
+    assert!(!is_draft());
+    ines.json(&["profile", "--claim", "SQL=3"]);
+    assert!(is_draft());
+}
+
+#[test]
 fn the_signed_samples_print_all_that_they_printed() {
     let compared = SAMPLES.homes.iter().map(|name| {
         let home = SAMPLES.home(name);
