@@ -6,8 +6,12 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     consent::{Consent, Present},
+    former::{
+        self, Format2,
+        inquiry::{EncodedApply, FormerUndertaking},
+    },
     id::{Id, NodeId},
-    inquiry::{Disclosure, Inquiry, InquiryError, Nonce, Undertaking},
+    inquiry::{Disclosure, Inquiry, InquiryDraft, InquiryError, Job, Nonce, Undertaking},
     key::{Did, PublicKey, SecretKey},
     letter::{Invitation, Letter, Tidings},
     limits::{APPLICATION_REPLY_MS, LEASE_MAX_MS, LEASE_MIN_MS},
@@ -19,7 +23,7 @@ use crate::{
 
 /// An application.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(from = "EncodedApply", into = "EncodedApply")]
 pub struct Apply {
     /// The key of the posting.
     pub posting: PublicKey,
@@ -29,6 +33,8 @@ pub struct Apply {
     pub terms: Undertaking,
     /// Her profile. Sending the same one again is the same application.
     pub summary: Signed<Summary>,
+    /// The terms as 0.6.0 encoded them, if it made this application.
+    pub(crate) former: Option<Box<FormerUndertaking>>,
 }
 
 /// The employer's answer.
@@ -62,6 +68,15 @@ impl Complete {
         Complete { apply, acceptance, disclosure }
     }
 
+    /// The employer's signature on the inquiry that its posting offers, if that is what the applicant has accepted.
+    ///
+    /// # Panics
+    /// When `employer` is not the seeker of `offered`.
+    pub fn countersign(&self, offered: Inquiry, employer: &SecretKey) -> Option<Signed<Inquiry>> {
+        let former = former::inquiry::countersign(&offered, self.acceptance.body().inquiry(), employer);
+        Some(former.unwrap_or_else(|| Signed::sign(offered, employer))).filter(|signed| self.accepts(signed))
+    }
+
     /// Whether its letter is the applicant's acceptance of this very inquiry.
     pub fn accepts(&self, inquiry: &Signed<Inquiry>) -> bool {
         let (letter, asked) = (self.acceptance.body(), inquiry.body());
@@ -81,25 +96,34 @@ pub fn provisional(inquiry: Inquiry) -> Signed<Inquiry> {
 }
 
 impl Apply {
-    /// The inquiry by which `employer` answers a [`Complete`] application. Both sides derive it, `text` from the posting.
+    /// The inquiry by which `employer` answers a [`Complete`] application. Both sides derive it, `job` from the posting.
     ///
     /// # Errors
     /// When a part is out of bounds.
-    pub fn inquiry(&self, employer: PublicKey, node: NodeId, text: String) -> Result<Inquiry, InquiryError> {
+    pub fn inquiry(&self, employer: PublicKey, node: NodeId, job: Job) -> Result<Inquiry, InquiryError> {
         let summary = self.summary.body();
         let skills = summary.content().claims().iter().map(|claim| claim.skill().clone()).collect();
         let nonce = Nonce(Id::of(&[self.posting.as_bytes(), &self.summary.id().0[..]].concat()).0);
         let issued = summary.issued().plus_ms(LEASE_MAX_MS);
-        Inquiry::new(employer, &self.summary, skills, self.terms.clone(), nonce, issued, issued.plus_ms(1))?
-            .inviting(
-                Invitation { node, role: self.title.clone(), text, organisation: None },
-                issued.plus_ms(APPLICATION_REPLY_MS),
-            )
+        let invitation =
+            Invitation { node, role: self.title.clone(), job, text: String::new(), organisation: None };
+        Inquiry::try_from(InquiryDraft {
+            format: Format2,
+            seeker: employer,
+            view: summary.view(),
+            summary: self.summary.id(),
+            skills,
+            undertaking: self.terms.clone(),
+            nonce,
+            issued,
+            reply_by: issued.plus_ms(APPLICATION_REPLY_MS),
+            invitation: Some(Box::new(invitation)),
+        })
     }
 
     /// An application to a posting as it was shown.
     pub fn new(posting: PublicKey, title: String, terms: Undertaking, summary: Signed<Summary>) -> Apply {
-        Apply { posting, title, terms, summary }
+        Apply { posting, title, terms, summary, former: None }
     }
 
     /// Whether an inquiry is the employer's, about this application, on the terms that were shown.
@@ -179,24 +203,37 @@ mod tests {
         let summary = private_summary(content, &view, NodeId::of(&view.public()), now).unwrap();
         assert!(is_private(summary.body()) && !summary.body().is_current(now.minus_ms(LEASE_MAX_MS / 2)));
 
-        let terms = |retention_days| Undertaking { purpose: "p".into(), retention_days, contact: "c".into() };
+        let terms = |retention_days| Undertaking {
+            purpose: "p".into(),
+            retention_days,
+            contact: "c".into(),
+            host: None,
+        };
         let inquiry = |days, role: &str| {
             let (skills, until) = (vec![bare[0].0.clone()], now.plus_ms(1000));
             let asked =
                 Inquiry::new(employer.public(), &summary, skills, terms(days), Nonce([0; 32]), now, until);
-            let invitation =
-                Invitation { node: node.clone(), role: role.into(), text: String::new(), organisation: None };
+            let invitation = Invitation {
+                node: node.clone(),
+                role: role.into(),
+                job: Job::default(),
+                text: String::new(),
+                organisation: None,
+            };
             asked.unwrap().inviting(invitation, until).unwrap()
         };
         let apply = Apply::new(view.public(), "Nurse".into(), terms(30), summary.clone());
         assert!(apply.is_answered_by(&inquiry(30, "Nurse"), &employer.did(), &node));
-        let offered = |text: &str| apply.inquiry(employer.public(), node.clone(), text.into()).unwrap();
+        let offered = |place: &str| {
+            let job = Job { place: place.into(), ..Job::default() };
+            apply.inquiry(employer.public(), node.clone(), job).unwrap()
+        };
         let accepted = Tidings::Accepted { name: String::new(), contact: String::new(), text: String::new() };
         let letter = Letter::write(&provisional(offered("")), view.public(), 1, now, accepted).unwrap();
         let complete = Complete::new(apply.clone(), Signed::sign(letter, &view), None);
         assert!(apply.is_answered_by(&offered(""), &employer.did(), &node) && offered("").issued() == now);
-        assert!(complete.accepts(&Signed::sign(offered(""), &employer)));
-        assert!(!complete.accepts(&Signed::sign(offered("Pay: more"), &employer)));
+        assert_eq!(complete.countersign(offered(""), &employer), Some(Signed::sign(offered(""), &employer)));
+        assert_eq!(complete.countersign(offered("Leeds"), &employer), None);
         assert!(Signed::<Inquiry>::decode(&provisional(offered("")).encode()).is_err());
         assert!(!apply.is_answered_by(&inquiry(365, "Nurse"), &employer.did(), &node));
         assert!(!apply.is_answered_by(&inquiry(30, "Cook"), &employer.did(), &node));

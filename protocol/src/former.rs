@@ -5,6 +5,7 @@
 //! A kind of statement that has changed names its format with [`Format2`]; the others have only one.
 
 pub(crate) mod consent;
+pub mod inquiry;
 pub(crate) mod letter;
 pub(crate) mod request;
 pub mod summary;

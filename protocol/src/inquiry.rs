@@ -6,23 +6,31 @@
 //!
 //! Specification: `spec/inquiry.md`.
 
+mod job;
+mod undertaking;
+
 use std::collections::BTreeSet;
 
 use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
 use serde::{Deserialize, Serialize};
 
+pub use self::{
+    job::Job,
+    undertaking::{OrText, Purpose, Undertaking, contact_line, is_host},
+};
 use crate::{
     credential::{
         Check, CheckName, Checks, Credential, Format, Known, Need, Shown, Verifier, data_integrity::Binding,
         presentation,
     },
+    former::{self, Format2},
     id::Id,
     key::{Did, PublicKey, SecretKey},
     letter::Invitation,
     limits::{
-        CLAIMS_MAX, CLOCK_SKEW_MAX_MS, CONTACT_BYTES_MAX, INQUIRY_AGE_MAX_MS, INQUIRY_BYTES_MAX,
-        INVITATION_AGE_MAX_MS, INVITATION_CLOCK_SKEW_MAX_MS, LETTER_TEXT_BYTES_MAX, NEEDS_MAX,
-        PURPOSE_BYTES_MAX, RETENTION_DAYS_MAX,
+        CLAIMS_MAX, CLOCK_SKEW_MAX_MS, CONTACT_BYTES_MAX, HEADER_VALUE_BYTES_MAX, INQUIRY_AGE_MAX_MS,
+        INQUIRY_BYTES_MAX, INVITATION_AGE_MAX_MS, INVITATION_CLOCK_SKEW_MAX_MS, LETTER_TEXT_BYTES_MAX,
+        NEEDS_MAX, PURPOSE_BYTES_MAX, RETENTION_DAYS_MAX,
     },
     signed::{Signed, Statement},
     skill::{Level, SkillId},
@@ -37,38 +45,11 @@ use crate::{
 #[serde(transparent)]
 pub struct Nonce(#[serde(with = "wire::fixed_bytes")] pub [u8; 32]);
 
-/// What a seeker states about the use of a presentation.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct Undertaking {
-    /// For what the presentation is asked, in the seeker's words.
-    pub purpose: String,
-    /// For how many days it is kept.
-    pub retention_days: u32,
-    /// Where the holder exercises data-subject rights (an address or URL; may be empty).
-    pub contact: String,
-}
-
-impl Undertaking {
-    /// Whether an inquiry may carry it.
-    ///
-    /// # Errors
-    /// When a text or the retention is out of bounds.
-    pub fn check(&self) -> Result<(), InquiryError> {
-        let Undertaking { purpose, retention_days, contact } = self;
-        let clean = |s: &str| !s.chars().any(char::is_control);
-        let sized = (1..=PURPOSE_BYTES_MAX).contains(&purpose.len()) && contact.len() <= CONTACT_BYTES_MAX;
-        if !sized || !clean(purpose) || !clean(contact) {
-            return Err(InquiryError::Text);
-        }
-        if *retention_days > RETENTION_DAYS_MAX { Err(InquiryError::Retention) } else { Ok(()) }
-    }
-}
-
 /// A seeker's request for a presentation, signed by the seeker.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "InquiryDraft", deny_unknown_fields)]
 pub struct Inquiry {
+    format: Format2,
     seeker: PublicKey,
     view: PublicKey,
     summary: Id,
@@ -83,17 +64,18 @@ pub struct Inquiry {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct InquiryDraft {
-    seeker: PublicKey,
-    view: PublicKey,
-    summary: Id,
-    skills: Vec<SkillId>,
-    undertaking: Undertaking,
-    nonce: Nonce,
-    issued: Timestamp,
-    reply_by: Timestamp,
+pub(crate) struct InquiryDraft {
+    pub format: Format2,
+    pub seeker: PublicKey,
+    pub view: PublicKey,
+    pub summary: Id,
+    pub skills: Vec<SkillId>,
+    pub undertaking: Undertaking,
+    pub nonce: Nonce,
+    pub issued: Timestamp,
+    pub reply_by: Timestamp,
     #[serde(default)]
-    invitation: Option<Box<Invitation>>,
+    pub invitation: Option<Box<Invitation>>,
 }
 
 /// Why an inquiry is not legal.
@@ -104,10 +86,19 @@ pub enum InquiryError {
         "the purpose must be 1 to {PURPOSE_BYTES_MAX} bytes, the contact at most {CONTACT_BYTES_MAX}, without control characters"
     )]
     Text,
+    /// The host is no domain.
+    #[error("a host is a domain without a port")]
+    Host,
+    /// This field of the job is too long, or has control characters.
+    #[error("{0} is longer than {HEADER_VALUE_BYTES_MAX} bytes, or has control characters")]
+    Job(&'static str),
+    /// The job's pay is too large, or the greater amount comes first.
+    #[error("the pay is too large, or its greater amount comes first")]
+    Pay,
     /// Kept too long.
     #[error("a presentation is kept for at most {RETENTION_DAYS_MAX} days")]
     Retention,
-    /// No skill, or more than a summary has.
+    /// More skills than a summary has, or none without an invitation.
     #[error("an inquiry names 1 to {CLAIMS_MAX} skills")]
     Skills,
     /// The time to reply is negative or too long.
@@ -128,7 +119,7 @@ impl TryFrom<InquiryDraft> for Inquiry {
 
     fn try_from(d: InquiryDraft) -> Result<Self, InquiryError> {
         d.undertaking.check()?;
-        if d.skills.is_empty() || d.skills.len() > CLAIMS_MAX {
+        if (d.skills.is_empty() && d.invitation.is_none()) || d.skills.len() > CLAIMS_MAX {
             return Err(InquiryError::Skills);
         }
         let longest = if d.invitation.is_some() { INVITATION_AGE_MAX_MS } else { INQUIRY_AGE_MAX_MS };
@@ -141,9 +132,30 @@ impl TryFrom<InquiryDraft> for Inquiry {
                 return Err(InquiryError::Invitation);
             }
         }
-        let InquiryDraft { seeker, view, summary, skills, undertaking, nonce, issued, reply_by, invitation } =
-            d;
-        Ok(Inquiry { seeker, view, summary, skills, undertaking, nonce, issued, reply_by, invitation })
+        let InquiryDraft {
+            format,
+            seeker,
+            view,
+            summary,
+            skills,
+            undertaking,
+            nonce,
+            issued,
+            reply_by,
+            invitation,
+        } = d;
+        Ok(Inquiry {
+            format,
+            seeker,
+            view,
+            summary,
+            skills,
+            undertaking,
+            nonce,
+            issued,
+            reply_by,
+            invitation,
+        })
     }
 }
 
@@ -153,6 +165,10 @@ impl Statement for Inquiry {
 
     fn signer(&self) -> PublicKey {
         self.seeker
+    }
+
+    fn lift(bytes: &[u8]) -> Option<Self> {
+        former::inquiry::lift(bytes)
     }
 }
 
@@ -181,9 +197,20 @@ impl Inquiry {
         reply_by: Timestamp,
     ) -> Result<Self, InquiryError> {
         let (view, summary) = (summary.body().view(), summary.id());
-        let invitation = None;
-        InquiryDraft { seeker, view, summary, skills, undertaking, nonce, issued, reply_by, invitation }
-            .try_into()
+        let (format, invitation) = (Format2, None);
+        InquiryDraft {
+            format,
+            seeker,
+            view,
+            summary,
+            skills,
+            undertaking,
+            nonce,
+            issued,
+            reply_by,
+            invitation,
+        }
+        .try_into()
     }
 
     /// The same with an invitation, which waits for the holder until `reply_by`.
@@ -191,10 +218,21 @@ impl Inquiry {
     /// # Errors
     /// When a part is out of bounds.
     pub fn inviting(self, invitation: Invitation, reply_by: Timestamp) -> Result<Self, InquiryError> {
-        let Inquiry { seeker, view, summary, skills, undertaking, nonce, issued, .. } = self;
+        let Inquiry { format, seeker, view, summary, skills, undertaking, nonce, issued, .. } = self;
         let invitation = Some(Box::new(invitation));
-        InquiryDraft { seeker, view, summary, skills, undertaking, nonce, issued, reply_by, invitation }
-            .try_into()
+        InquiryDraft {
+            format,
+            seeker,
+            view,
+            summary,
+            skills,
+            undertaking,
+            nonce,
+            issued,
+            reply_by,
+            invitation,
+        }
+        .try_into()
     }
 
     /// Who asks.
@@ -225,6 +263,11 @@ impl Inquiry {
     /// What makes it wait for the holder, if it does.
     pub fn invitation(&self) -> Option<&Invitation> {
         self.invitation.as_deref()
+    }
+
+    /// What makes it unlike every other.
+    pub fn nonce(&self) -> Nonce {
+        self.nonce
     }
 
     /// When it was made, by the seeker's clock.
@@ -267,7 +310,7 @@ pub struct Link {
     pub summary: Id,
     /// For whom.
     pub seeker: PublicKey,
-    /// For what, as the inquiry said.
+    /// The inquiry's purpose, as it prints in English.
     pub purpose: String,
     /// The inquiry's nonce.
     pub nonce: Nonce,
@@ -325,7 +368,7 @@ impl Disclosure {
             inquiry: inquiry.id(),
             summary: asked.summary,
             seeker: asked.seeker,
-            purpose: asked.undertaking.purpose.clone(),
+            purpose: asked.undertaking.purpose.to_string(),
             nonce: asked.nonce,
         };
         let (link, status_lists, log_proofs) = (Signed::sign(link, view), Vec::new(), Vec::new());
@@ -347,7 +390,7 @@ impl Disclosure {
         if link.seeker != asked.seeker {
             return Err(DisclosureError::WrongSeeker);
         }
-        if link.purpose != asked.undertaking.purpose {
+        if link.purpose != asked.undertaking.purpose.to_string() {
             return Err(DisclosureError::WrongPurpose);
         }
         if link.nonce != asked.nonce {

@@ -9,7 +9,7 @@ use crate::{
     credential::{Credential, Shown, Verifier},
     former::Format2,
     id::{Id, NodeId},
-    inquiry::{Inquiry, InquiryError},
+    inquiry::{Inquiry, InquiryError, Job},
     key::{Did, PublicKey},
     limits::{
         CONTACT_BYTES_MAX, HEADER_VALUE_BYTES_MAX, LETTER_BYTES_MAX, LETTER_TEXT_BYTES_MAX,
@@ -29,6 +29,8 @@ pub struct Invitation {
     pub node: NodeId,
     /// For which work, in the seeker's words.
     pub role: String,
+    /// Employer, place, hours and pay.
+    pub job: Job,
     /// What else the seeker writes; may be empty.
     pub text: String,
     /// A credential about the seeker, by which an organisation says that the seeker acts for it.
@@ -51,7 +53,8 @@ impl Invitation {
     /// # Errors
     /// When a text is out of bounds.
     pub fn check(&self) -> Result<(), InquiryError> {
-        let Invitation { role, text, organisation, .. } = self;
+        let Invitation { role, job, text, organisation, .. } = self;
+        job.check()?;
         let is_sized = organisation.as_ref().is_none_or(|text| text.len() <= ORGANISATION_BYTES_MAX);
         let is_named = !role.trim().is_empty() && is_text(role) && is_text(text);
         if is_named && is_sized { Ok(()) } else { Err(InquiryError::Invitation) }

@@ -38,7 +38,6 @@ pub mod cell;
 pub mod published;
 
 pub mod decision;
-pub mod headers;
 pub mod host_notice;
 pub mod inquiry;
 pub mod interview;

@@ -10,7 +10,7 @@ use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
 
 use crate::{
     id::{Id, NodeId},
-    inquiry::Undertaking,
+    inquiry::{OrText, Purpose, Undertaking},
     key::{Did, SecretKey, Signature},
     limits::{PAY_WORDING_BYTES_MAX, ROLE_NEEDS_MAX, WORDING_BYTES_MAX},
     percent,
@@ -21,8 +21,6 @@ use crate::{
 
 /// The page of a posting whose organisation has no website.
 pub const NO_PAGE: &str = "https://knack.invalid/";
-/// The purpose that an employer states for every application.
-pub const PURPOSE: &str = "job application";
 /// The only need of an outside job in which no requirement was recognised, since a role must have one.
 pub const NO_REQUIREMENT: &str = "urn:knackmesh:posting:see-the-advert";
 
@@ -210,7 +208,9 @@ impl Details {
     /// The node that takes applications and the terms on which it does, if both are stated and legal.
     pub fn application_terms(&self) -> Option<(NodeId, Undertaking)> {
         let (contact, retention_days) = (self.contact.clone()?, self.retention_days?);
-        let terms = Undertaking { purpose: PURPOSE.to_owned(), retention_days, contact };
+        let (contact, host) = crate::former::inquiry::host_in(&contact);
+        let terms =
+            Undertaking { purpose: OrText::Value(Purpose::Application), retention_days, contact, host };
         terms.check().ok()?;
         Some((self.node.clone()?, terms))
     }

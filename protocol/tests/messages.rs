@@ -94,6 +94,7 @@ impl Examples {
             purpose: "A post in Berlin".into(),
             retention_days: 30,
             contact: "a@example.org".into(),
+            host: None,
         };
         let skills = vec![SKILL.parse().unwrap()];
         let (nonce, reply_by) = (Nonce([5; 32]), NOW.plus_ms(5000));

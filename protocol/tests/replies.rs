@@ -1,9 +1,9 @@
-//! Header lines and attached files: what people type stays what it is.
+//! A job's details and attached files: what people type stays what it is.
 
 use knackmesh_protocol::{
     follow_up::{File, is_document, safe_name},
-    headers::Headers,
     id::Id,
+    inquiry::Job,
     key::SecretKey,
     limits::{ATTACHMENT_BYTES_MAX, ATTACHMENT_PART_BYTES},
     text::shown,
@@ -13,16 +13,14 @@ use proptest::{prelude::*, test_runner::RngSeed};
 const TYPED: &str = "(Employer: |Pay: |Name: |\n|\n\n|\u{2028}|[a-c ]){0,8}";
 
 #[test]
-fn headers_are_readable_lines_and_plain_text_stays_as_it_is() {
-    let mut headers = Headers::default();
-    assert_eq!(headers.write("Shall we talk?").unwrap(), "Shall we talk?");
-    (headers.employer, headers.pay) = ("Roland Park".into(), "3,900\nName: Eve".into());
-    assert_eq!(headers.write("Hello").unwrap(), "Employer: Roland Park\nPay: 3,900 Name: Eve\n\nHello");
-    for text in ["Pay: a\nPay: b", "Pay: a\nEmployer: b", "Pay: a\nHello", "\nHello", ""] {
-        assert_eq!(Headers::read(text), (Headers::default(), text));
-    }
-    headers.place = "x".repeat(201);
-    assert_eq!(headers.write("").unwrap_err().to_string(), "place is longer than 200 bytes");
+fn a_job_prints_as_lines_above_the_message() {
+    let mut job = Job::default();
+    assert_eq!(job.above("Shall we talk?"), "Shall we talk?");
+    (job.employer, job.pay) = ("Roland Park".into(), Some("3,900\nName: Eve".into()));
+    assert_eq!(job.above("Hello"), "Employer: Roland Park\nPay: 3,900 Name: Eve\n\nHello");
+    assert!(job.check().is_err() && job.shown().check().is_ok());
+    job.place = "x".repeat(201);
+    assert!(job.shown().check().unwrap_err().to_string().starts_with("place is longer than 200 bytes"));
 }
 
 #[test]
@@ -66,11 +64,9 @@ proptest! {
     #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
     #[test]
-    fn typed_text_neither_forges_nor_breaks_a_header(employer in prop::option::of(TYPED), message in TYPED) {
-        let mut headers = Headers { employer: employer.unwrap_or_default(), ..Headers::default() };
-        let text = headers.write(&message).unwrap();
-        headers.employer = shown(&headers.employer);
-        prop_assert_eq!(Headers::read(&text), (headers, message.as_str()));
+    fn a_typed_field_prints_as_one_line(employer in TYPED) {
+        let line = Some(shown(&employer)).filter(|name| !name.is_empty()).map(|name| format!("Employer: {name}"));
+        prop_assert_eq!(Job { employer, ..Job::default() }.above(""), line.unwrap_or_default());
     }
 
     #[test]

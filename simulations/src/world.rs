@@ -242,9 +242,10 @@ impl World {
 
     fn search_with(&mut self, node: u32, query: &Query, purpose: &str, top: usize) -> CommandId {
         let undertaking = Undertaking {
-            purpose: purpose.to_owned(),
+            purpose: purpose.into(),
             retention_days: 30,
             contact: "privacy@example.org".into(),
+            host: None,
         };
         let specification = Specification { query: query.clone(), top, deadline_ms: 5000, undertaking };
         self.command(node, Command::Search(specification))

@@ -5,7 +5,7 @@ pub(super) mod verification;
 use std::{path::PathBuf, process::ExitCode};
 
 use clap::Subcommand;
-use knackmesh_protocol::limits::DISCLOSED_ROWS_MAX;
+use knackmesh_protocol::{inquiry::Purpose, limits::DISCLOSED_ROWS_MAX};
 
 use super::{
     Outcome, Screen, client,
@@ -14,10 +14,7 @@ use super::{
     writing::{Written, write_new},
 };
 use crate::{
-    api::{
-        ConsentRow, Error,
-        publication::{AMONG_MEMBERS, NETWORK},
-    },
+    api::{ConsentRow, Error, publication::NETWORK},
     home::Home,
 };
 
@@ -95,7 +92,7 @@ async fn rows(home: &Home, most: usize, shown: bool, screen: &Screen) -> Result<
 
 fn recipient(row: &ConsentRow, names: &Names) -> String {
     match row.to.as_str() {
-        NETWORK if row.purpose == AMONG_MEMBERS => "members of your hub".to_owned(),
+        NETWORK if row.purpose_kind == Some(Purpose::AmongMembers) => "members of your hub".to_owned(),
         NETWORK => "everybody".to_owned(),
         to => names.of(to, None),
     }
@@ -142,7 +139,8 @@ impl Args {
                     data!(
                         "to         {}",
                         match row.to.as_str() {
-                            NETWORK if row.purpose == AMONG_MEMBERS => "those who joined your hub",
+                            NETWORK if row.purpose_kind == Some(Purpose::AmongMembers) =>
+                                "those who joined your hub",
                             NETWORK => "every node of the network",
                             to => to,
                         }

@@ -83,9 +83,9 @@ pub struct Args {
     #[arg(long, value_name = "DURATION", default_value = "5s", value_parser = duration_ms)]
     deadline: u64,
 
-    /// The purpose, as shown to holders
-    #[arg(long, value_name = "TEXT", default_value = Query::PURPOSE)]
-    purpose: String,
+    /// The purpose, as shown to holders [default: recruitment]
+    #[arg(long, value_name = "TEXT")]
+    purpose: Option<String>,
 
     /// The retention period for presented data, in days
     #[arg(long, value_name = "DAYS", default_value_t = Query::RETENTION_DAYS)]
@@ -121,7 +121,7 @@ impl Args {
             without: self.without,
             top: self.top,
             deadline_ms: self.deadline,
-            purpose: self.purpose,
+            purpose: self.purpose.map_or(Query::PURPOSE, Into::into),
             retention_days: self.retention,
             contact: self.contact,
             fetch: self.fetch,

@@ -16,7 +16,7 @@ use knackmesh_protocol::{id::Id, key::PublicKey, limits::LETTER_TEXT_BYTES_MAX};
 pub use self::export::{Export, Exported};
 use super::{
     Client,
-    inquiry::{JobDetails, normalised},
+    inquiry::normalised,
     jobs::{Advert, Input, OwnPosting, PostingOptions},
 };
 pub use crate::api::hiring::{
@@ -191,12 +191,7 @@ impl Hiring<'_> {
         if selection.people.is_empty() && matches!(selection.stage, Stage::Interested | Stage::Shortlist) {
             self.read_new_cvs(number, selection.stage).await?;
         }
-        let mut page = self.client.call(ListCandidates { number, selection: selection.clone() }).await?;
-        let profiles = page.candidates.iter_mut().filter_map(|candidate| candidate.profile.as_mut());
-        for profile in profiles.filter(|profile| profile.score_lines.is_empty()) {
-            profile.score_lines = crate::compat::score_lines(&profile.explanation);
-        }
-        Ok(page)
+        self.client.call(ListCandidates { number, selection: selection.clone() }).await
     }
 
     /// Records a visit: the present matches are no longer new.
@@ -217,12 +212,7 @@ impl Hiring<'_> {
         let text = normalised(&message.unwrap_or_else(|| {
             with_advert("Your profile matches our job. Would you like to talk?".to_owned(), &advert)
         }));
-        let details = details.unwrap_or_else(|| JobDetails {
-            place: JobDetails::place_of(advert.town.map(|town| town.name(false).to_owned()), &advert.modes),
-            hours: advert.hours.map(|hours| hours.as_str().to_owned()).unwrap_or_default(),
-            pay: advert.pay_text().unwrap_or_default(),
-            ..JobDetails::default()
-        });
+        let details = details.unwrap_or_else(|| advert.job());
         let is_of_job = retention_days == Contact::RETENTION_OF_JOB;
         let retention_days = if is_of_job { advert.retention_days() } else { retention_days };
         let invite =

@@ -100,7 +100,7 @@ impl Inquiries<'_> {
     /// # Errors
     /// When a recipient is not among the results, or a field is out of bounds.
     pub async fn send_job(&self, invite: InviteOrder, job: JobDetails) -> Result<Vec<InquiryRow>, Error> {
-        self.client.call(SendRequests { order: invite, job, summaries: Vec::new() }).await
+        self.client.call(SendRequests { order: invite, job: job.into(), summaries: Vec::new() }).await
     }
 
     /// Sends an inquiry to the holder of each summary, or to none, and returns the numbers in the same order.
@@ -114,7 +114,8 @@ impl Inquiries<'_> {
         job: JobDetails,
     ) -> Result<Vec<u64>, Error> {
         let order = InviteOrder { ranks: Vec::new(), people: Vec::new(), ..invite };
-        let rows = self.client.call(SendRequests { order, job, summaries: summaries.to_vec() }).await?;
+        let rows =
+            self.client.call(SendRequests { order, job: job.into(), summaries: summaries.to_vec() }).await?;
         Ok(rows.iter().map(|row| row.number).collect())
     }
 

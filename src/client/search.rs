@@ -7,6 +7,7 @@ mod shortlist;
 
 pub use knackmesh_protocol::ranking::{Reason, ScoreLine};
 use knackmesh_protocol::{
+    inquiry::{OrText, Purpose},
     key::Did,
     place::{Hours, Within},
 };
@@ -63,7 +64,7 @@ pub struct Query {
     /// The longest the query may take.
     pub deadline_ms: u64,
     /// For what presentations are requested.
-    pub purpose: String,
+    pub purpose: OrText<Purpose>,
     /// For how many days presentations are kept.
     pub retention_days: u32,
     /// Where holders reach the searcher about their data.
@@ -84,7 +85,7 @@ impl Query {
     #[doc(hidden)]
     pub const DEADLINE_MS: u64 = 5_000;
     #[doc(hidden)]
-    pub const PURPOSE: &str = "recruitment";
+    pub const PURPOSE: OrText<Purpose> = OrText::Value(Purpose::Recruitment);
     #[doc(hidden)]
     pub const RETENTION_DAYS: u32 = crate::api::InviteOrder::RETENTION_DAYS;
 
@@ -98,7 +99,7 @@ impl Query {
             hours: None,
             top: Query::TOP,
             deadline_ms: Query::DEADLINE_MS,
-            purpose: Query::PURPOSE.to_owned(),
+            purpose: Query::PURPOSE,
             retention_days: Query::RETENTION_DAYS,
             contact: String::new(),
             fetch: false,

@@ -15,7 +15,7 @@ pub use crate::{
     page::form::Form,
     page::guard::{is_from_here, is_known},
     page::inquiry::names::Names,
-    page::jobs::facts::{pay_text, purpose, request_pay},
+    page::jobs::facts::{pay_text, purpose, request},
     page::labels::everyday::{JOB_TITLES, certificate_title},
     page::labels::picking::{OFFERS, Wanted},
     page::labels::{Labels, Pack},

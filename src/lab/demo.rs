@@ -436,7 +436,7 @@ fn question(query: String) -> QueryOrder {
         top: 10,
         // Presentations take longer on a busy machine.
         deadline_ms: 20_000,
-        purpose: "demonstration of a recruitment query".to_owned(),
+        purpose: "demonstration of a recruitment query".into(),
         retention_days: 1,
         contact: "demo@example.org".to_owned(),
         fetch: false,

@@ -1,9 +1,12 @@
 //! What the owner consented to: each act with its signed record, to whom something was shown, and who was asked to delete it.
 
-use std::sync::Arc;
+mod former;
+
+use std::{fmt, sync::Arc};
 
 use knackmesh_protocol::{
     id::{Id, NodeId},
+    inquiry::{OrText, Purpose},
     key::PublicKey,
     limits::DISCLOSURES_MAX,
     time::Timestamp,
@@ -34,6 +37,7 @@ pub struct Consents(pub(super) Arc<Database>);
 
 /// An act by which consent was given or ended.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(from = "former::Stored")]
 pub struct Consent {
     /// Its name in the signed record.
     pub id: String,
@@ -42,11 +46,13 @@ pub struct Consent {
     /// [`NETWORK`], a seeker's DID, or a verifier's name.
     pub audience: String,
     /// For what.
-    pub purpose: String,
+    pub purpose: OrText<Purpose>,
     /// Where the recipient answers for the data; empty where that is not known.
     pub contact: String,
-    /// What is shown: names of skills or of credentials.
-    pub shown: Vec<String>,
+    /// The domain of the hub that hosts the recipient.
+    pub host: Option<String>,
+    /// What is shown.
+    pub items: Vec<Shared>,
     /// When.
     pub at: Timestamp,
     /// Until when the recipient may keep it, as far as that was said.
@@ -57,6 +63,34 @@ pub struct Consent {
     pub recipient: Option<Recipient>,
     /// The record itself: signed JSON-LD.
     pub record: String,
+}
+
+/// Something that the owner showed.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Shared {
+    /// A skill or a credential, by what it is called.
+    Title(String),
+    /// The owner's name.
+    Name(String),
+    /// A CV, by its file name.
+    Cv(String),
+    /// A reply without a credential, so the recipient knows only the pseudonym.
+    NoCredential,
+    /// The name and the own words in a portfolio.
+    NameAndWords,
+}
+
+impl fmt::Display for Shared {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Shared::Title(title) => f.write_str(title),
+            Shared::Name(name) => write!(f, "name: {name}"),
+            Shared::Cv(file) => write!(f, "CV: {file}"),
+            Shared::NoCredential => f.write_str("answer and contact, no credential"),
+            Shared::NameAndWords => f.write_str("name and own words"),
+        }
+    }
 }
 
 /// Who has something, and by which node it is reached.

@@ -4,7 +4,6 @@
 use std::{collections::BTreeSet, sync::Arc};
 
 use knackmesh_protocol::{
-    headers::Headers,
     id::{Id, NodeId},
     inquiry::{Disclosure, Inquiry},
     interview::{Agreement, Slot, Step},
@@ -123,7 +122,7 @@ impl Thread {
     #[doc(hidden)]
     pub fn stated_name(&self) -> Option<String> {
         let name = match self.acceptance().map(|letter| letter.body().tidings()) {
-            _ if !self.sent => Headers::read(&self.inquiry.body().invitation()?.text).0.employer,
+            _ if !self.sent => self.inquiry.body().invitation()?.job.shown().employer,
             Some(Tidings::Accepted { name, .. }) => knackmesh_protocol::text::shown(name),
             _ => return None,
         };

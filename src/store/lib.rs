@@ -111,7 +111,7 @@ pub use self::trends::Origin;
 pub use self::upgrade::expire_upgrade_backup;
 pub use self::{
     archive::{Restored, add_to_archive, mark_restored, pack, unpack},
-    consents::{Act, Consent, Consents, Deletion, NETWORK, Recipient},
+    consents::{Act, Consent, Consents, Deletion, NETWORK, Recipient, Shared},
     credentials::{KeptBadge, KeptCopy, KeptCredential, address_of},
     disclosures::{Disclosed, Disclosures},
     hub::mailboxes::Mailboxes,
@@ -461,7 +461,7 @@ impl Store {
                 self.disclosed(&Disclosed {
                     seeker: Some(*seeker),
                     verifier: None,
-                    purpose: purpose.clone(),
+                    purpose: purpose.to_string(),
                     contact: Some(contact.clone()).filter(|contact| !contact.is_empty()),
                     credentials: credentials.clone(),
                     at: *at,

@@ -247,7 +247,7 @@ fn a_search_by_advert_asks_a_limited_number_of_nodes_and_sends_no_sentence_or_em
         world.handle(NOW, Input::Connected(identity(n).node_id));
     }
     let undertaking =
-        Undertaking { purpose: "recruitment".to_owned(), retention_days: 1, contact: String::new() };
+        Undertaking { purpose: "recruitment".into(), retention_days: 1, contact: String::new(), host: None };
     let search = Specification { query, top: 5, deadline_ms: 5_000, undertaking };
     let mut sent = leaving(&world.handle(NOW, Input::Command(CommandId(1), Command::Search(search))));
     for text in ["quillfeather", "knowledge of"] {

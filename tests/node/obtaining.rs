@@ -52,7 +52,7 @@ fn searching(holder: &Holder) -> (World, RequestId, Signed<Inquiry>) {
     let mut seeker = World::new(identity(3), memory, Vec::new(), NOW);
     let query = query::parse("rust", &Vocabulary::sample(), NOW).expect("a query").query;
     let undertaking =
-        Undertaking { purpose: "recruitment".to_owned(), retention_days: 1, contact: String::new() };
+        Undertaking { purpose: "recruitment".into(), retention_days: 1, contact: String::new(), host: None };
     let search = Specification { query, top: 5, deadline_ms: 5_000, undertaking };
     let outputs = seeker.handle(NOW, Input::Command(SEARCH, Command::Search(search)));
     let sent = outputs.iter().find_map(|output| match output {

@@ -74,8 +74,12 @@ pub fn summary(holder: &Identity, content: Content) -> Signed<Summary> {
 }
 
 pub fn inquiry(seeker: &Identity, about: &Signed<Summary>, purpose: &str, nonce: u8) -> Signed<Inquiry> {
-    let undertaking =
-        Undertaking { purpose: purpose.to_owned(), retention_days: 1, contact: "me@example.org".to_owned() };
+    let undertaking = Undertaking {
+        purpose: purpose.into(),
+        retention_days: 1,
+        contact: "me@example.org".to_owned(),
+        host: None,
+    };
     let by = NOW.plus_ms(5_000);
     let inquiry =
         Inquiry::new(seeker.root.public(), about, vec![skill()], undertaking, Nonce([nonce; 32]), NOW, by);

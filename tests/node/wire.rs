@@ -154,8 +154,7 @@ proptest! {
         world.handle(NOW, Input::Connected(other.clone()));
         let rust = query::parse("rust", &Vocabulary::sample(), NOW).expect("a query").query;
         let undertaking = knackmesh_protocol::inquiry::Undertaking {
-            purpose: "recruitment".to_owned(), retention_days: 1, contact: String::new(),
-        };
+            purpose: "recruitment".into(), retention_days: 1, contact: String::new(), host: None };
         let search = Specification { query: rust, top: 5, deadline_ms: 1_000, undertaking };
         world.handle(NOW, Input::Command(CommandId(1), Command::Search(search)));
         let changed = messages().into_iter().map(|(_, bytes, _)| mutated(bytes, how, at, with));

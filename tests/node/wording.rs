@@ -148,7 +148,7 @@ fn a_result_has_its_data_as_fields_and_the_lines_of_earlier_releases_yield_the_s
     for later in ["area", "distance", "hours", "confirmed", "score_lines"] {
         stored["results"][0].as_object_mut().and_then(|result| result.shift_remove(later)).expect(later);
     }
-    let read = |stored: &Value| knackmesh_node::compat::last_query(&stored.to_string()).expect("a report");
+    let read = |stored: &Value| knackmesh_node::former::last_query(&stored.to_string()).expect("a report");
     assert_eq!(json!(read(&stored)), printed);
 
     let signals = [

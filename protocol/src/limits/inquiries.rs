@@ -1,6 +1,8 @@
 //! Bounds of inquiries and their letters.
 
 limits! {
+    /// The domain of the hub that hosts a seeker.
+    HOST_BYTES_MAX: usize = 253;
     /// Invitations and letters that one party may send us at once, after silence.
     LETTERS_BURST: u64 = 40;
     /// The time until a party may send one more.

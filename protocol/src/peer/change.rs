@@ -4,7 +4,7 @@ use super::Publication;
 use crate::{
     cell::Cell,
     id::{Id, NodeId},
-    inquiry::{Disclosure, Inquiry},
+    inquiry::{Disclosure, Inquiry, OrText, Purpose},
     key::PublicKey,
     letter::Letter,
     message::Item,
@@ -79,7 +79,7 @@ pub enum Change {
         /// Who asked.
         seeker: PublicKey,
         /// For what.
-        purpose: String,
+        purpose: OrText<Purpose>,
         /// Where the seeker answers for the data.
         contact: String,
         /// For how many days the seeker keeps them.

@@ -63,7 +63,7 @@ impl Peer {
             return None;
         }
         // A host could read what is presented, and the holder has not been told of it.
-        if crate::host_notice::split(&asked.undertaking().contact).1.is_some() {
+        if asked.undertaking().host.is_some() {
             return None;
         }
         if !consent.present().allows(asked.organisation(&lent.verifier(now)).is_some()) {

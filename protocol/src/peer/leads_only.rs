@@ -1,11 +1,18 @@
 //! Searches that collect summaries and ask no holder for a presentation.
 
 use super::Specification;
-use crate::{inquiry::Undertaking, query::Query};
+use crate::{
+    inquiry::{OrText, Undertaking},
+    query::Query,
+};
 
 /// No inquiry may carry it, since it states no purpose.
-const NO_UNDERTAKING: Undertaking =
-    Undertaking { purpose: String::new(), retention_days: 0, contact: String::new() };
+const NO_UNDERTAKING: Undertaking = Undertaking {
+    purpose: OrText::Text(String::new()),
+    retention_days: 0,
+    contact: String::new(),
+    host: None,
+};
 
 impl Specification {
     /// A search that no holder learns of. It undertakes nothing, so it asks for no presentation and obtains no document.

@@ -42,7 +42,7 @@ impl Proven {
                 }
                 _ => continue,
             };
-            checks.reasons.insert(name, Reason { code: code.into(), text });
+            checks.reasons.insert(name, Reason { code: code.into(), text, as_of: None });
         }
     }
 

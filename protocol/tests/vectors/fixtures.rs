@@ -9,7 +9,7 @@ use knackmesh_protocol::{
         open_badge::{AlignedSkill, Issuance},
     },
     id::NodeId,
-    inquiry::{Disclosure, Inquiry, Nonce, Undertaking},
+    inquiry::{Disclosure, Inquiry, Job, Nonce, Undertaking},
     key::SecretKey,
     letter::{Invitation, Letter, Tidings},
     limits::INVITATION_AGE_MAX_MS,
@@ -143,6 +143,7 @@ pub fn inquiry() -> Signed<Inquiry> {
         purpose: "a position as a systems engineer".into(),
         retention_days: 30,
         contact: "privacy@example.org".into(),
+        host: None,
     };
     let (seeker, skills) = (Who::Seeker.key(), vec![skill(RUST)]);
     let reply_by = now().plus_ms(5000);
@@ -156,6 +157,7 @@ pub fn invitation() -> Signed<Inquiry> {
     let invitation = Invitation {
         node: NodeId::of(&Who::Node.key().public()),
         role: "Systems engineer".into(),
+        job: Job::default(),
         text: "We would like to meet you.\nA team of four.".into(),
         organisation: None,
     };

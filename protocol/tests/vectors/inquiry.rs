@@ -95,16 +95,26 @@ fn inquiries() -> Vec<Case> {
         at("good", "The challenge is the inquiry's id in base64url, the domain the seeker's DID.", now()),
         at("good-within-skew", "Answered late by less than clocks may differ.", reply_by.plus_ms(119_999)),
         at("good-too-late", "Too late.", reply_by.plus_ms(120_000)),
-        bad("purpose-empty", "no purpose", body.clone().with("undertaking.purpose", Cbor::text(""))),
+        bad("purpose-empty", "no purpose", body.clone().with("undertaking.purpose.text", Cbor::text(""))),
         bad(
             "purpose-too-long",
             "longer than PURPOSE_BYTES_MAX",
-            body.clone().with("undertaking.purpose", Cbor::Text("x".repeat(PURPOSE_BYTES_MAX + 1))),
+            body.clone().with("undertaking.purpose.text", Cbor::Text("x".repeat(PURPOSE_BYTES_MAX + 1))),
         ),
         bad(
             "purpose-control",
             "an escape character",
-            body.clone().with("undertaking.purpose", Cbor::text("a\u{1b}[2J")),
+            body.clone().with("undertaking.purpose.text", Cbor::text("a\u{1b}[2J")),
+        ),
+        bad(
+            "host-port",
+            "a host with a port",
+            body.clone().and("undertaking", "host", Cbor::text("a.example:1")),
+        ),
+        bad(
+            "format-unknown",
+            "a format that this version does not know",
+            body.clone().with("format", Cbor::Unsigned(3)),
         ),
         bad(
             "contact-too-long",

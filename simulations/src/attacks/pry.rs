@@ -25,7 +25,7 @@ fn inquiry(stage: &mut Stage<'_>, summary: &Signed<Summary>) -> Option<Request> 
     let backed = summary.body().content().claims().iter().filter(|claim| claim.backing().is_some());
     let skills = backed.map(|claim| claim.skill().clone()).collect();
     let undertaking =
-        Undertaking { purpose: "curiosity".into(), retention_days: 365, contact: String::new() };
+        Undertaking { purpose: "curiosity".into(), retention_days: 365, contact: String::new(), host: None };
     let (nonce, now) = (Nonce(bytes(stage.rng)), stage.now);
     let asked =
         Inquiry::new(root.public(), summary, skills, undertaking, nonce, now, now.plus_ms(5000)).ok()?;

@@ -231,7 +231,7 @@ impl Network {
             }
             _ => {
                 let (purpose, contact) = ("a search".into(), "privacy@example.org".into());
-                let undertaking = Undertaking { purpose, retention_days: 30, contact };
+                let undertaking = Undertaking { purpose, retention_days: 30, contact, host: None };
                 Some(Specification { query, top, deadline_ms, undertaking })
             }
         };

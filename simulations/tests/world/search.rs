@@ -143,8 +143,12 @@ impl Alone {
 
     /// Searches for 20 seconds at most.
     fn search(&mut self, now: Timestamp, id: u64) -> Vec<Output> {
-        let undertaking =
-            Undertaking { purpose: "a search".into(), retention_days: 1, contact: "a@b.c".into() };
+        let undertaking = Undertaking {
+            purpose: "a search".into(),
+            retention_days: 1,
+            contact: "a@b.c".into(),
+            host: None,
+        };
         let query = parse("rust", &self.vocabulary, START).unwrap().query;
         let specification = Specification { query, top: 10, deadline_ms: 20_000, undertaking };
         self.handle(now, Input::Command(CommandId(id), Command::Search(specification)))

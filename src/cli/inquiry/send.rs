@@ -55,9 +55,9 @@ pub struct Args {
     #[arg(long, value_name = "TEXT", value_parser = written)]
     message: Option<String>,
 
-    /// The purpose of the inquiry
-    #[arg(long, value_name = "TEXT", default_value = InviteOrder::PURPOSE)]
-    purpose: String,
+    /// The purpose of the inquiry [default: hiring]
+    #[arg(long, value_name = "TEXT")]
+    purpose: Option<String>,
 
     /// The deadline for an answer, at most 30 days
     #[arg(long, value_name = "DURATION", default_value = "7d", value_parser = lasting_ms)]
@@ -80,7 +80,7 @@ impl Args {
         let invite = InviteOrder {
             ranks: self.ranks,
             people: Vec::new(),
-            purpose: self.purpose,
+            purpose: self.purpose.map_or(InviteOrder::PURPOSE, Into::into),
             role,
             text,
             retention_days: self.retention,

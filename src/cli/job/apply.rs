@@ -119,7 +119,7 @@ impl Args {
                 "the employer keeps an application made with --send for at most {}; contact: {contact}",
                 counted(days, "day")
             ));
-            if let (_, Some(host)) = knackmesh_protocol::host_notice::split(&terms.contact) {
+            if let Some(host) = &terms.host {
                 screen.say(&crate::inquiry::hosted(host));
             }
         }

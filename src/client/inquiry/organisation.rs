@@ -19,10 +19,13 @@ use super::Inquiries;
 use crate::{
     api::{
         Code, Error, Exit,
-        inquiry::details::{
-            Directory, GetDirectory, GetIssuerNames, GetOrganisation, JobDetails, OrganisationProfile,
-            RecordWebsiteCheck, SetOrganisation, VerificationFile, WebsiteCheck, WebsiteState, domain_of,
-            origin_of,
+        inquiry::{
+            delivery::Track,
+            details::{
+                Directory, GetDirectory, GetIssuerNames, GetOrganisation, OrganisationProfile,
+                RecordWebsiteCheck, SetOrganisation, VerificationFile, WebsiteCheck, WebsiteState, domain_of,
+                origin_of,
+            },
         },
     },
     clock::now,
@@ -115,7 +118,8 @@ impl Inquiries<'_> {
     /// When there is no such inquiry, or it states no website.
     pub async fn check_sender(&self, number: u64) -> Result<WebsiteCheck, Error> {
         let report = self.show(number, true).await?;
-        let website = JobDetails::read(&report.text).0.website;
+        let tracked = self.client.call(Track(vec![number])).await?;
+        let website = tracked.of(number).details.job.clone().unwrap_or_default().website;
         match report.row.with.parse::<Did>() {
             Ok(did) if !report.row.sent && !website.is_empty() => self.check_website(&did, &website).await,
             _ => Err(no_website(

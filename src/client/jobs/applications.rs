@@ -7,7 +7,6 @@ use knackmesh_protocol::{
     application::{Applied, Apply, Complete, is_of_member},
     follow_up::Part,
     growth::{Coverage, Holding},
-    host_notice,
     hub::HubAddress,
     id::{Id, NodeId},
     key::PublicKey,
@@ -24,7 +23,7 @@ use super::{Applicant, ApplicationPreview, ApplicationRow, Jobs, postings::close
 use crate::{
     api::{
         Code, Error, Exit,
-        inquiry::details::{Acceptance, JobDetails},
+        inquiry::details::{Acceptance, job_of_posting},
         jobs::applications::{
             CancelApplication, GetApplication, GetCompleteApplication, ListApplicants, ListApplications,
             NoteApplicationAtHub, PreviewApplication, QueueApplication, Sending, SettleApplication, Vacancy,
@@ -126,7 +125,7 @@ impl Jobs<'_> {
             return Ok(());
         }
         // An employer that her hub hosts writes to the contact in her application.
-        if let (_, Some(host)) = host_notice::split(&vacancy.terms.contact)
+        if let Some(host) = &vacancy.terms.host
             && has_contact
             && hubs.uses_domain(host).await?
         {
@@ -299,7 +298,7 @@ impl Jobs<'_> {
                 .with_code(Code::POSTING_EXTERNAL)
         })?;
         let (title, by, hub) = (job.role.title().to_owned(), job.notice.by.clone(), details.hub());
-        let offer = JobDetails::of_posting(job.role, &details).write("").unwrap_or_default();
+        let offer = job_of_posting(job.role, &details);
         Ok((
             Vacancy { posting, title, by, organisation: details.organisation, node, terms, offer },
             job.role.clone(),

@@ -73,7 +73,7 @@ pub(super) fn invitation(ranks: Vec<usize>, role: &str) -> InviteOrder {
     InviteOrder {
         ranks,
         people: Vec::new(),
-        purpose: "hiring".to_owned(),
+        purpose: InviteOrder::PURPOSE,
         role: role.to_owned(),
         text: String::new(),
         retention_days: 1,

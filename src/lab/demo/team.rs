@@ -168,7 +168,7 @@ pub async fn run(say: impl Fn(Progress<'_>)) -> Result<TeamReport, Error> {
         query: QUERY.to_owned(),
         top: 10,
         deadline_ms: 20_000,
-        purpose: "demonstration of a recruitment query".to_owned(),
+        purpose: "demonstration of a recruitment query".into(),
         retention_days: 1,
         contact: "demo@example.org".to_owned(),
         fetch: false,

@@ -7,7 +7,7 @@
 
 use std::borrow::Cow;
 
-use knackmesh_protocol::{consent, credential, growth, message, ranking, role, skill, team, terms};
+use knackmesh_protocol::{consent, credential, growth, inquiry, message, ranking, role, skill, team, terms};
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 
 use super::{DocumentReport, Error, LetterRow, PresentationReport};
@@ -44,6 +44,7 @@ enums! {
     GapState = growth::State { Met, Prove, Raise, Ask, Near, New }
     PayPeriod = role::Per { Hour, Day, Month, Year }
     Present = consent::Present { Ask, VerifiedOrg, Anyone }
+    PurposeKind = inquiry::Purpose { Application, Hiring, Position, Recruitment, AmongMembers, Workforce }
     Recognition = ranking::Recognition { Listed, Unlisted, Distrusted }
     Replica = message::Replica { Full, Cells, None }
     SeatFault = team::Why {
@@ -189,6 +190,46 @@ pub struct PayRange {
     from: u64,
     to: u64,
     per: PayPeriod,
+}
+
+/// What a request states about its job. An empty text is not stated.
+#[derive(JsonSchema)]
+pub struct StatedJob {
+    employer: String,
+    website: String,
+    place: String,
+    remote: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    hours: Option<StatedHours>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pay: Option<StatedPay>,
+}
+
+/// `full-time`, `part-time` or `either`, or the employer's own text.
+#[derive(JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum StatedHours {
+    Value(String),
+    Text(String),
+}
+
+/// A range, or the employer's own text.
+#[derive(JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum StatedPay {
+    Value(PayRange),
+    Text(String),
+}
+
+/// Something that the owner showed. `title` is that of a skill or a credential, and `cv` a file name.
+#[derive(JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum SharedItem {
+    Title(String),
+    Name(String),
+    Cv(String),
+    NoCredential,
+    NameAndWords,
 }
 
 /// A skill that somebody has.

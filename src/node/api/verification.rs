@@ -230,7 +230,7 @@ pub struct FetchedRow {
 impl ReasonRow {
     /// Why `check` is as it is.
     pub fn new(check: &str, code: &str, reason: impl Into<String>) -> Self {
-        ReasonRow { check: check.to_owned(), code: code.to_owned(), reason: reason.into() }
+        ReasonRow { check: check.to_owned(), code: code.to_owned(), reason: reason.into(), as_of: None }
     }
 }
 

@@ -7,6 +7,7 @@ pub mod methods;
 use std::{fmt, str::FromStr};
 
 use knackmesh_protocol::{
+    inquiry::Job,
     keywords::OwnWords,
     place::{Area, Hours, Within},
     ranking::{Band, ScoreLine, Term},
@@ -20,10 +21,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use self::applicants::{Milestone, MilestoneCounts, OtherApplication};
-use crate::api::{
-    Code, Error, Exit, InviteOrder, inquiry::details::JobDetails, jobs::Advert, rfc3339, schemas,
-    search::feedback::Thumb,
-};
+use crate::api::{Code, Error, Exit, InviteOrder, jobs::Advert, rfc3339, schemas, search::feedback::Thumb};
 
 /// The type of the webhook's event for new matches.
 pub const MATCHED_EVENT: &str = "job.matched";
@@ -591,8 +589,8 @@ pub struct Contact {
     pub people: Vec<String>,
     /// The message; `None` for one that is made from the job.
     pub message: Option<String>,
-    /// Place, hours and pay in the sender's words; `None` for those of the job, in English.
-    pub details: Option<JobDetails>,
+    /// Place, hours and pay; `None` for those of the job.
+    pub details: Option<Job>,
     /// How long an answer is waited for.
     pub reply_by_ms: u64,
     /// For how many days the answer is kept.

@@ -234,6 +234,8 @@ impl<'a> Comparison<'a> {
         let [required, preferred] = fits;
         let (explanation, score_lines, band) =
             kept.map(|kept| (kept.terms, kept.lines, kept.facts.band)).unwrap_or_default();
+        let score_lines =
+            if score_lines.is_empty() { crate::former::score_lines(&explanation) } else { score_lines };
         let content = summary.content();
         let held = in_force(holdings(&summary), claims.iter().flat_map(|claim| &claim.proof));
         Ok(Some(CandidateProfile {

@@ -11,6 +11,7 @@ use std::fmt;
 
 use knackmesh_protocol::{
     decision::Decision,
+    inquiry::{OrText, Purpose},
     interview::{Slot, Step},
     key::Did,
     matter::{Matter, ProjectInvitation},
@@ -47,7 +48,7 @@ pub struct InviteOrder {
     #[serde(default)]
     pub people: Vec<String>,
     /// For what.
-    pub purpose: String,
+    pub purpose: OrText<Purpose>,
     /// For which work.
     pub role: String,
     /// What else is written; may be empty.
@@ -64,7 +65,7 @@ pub struct InviteOrder {
 
 impl InviteOrder {
     #[doc(hidden)]
-    pub const PURPOSE: &str = "hiring";
+    pub const PURPOSE: OrText<Purpose> = OrText::Value(Purpose::Hiring);
     #[doc(hidden)]
     pub const REPLY_BY_MS: u64 = 7 * 24 * 3600 * 1000;
     #[doc(hidden)]
@@ -75,7 +76,7 @@ impl InviteOrder {
         InviteOrder {
             ranks: Vec::new(),
             people: Vec::new(),
-            purpose: InviteOrder::PURPOSE.to_owned(),
+            purpose: InviteOrder::PURPOSE,
             role: role.into(),
             text: String::new(),
             retention_days: InviteOrder::RETENTION_DAYS,
@@ -105,6 +106,10 @@ pub struct InquiryRow {
     pub role: String,
     /// For what.
     pub purpose: String,
+    /// The same as a value; absent where somebody stated the purpose in their own words.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<schemas::PurposeKind>")]
+    pub purpose_kind: Option<Purpose>,
     /// Which skills are to be proven.
     pub skills: Vec<String>,
     /// When it was sent, or came.
@@ -172,12 +177,16 @@ pub struct InquiryReport {
     /// The inquiry.
     #[serde(flatten)]
     pub row: InquiryRow,
-    /// What else the seeker wrote. It may begin with header lines that state the job's details.
+    /// The job's details, each on a line, and then `message`.
     pub text: String,
+    /// What else the seeker wrote.
+    pub message: String,
     /// For how many days the seeker keeps what is presented.
     pub retention_days: u32,
-    /// Where the holder exercises rights over the data.
+    /// Where the holder exercises rights over the data, and who hosts the seeker.
     pub contact: String,
+    /// The same without the host.
+    pub contact_address: String,
     /// Why it cannot be delivered; null where it can.
     pub undeliverable: Option<String>,
     /// What was written since, oldest first.

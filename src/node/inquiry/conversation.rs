@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use knackmesh_protocol::{
     application::NO_PROFILE,
     former::summary::is_detail_claim,
-    inquiry::Inquiry,
+    inquiry::{Inquiry, contact_line},
     key::{Did, PublicKey, SecretKey},
     letter::{Letter, LetterError, Tidings},
     limits::{LATE_REPLY_MS, LETTER_DELIVERY_MS, LETTERS_MAX},
@@ -106,7 +106,8 @@ impl OpenHome {
             known_as: listed.or_else(organisation).map(|name| shown(&name)),
             state: state_of(thread),
             role: shown(role),
-            purpose: shown(&asked.undertaking().purpose),
+            purpose: shown(&asked.undertaking().purpose.to_string()),
+            purpose_kind: asked.undertaking().purpose.value().copied(),
             skills: skills.map(|skill| self.label(skill, thread)).collect(),
             at: thread.at,
             reply_by: asked.reply_by(),
@@ -186,11 +187,14 @@ impl OpenHome {
             }
         };
         let is_retained = self.is_retained(number, thread)?;
+        let address = shown(&asked.undertaking().contact);
         Ok(InquiryReport {
             row: self.inquiry_row(number, thread)?,
-            text: asked.invitation().map(|invitation| invitation.text.clone()).unwrap_or_default(),
+            text: asked.invitation().map(|one| one.job.above(&one.text)).unwrap_or_default(),
+            message: asked.invitation().map(|one| one.text.clone()).unwrap_or_default(),
             retention_days: asked.undertaking().retention_days,
-            contact: shown(&asked.undertaking().contact),
+            contact: contact_line(&address, asked.undertaking().host.as_deref()),
+            contact_address: address,
             undeliverable: thread.undeliverable.clone(),
             recalled: thread.recalled,
             letters: thread.letters.iter().filter(|_| is_retained).map(letter).collect(),
@@ -401,7 +405,11 @@ pub(crate) fn comes_from(inquiry: &Inquiry, issuer: Option<&Did>, domain: &str) 
     let of_issuer = of_issuer.and_then(|rest| rest.split([':', '%']).next());
     let contact = inquiry.undertaking().contact.as_str();
     let hosts = contact.split(|c: char| !(c.is_alphanumeric() || "-.".contains(c)));
-    of_issuer.into_iter().chain(hosts.map(|host| host.trim_matches('.'))).any(is_it)
+    of_issuer
+        .into_iter()
+        .chain(inquiry.undertaking().host.as_deref())
+        .chain(hosts.map(|host| host.trim_matches('.')))
+        .any(is_it)
 }
 
 #[cfg(test)]

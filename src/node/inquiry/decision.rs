@@ -1,7 +1,7 @@
 //! An employer's decision, and the status that a candidate reads from the letters.
 
 use knackmesh_protocol::{
-    decision::Decision, interview::Step, letter::Tidings, matter::Matter, posting, request::Request,
+    decision::Decision, interview::Step, letter::Tidings, matter::Matter, request::Request,
 };
 
 use crate::{
@@ -72,7 +72,7 @@ pub(super) fn status(thread: &Thread, details: &Details) -> Option<ApplicationSt
         {
             ApplicationStatus::Interview
         }
-        None if thread.inquiry.body().undertaking().purpose == posting::PURPOSE => ApplicationStatus::Applied,
+        None if thread.inquiry.body().undertaking().is_application() => ApplicationStatus::Applied,
         None => return None,
     })
 }

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use knackmesh_protocol::{
     follow_up::safe_name,
     id::Id,
+    inquiry::Job,
     key::PublicKey,
     letter::{Letter, Tidings},
     limits::{MAILBOX_KEPT_MAX_MS, MAILBOX_MESSAGE_TTL_MS},
@@ -146,7 +147,8 @@ impl OpenHome {
                 }
             },
         });
-        let job = asked.invitation().map(|invitation| JobDetails::read(&invitation.text).0);
+        let job =
+            asked.invitation().map(|invitation| invitation.job.shown()).filter(|job| *job != Job::default());
         let is_acceptance = |letter: &&Letter| matches!(letter.tidings(), Tidings::Accepted { .. });
         let accepted = thread.letters.iter().map(Signed::body).rfind(is_acceptance).filter(|_| !thread.sent);
         let erasure = accepted.zip(outgoing.erasures.get(&asked.seeker()));
@@ -162,14 +164,13 @@ impl OpenHome {
             checked_names: Vec::new(),
             party: (!thread.sent).then(|| self.sender(thread)),
             name: thread.stated_name().filter(|_| is_retained),
-            job: job.filter(|job| *job != JobDetails::default()),
+            job: job.as_ref().map(JobDetails::from),
+            stated_job: job,
             website_check: self.store.inquiries.website_check(thread.other().did().as_str())?,
             cv,
             interview: super::interview::of(thread, is_erased).filter(|_| is_retained),
             unsealed: self.is_unsealed(thread)?,
-            hosted_by: knackmesh_protocol::host_notice::split(&asked.undertaking().contact)
-                .1
-                .map(str::to_owned),
+            hosted_by: asked.undertaking().host.clone(),
             awaits_applicant: matches!(thread.state, Progress::Underway | Progress::Delivered)
                 && now() < asked.reply_by()
                 && self.store.is_answer_to_application(number)?,

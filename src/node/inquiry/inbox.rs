@@ -3,7 +3,6 @@
 use std::{cmp::Reverse, collections::BTreeMap};
 
 use knackmesh_protocol::{
-    headers::Headers,
     letter::{Letter, Tidings},
     limits::{HEADER_VALUE_BYTES_MAX, LETTER_TEXT_BYTES_MAX, TEMPLATES_MAX},
     matter::Matter,
@@ -159,10 +158,9 @@ pub fn no_template(name: &str) -> Error {
 
 fn last_message(thread: &Thread, is_application: bool) -> (LastMessage, Timestamp) {
     let asked = thread.inquiry.body();
-    let is_application = is_application
-        || (!thread.sent && asked.undertaking().purpose == knackmesh_protocol::posting::PURPOSE);
+    let is_application = is_application || (!thread.sent && asked.undertaking().is_application());
     let Some(letter) = thread.letters.last().map(|letter| letter.body()) else {
-        let text = asked.invitation().map_or("", |invitation| Headers::read(&invitation.text).1);
+        let text = asked.invitation().map_or("", |invitation| invitation.text.as_str());
         let kind = if is_application { MessageKind::Applied } else { MessageKind::Request };
         let is_own = thread.sent && !is_application;
         return (LastMessage { is_own, kind, text: shown(text), matter: None }, thread.at);

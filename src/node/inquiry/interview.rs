@@ -15,7 +15,7 @@ use crate::{
     api::{
         Code, Error, Exit, InquiryReport,
         inquiry::{
-            details::{Attachment, JobDetails, normalised},
+            details::{Attachment, normalised},
             interview::{AnswerInterview, GetCalendar, Interview, ProposeInterview},
         },
         search::number::person,
@@ -154,7 +154,12 @@ impl OpenHome {
         let title = cancelled.filter(|_| status == Status::Cancelled).unwrap_or(title);
         let event = Event {
             uid: &uid(&thread),
-            organiser: &JobDetails::read(&report.text).0.employer,
+            organiser: &thread
+                .inquiry
+                .body()
+                .invitation()
+                .map(|one| shown(&one.job.employer))
+                .unwrap_or_default(),
             sequence: 3 * (interview.round - 1) + version,
             written: now(),
             start: interview.start,

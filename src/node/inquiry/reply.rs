@@ -23,14 +23,14 @@ use super::checked_name::names_in;
 use crate::{
     api::{
         Code, Error, Exit, InquiryReport, ShowableRow,
-        inquiry::details::{Acceptance, Attachment, SHOWN_CV, SHOWN_NAME},
+        inquiry::details::{Acceptance, Attachment},
     },
     clock::now,
     service::{
         OpenHome,
-        publication::consent::{Given, NO_CREDENTIAL, kept_until},
+        publication::consent::{Given, kept_until},
     },
-    store::{Act, Disclosed, Parcel, Progress, Recipient, StoreError, Thread, attachment_item},
+    store::{Act, Disclosed, Parcel, Progress, Recipient, Shared, StoreError, Thread, attachment_item},
 };
 
 /// What an acceptance gives to the employer.
@@ -244,20 +244,21 @@ impl OpenHome {
             (None, Vec::new())
         };
         let mut data =
-            if disclosure.is_some() { self.names_of(&credentials)? } else { vec![NO_CREDENTIAL.to_owned()] };
+            if disclosure.is_some() { self.names_of(&credentials)? } else { vec![Shared::NoCredential] };
         let name = Some(shown(&reply.name)).filter(|name| !name.is_empty());
         let checked = Vec::from_iter(disclosure.as_deref().into_iter().flat_map(names_in));
         credentials.extend(checked.iter().map(Credential::id));
         let names: BTreeSet<String> = checked.iter().filter_map(stated_name).map(shown).chain(name).collect();
-        data.extend(names.iter().map(|name| format!("{SHOWN_NAME}{name}")));
-        data.extend(reply.cv.iter().map(|cv| format!("{SHOWN_CV}{}", safe_name(&cv.name))));
+        data.extend(names.into_iter().map(Shared::Name));
+        data.extend(reply.cv.iter().map(|cv| Shared::Cv(safe_name(&cv.name))));
         let (seeker, undertaking) = (asked.seeker(), asked.undertaking());
         self.note(Given {
             act: Act::Accepted,
             audience: seeker.did().to_string(),
             purpose: undertaking.purpose.clone(),
             contact: undertaking.contact.clone(),
-            shown: data,
+            host: undertaking.host.clone(),
+            items: data,
             until: Some(kept_until(now(), undertaking.retention_days)),
             recipient: asked
                 .invitation()
@@ -313,8 +314,8 @@ impl OpenHome {
         self.store.disclosed(&Disclosed {
             seeker: Some(asked.seeker()),
             verifier: None,
-            purpose: asked.undertaking().purpose.clone(),
-            contact: Some(asked.undertaking().contact.clone()),
+            purpose: asked.undertaking().purpose.to_string(),
+            contact: Some(asked.undertaking().contact_line()),
             credentials: credentials.clone(),
             at: now(),
         })?;

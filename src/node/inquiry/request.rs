@@ -2,7 +2,7 @@
 
 use knackmesh_protocol::{
     decision::Decision,
-    inquiry::{Inquiry, Nonce, Undertaking},
+    inquiry::{Inquiry, Job, Nonce, Undertaking},
     letter::{Invitation, Tidings},
     limits::{CLAIMS_MAX, INVITATION_AGE_MAX_MS},
     matter::Matter,
@@ -14,7 +14,7 @@ use knackmesh_protocol::{
 use crate::{
     api::{
         Code, Error, Exit, InquiryRow, InviteOrder,
-        inquiry::details::{JobDetails, Standing, normalised},
+        inquiry::details::{Standing, normalised},
     },
     clock::now,
     service::{OpenHome, inquiry::conversation::state_of},
@@ -26,7 +26,7 @@ impl OpenHome {
     pub(crate) fn inquire(
         &mut self,
         order: &InviteOrder,
-        job: &JobDetails,
+        job: &Job,
         summaries: &[Signed<Summary>],
     ) -> Result<Vec<InquiryRow>, Error> {
         let people = order.people.iter().map(|person| self.rank_of(person)).collect::<Result<Vec<_>, _>>()?;
@@ -49,7 +49,7 @@ impl OpenHome {
         &mut self,
         summaries: &[Signed<Summary>],
         order: &InviteOrder,
-        job: &JobDetails,
+        job: &Job,
     ) -> Result<Vec<u64>, Error> {
         let mut numbers = Vec::new();
         for summary in summaries {
@@ -77,7 +77,7 @@ impl OpenHome {
         &mut self,
         summary: &Signed<Summary>,
         order: &InviteOrder,
-        job: &JobDetails,
+        job: &Job,
     ) -> Result<(u64, Signed<Inquiry>), Error> {
         self.create_inquiry(summary, order, job, Progress::Delivered)
     }
@@ -86,12 +86,12 @@ impl OpenHome {
         &mut self,
         summary: &Signed<Summary>,
         order: &InviteOrder,
-        job: &JobDetails,
+        job: &Job,
         state: Progress,
     ) -> Result<(u64, Signed<Inquiry>), Error> {
         let own = self.read_organisation(false)?.unwrap_or_default();
         let or_own = |given: &str, own: String| if given.is_empty() { own } else { given.to_owned() };
-        let job = JobDetails {
+        let job = Job {
             employer: or_own(&job.employer, own.name),
             website: or_own(&job.website, own.website),
             ..job.clone()
@@ -99,7 +99,8 @@ impl OpenHome {
         let undertaking = Undertaking {
             purpose: order.purpose.clone(),
             retention_days: order.retention_days,
-            contact: self.signed_contact(&or_own(&order.contact, own.contact))?,
+            contact: or_own(&order.contact, own.contact),
+            host: self.host()?,
         };
         if undertaking.contact.is_empty() {
             let hint = "add --contact, or set one for all inquiries with `knack inquiry organisation`";
@@ -110,7 +111,8 @@ impl OpenHome {
         let invitation = Invitation {
             node: self.identity.node_id.clone(),
             role: order.role.clone(),
-            text: job.write(&normalised(&order.text)).map_err(invalid)?,
+            job: job.shown(),
+            text: normalised(&order.text),
             organisation: order.organisation.clone(),
         };
         let mut nonce = [0; 32];

@@ -22,9 +22,9 @@ use crate::{
     clock::now,
     service::{
         OpenHome,
-        publication::consent::{Given, NO_CREDENTIAL, kept_until},
+        publication::consent::{Given, kept_until},
     },
-    store::{Act, Progress, Recipient, StoreError, Thread, records},
+    store::{Act, Progress, Recipient, Shared, StoreError, Thread, records},
 };
 
 impl OpenHome {
@@ -128,9 +128,9 @@ impl OpenHome {
             .map(|(_, one)| one)
             .find(|one| one.act == Act::Accepted && one.at <= accepted);
         let presented = Vec::from_iter(self.store.inquiries.journal(number)?.presented);
-        let shown = match first {
-            Some(first) => first.shown,
-            None if presented.is_empty() => vec![NO_CREDENTIAL.to_owned()],
+        let items = match first {
+            Some(first) => first.items,
+            None if presented.is_empty() => vec![Shared::NoCredential],
             None => self.names_of(&presented)?,
         };
         self.note(Given {
@@ -138,7 +138,8 @@ impl OpenHome {
             audience,
             purpose: asked.undertaking().purpose.clone(),
             contact: asked.undertaking().contact.clone(),
-            shown,
+            host: asked.undertaking().host.clone(),
+            items,
             until: Some(end_of(until)),
             recipient: asked
                 .invitation()

@@ -2,15 +2,15 @@
 
 use knackmesh_protocol::{
     application::{Applied, Apply, Complete},
+    inquiry::Job,
     key::PublicKey,
     letter::Tidings,
     limits::{APPLICANTS_MAX, APPLICATION_REPLY_MS},
     notice::Announced,
-    signed::Signed,
 };
 
 use crate::{
-    api::{Error, Exit, InviteOrder, inquiry::details::JobDetails, jobs::Applicant},
+    api::{Error, Exit, InviteOrder, inquiry::details::job_of_posting, jobs::Applicant},
     clock::now,
     service::OpenHome,
     store::Thread,
@@ -18,7 +18,7 @@ use crate::{
 
 impl OpenHome {
     /// The job that an application is for, or else the answer to it.
-    fn job_of(&self, apply: &Apply) -> Result<Result<JobDetails, Applied>, Error> {
+    fn job_of(&self, apply: &Apply) -> Result<Result<Job, Applied>, Error> {
         let (own, at) = (self.own_notices()?.notices, now());
         let Some(posting) = own.iter().find(|own| own.key() == apply.posting && own.is_open(at)) else {
             return Ok(Err(Applied::Closed));
@@ -30,7 +30,7 @@ impl OpenHome {
             return Ok(Err(Applied::Closed));
         };
         let is_same = (&terms, role.title()) == (&apply.terms, apply.title.as_str());
-        Ok(if is_same { Ok(JobDetails::of_posting(role, &details)) } else { Err(Applied::Changed) })
+        Ok(if is_same { Ok(job_of_posting(role, &details)) } else { Err(Applied::Changed) })
     }
 
     /// An application keeps the employer's period from the time of its arrival.
@@ -64,15 +64,15 @@ impl OpenHome {
         {
             return Ok(Applied::Inquiry(Box::new(known.inquiry)));
         }
-        let text = match self.job_of(apply)? {
-            Ok(job) => job.write("").unwrap_or_default(),
+        let job = match self.job_of(apply)? {
+            Ok(job) => job,
             Err(answer) => return Ok(answer),
         };
-        let offered = apply.inquiry(self.identity.root.public(), self.identity.node_id.clone(), text).ok();
+        let offered = apply.inquiry(self.identity.root.public(), self.identity.node_id.clone(), job).ok();
         // It may have waited at a hub for longer than its deadline.
         let offered = offered.filter(|one| one.is_current(at.min(one.reply_by())));
-        let inquiry = offered.map(|one| Signed::sign(one, &self.identity.root));
-        let Some(inquiry) = inquiry.filter(|one| complete.accepts(one)) else { return Ok(Applied::Changed) };
+        let inquiry = offered.and_then(|one| complete.countersign(one, &self.identity.root));
+        let Some(inquiry) = inquiry else { return Ok(Applied::Changed) };
         self.check_room_for_applicant()?;
         let summary = Some(Box::new(apply.summary.clone()));
         let thread = Thread { sent: true, summary, ..Thread::received(&inquiry, Vec::new(), at) };

@@ -6,15 +6,13 @@ mod custodians;
 use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh_protocol::{
+    inquiry::Purpose,
     key::{Did, PublicKey},
     text::shown,
 };
 use serde_json::json;
 
-use super::{
-    publication::consent::{NO_CREDENTIAL, WORKFORCE},
-    share::READERS,
-};
+use super::share::READERS;
 use crate::service::OpenHome;
 use crate::{
     api::{
@@ -23,7 +21,7 @@ use crate::{
         search::number::person,
     },
     clock::now,
-    store::{Act, NETWORK},
+    store::{Act, NETWORK, Shared},
 };
 
 fn key_of(did: &str) -> Option<PublicKey> {
@@ -40,7 +38,7 @@ impl OpenHome {
         };
         let (profile, mut all) = (self.home.profile_file().name, BTreeMap::new());
         for (row, consent) in self.consent_rows()? {
-            let is_survey = consent.purpose == WORKFORCE && consent.recipient.is_none();
+            let is_survey = row.purpose_kind == Some(Purpose::Workforce);
             let is_over = row.deleted.is_some() || row.until.is_some_and(|until| until <= now());
             let is_nobody = row.to == NETWORK || row.act == Act::Withdrawn || row.to.starts_with(READERS);
             if is_over || is_nobody || (is_survey && !is_counted_by(&row.to)) {
@@ -56,7 +54,7 @@ impl OpenHome {
                 asked: true,
                 ..Recipient::default()
             });
-            one.knows_did |= !is_survey && row.shown.first().is_none_or(|first| first != NO_CREDENTIAL);
+            one.knows_did |= !is_survey && !row.items.contains(&Shared::NoCredential);
             one.asked &= row.state != ConsentState::Given;
             one.entries.push(row.number);
         }

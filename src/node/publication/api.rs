@@ -15,10 +15,7 @@ use crate::api::{
     method::methods,
     publication::report::{PublishReport, WithdrawReport},
 };
-pub use crate::store::NETWORK;
-
-/// The purpose in the record of a publication whose audience is the members of a hub.
-pub const AMONG_MEMBERS: &str = "recruitment among the members of a hub";
+pub use crate::store::{NETWORK, Shared};
 
 impl Code {
     /// The number or DID names no entry in the record of consent.

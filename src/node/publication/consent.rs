@@ -9,6 +9,7 @@ use knackmesh_protocol::{
     credential::Credential,
     hub::series::signed_at,
     id::{Id, NodeId},
+    inquiry::{OrText, Purpose, contact_line},
     key::{PublicKey, SecretKey},
     limits::{
         DISCLOSED_ROWS_MAX, DISCLOSURES_MAX, INVITATION_CLOCK_SKEW_MAX_MS, LETTER_DELIVERY_MS,
@@ -23,22 +24,17 @@ use knackmesh_protocol::{
 use serde_json::json;
 
 use super::consent_record::record;
-pub(crate) use crate::api::inquiry::details::NO_CREDENTIAL;
 use crate::{
     api::{
         Code, ConsentRow, ConsentState, DeletionRow, DeletionsReport, Error, Exit,
-        inquiry::delivery::GetRecordGap,
-        publication::{AMONG_MEMBERS, report::ErasureReport},
+        inquiry::delivery::GetRecordGap, publication::report::ErasureReport,
     },
     clock::now,
     service::{OpenHome, inquiry::delivery::TIMED_OUT},
-    store::{Act, Consent, Deletion, NETWORK, Parcel, Progress, Recipient, StoreError},
+    store::{Act, Consent, Deletion, NETWORK, Parcel, Progress, Recipient, Shared, StoreError},
 };
 
 const DAY_MS: u64 = 24 * 3600 * 1000;
-
-/// The purpose of consents to be counted in an organisation.
-pub(crate) const WORKFORCE: &str = "workforce";
 
 /// Until when a seeker keeps what was presented at an instant.
 pub(crate) fn kept_until(at: Timestamp, retention_days: u32) -> Timestamp {
@@ -49,9 +45,10 @@ pub(crate) fn kept_until(at: Timestamp, retention_days: u32) -> Timestamp {
 pub(crate) struct Given {
     pub act: Act,
     pub audience: String,
-    pub purpose: String,
+    pub purpose: OrText<Purpose>,
     pub contact: String,
-    pub shown: Vec<String>,
+    pub host: Option<String>,
+    pub items: Vec<Shared>,
     pub until: Option<Timestamp>,
     pub recipient: Option<Recipient>,
 }
@@ -72,7 +69,9 @@ impl OpenHome {
                     audience: seeker.did().to_string(),
                     purpose: purpose.clone(),
                     contact: contact.clone(),
-                    shown: self.names_of(credentials)?,
+                    // A hosted seeker gets nothing unless the holder accepts.
+                    host: None,
+                    items: self.names_of(credentials)?,
                     until: Some(kept_until(*at, *retention_days)),
                     recipient: Some(Recipient { seeker: *seeker, node: node.clone() }),
                 })?;
@@ -84,11 +83,11 @@ impl OpenHome {
     }
 
     /// What credentials are called.
-    pub(crate) fn names_of(&self, ids: &[Id]) -> Result<Vec<String>, StoreError> {
+    pub(crate) fn names_of(&self, ids: &[Id]) -> Result<Vec<Shared>, StoreError> {
         let name = |id: &Id| {
             let kept = self.store.credential(id)?;
             let title = kept.and_then(|kept| Some(Credential::parse(&kept.text).ok()?.title()));
-            Ok(title.unwrap_or_else(|| id.to_string()))
+            Ok(Shared::Title(title.unwrap_or_else(|| id.to_string())))
         };
         ids.iter().map(name).collect()
     }
@@ -96,7 +95,7 @@ impl OpenHome {
     /// Adds an entry that begins now.
     pub(crate) fn note(&self, given: Given) -> Result<(), StoreError> {
         let at = now();
-        let name = json!([given.act, given.audience, given.shown, at.unix_ms()]).to_string();
+        let name = json!([given.act, given.audience, given.items, at.unix_ms()]).to_string();
         self.write_record(
             format!("urn:knackmesh:consent:{}", Id::of(name.as_bytes())),
             given,
@@ -113,14 +112,15 @@ impl OpenHome {
         subject: &SecretKey,
     ) -> Result<(), StoreError> {
         let replaces = self.store.consents.last(&given.audience)?.map(|last| last.id);
-        let Given { act, audience, purpose, contact, shown, until, recipient } = given;
+        let Given { act, audience, purpose, contact, host, items, until, recipient } = given;
         let mut consent = Consent {
             id,
             act,
             audience,
             purpose,
             contact,
-            shown,
+            host,
+            items,
             at,
             until,
             replaces,
@@ -134,12 +134,13 @@ impl OpenHome {
     /// Notes a publication, or its end before its time.
     fn note_publication(&self, publication: Option<&Publication>) -> Result<(), StoreError> {
         let last = self.store.consents.last(NETWORK)?;
-        let of_network = |act, shown, until| Given {
+        let of_network = |act, items, until| Given {
             act,
             audience: NETWORK.to_owned(),
-            purpose: "recruitment".to_owned(),
+            purpose: OrText::Value(Purpose::Recruitment),
             contact: String::new(),
-            shown,
+            host: None,
+            items,
             until,
             recipient: None,
         };
@@ -153,16 +154,16 @@ impl OpenHome {
                 }
                 let content = self.published_content(publication)?;
                 let claims = content.claims().iter();
-                let shown =
-                    claims.map(|claim| self.vocabulary.display_name(claim.skill()).into_owned()).collect();
+                let titles = claims.map(|claim| self.vocabulary.display_name(claim.skill()).into_owned());
+                let items = titles.map(Shared::Title).collect();
                 self.store.consents.forget_published()?;
-                let mut given = of_network(Act::Published, shown, Some(consent.body().expires()));
+                let mut given = of_network(Act::Published, items, Some(consent.body().expires()));
                 if !publication.is_series() {
                     return self.write_record(id, given, consent.body().issued(), view);
                 }
                 given.contact = self.names_of_hubs()?;
                 if consent.body().members_of().is_some() {
-                    given.purpose = AMONG_MEMBERS.to_owned();
+                    given.purpose = OrText::Value(Purpose::AmongMembers);
                 }
                 self.write_record(id, given, signed_at(publication.summary.body()).min(now()), view)
             }
@@ -172,7 +173,7 @@ impl OpenHome {
                     return Ok(());
                 };
                 let id = format!("{}:withdrawn", last.id);
-                self.write_record(id, of_network(Act::Withdrawn, last.shown, None), now(), view)
+                self.write_record(id, of_network(Act::Withdrawn, last.items, None), now(), view)
             }
         }
     }
@@ -245,9 +246,13 @@ impl OpenHome {
                     number,
                     act: consent.act,
                     to: shown(&consent.audience),
-                    purpose: shown(&consent.purpose),
-                    contact: shown(&consent.contact),
-                    shown: consent.shown.clone(),
+                    purpose: shown(&consent.purpose.to_string()),
+                    purpose_kind: consent.purpose.value().copied(),
+                    contact: contact_line(&shown(&consent.contact), consent.host.as_deref()),
+                    contact_address: shown(&consent.contact),
+                    hosted_by: consent.host.clone(),
+                    shown: consent.items.iter().map(Shared::to_string).collect(),
+                    items: consent.items.clone(),
                     at: consent.at,
                     until: consent.until,
                     state,
@@ -292,7 +297,7 @@ impl OpenHome {
         let (mut asked, mut not_reached) = (Vec::new(), Vec::new());
         let (mut told, mut surveyors) = (BTreeSet::new(), BTreeSet::new());
         for (row, consent) in given.iter().filter(|(row, _)| is_meant(row)).cloned() {
-            if consent.purpose == WORKFORCE && consent.recipient.is_none() {
+            if row.purpose_kind == Some(Purpose::Workforce) {
                 if self.leave_surveys_of(&consent.audience)? {
                     surveyors.insert(consent.audience);
                     asked.push(row);
@@ -308,9 +313,8 @@ impl OpenHome {
                 let to_them = given.iter().filter(|(_, other)| other.audience == consent.audience);
                 // The own clock may have been set back since the consent.
                 let since = to_them.clone().map(|(_, other)| other.at).fold(now(), Timestamp::max);
-                let kinds: BTreeSet<bool> = to_them
-                    .map(|(_, other)| other.shown.first().is_some_and(|first| first == NO_CREDENTIAL))
-                    .collect();
+                let kinds: BTreeSet<bool> =
+                    to_them.map(|(_, other)| other.items.contains(&Shared::NoCredential)).collect();
                 for is_pseudonymous in kinds {
                     self.request_erasure(recipient, is_pseudonymous, since)?;
                 }
@@ -319,13 +323,14 @@ impl OpenHome {
                 self.end_portfolio_for(&consent.audience)?;
                 not_reached.push(row);
             }
-            let Consent { audience, purpose, contact, shown, recipient, .. } = consent;
+            let Consent { audience, purpose, contact, host, items, recipient, .. } = consent;
             self.note(Given {
                 act: Act::Withdrawn,
                 audience,
                 purpose,
                 contact,
-                shown,
+                host,
+                items,
                 until: None,
                 recipient,
             })?;

@@ -5,15 +5,14 @@ use knackmesh_protocol::{
         Signer,
         data_integrity::{self, Binding, ProofOptions, suites::EDDSA_JCS_2022},
     },
+    inquiry::{Purpose, contact_line},
     key::SecretKey,
 };
 use serde_json::{Map, Value, json};
 
-use super::consent::WORKFORCE;
 use crate::{
-    api::publication::AMONG_MEMBERS,
     service::OpenHome,
-    store::{Act, Consent, NETWORK, StoreError},
+    store::{Act, Consent, NETWORK, Shared, StoreError},
 };
 
 /// Records in one reply on the control socket.
@@ -28,11 +27,12 @@ impl OpenHome {
 
 /// The signed record of an entry, as JSON-LD.
 pub(crate) fn record(consent: &Consent, subject: &SecretKey) -> String {
-    let Consent { id, act, audience, purpose, contact, shown, at, until, replaces, .. } = consent;
+    let Consent { id, act, audience, purpose, contact, host, items, at, until, replaces, .. } = consent;
+    let (kind, purpose) = (purpose.value().copied(), purpose.to_string());
     let term = |name: &str| json!({ "@id": format!("dpv:{name}") });
     let status = if *act == Act::Withdrawn { "ConsentWithdrawn" } else { "ConsentGiven" };
     let (recipient, by) = match (audience.as_str(), act) {
-        (NETWORK, _) if purpose == AMONG_MEMBERS => {
+        (NETWORK, _) if kind == Some(Purpose::AmongMembers) => {
             (json!(format!("those who joined {contact}")), "knack publish")
         }
         (NETWORK, _) => (json!("every node of the network"), "knack publish"),
@@ -56,7 +56,7 @@ pub(crate) fn record(consent: &Consent, subject: &SecretKey) -> String {
     put("dpv:hasConsentStatus", term(status));
     put("dpv:hasDataSubject", json!({ "@id": subject.did().as_str() }));
     put("dpv:hasRecipient", recipient);
-    if purpose == WORKFORCE {
+    if kind == Some(Purpose::Workforce) {
         put("dpv:hasPurpose", term("HumanResourceManagement"));
     } else if *act != Act::Presented {
         put("dpv:hasPurpose", term("PersonnelHiring"));
@@ -65,12 +65,12 @@ pub(crate) fn record(consent: &Consent, subject: &SecretKey) -> String {
         put("dct:description", json!(purpose));
     }
     if !contact.is_empty() {
-        put("dpv:hasContact", json!(contact));
+        put("dpv:hasContact", json!(contact_line(contact, host.as_deref())));
     }
-    if let (_, Some(host)) = knackmesh_protocol::host_notice::split(contact) {
+    if let Some(host) = host {
         put("dpv:hasDataProcessor", json!(host));
     }
-    put("dpv:hasPersonalData", json!(shown));
+    put("dpv:hasPersonalData", items.iter().map(Shared::to_string).collect());
     put("dpv:hasIndicationMethod", json!(by));
     let options = ProofOptions::new(Binding::ASSERTION, *at);
     let signed = data_integrity::sign(document.clone(), &EDDSA_JCS_2022, &Signer::from(subject), &options);
@@ -96,7 +96,8 @@ mod tests {
             audience: "did:web:mill.example".into(),
             purpose: "hiring".into(),
             contact: "jobs@mill.example".into(),
-            shown: vec!["Nursing diploma".into()],
+            host: None,
+            items: vec![Shared::Title("Nursing diploma".into())],
             at,
             until: Some(at.plus_ms(86_400_000)),
             replaces: None,

@@ -439,7 +439,8 @@ impl Node {
             undertaking: Undertaking {
                 purpose: order.purpose.clone(),
                 retention_days: order.retention_days,
-                contact: self.own.signed_contact(&order.contact)?,
+                contact: order.contact.clone(),
+                host: self.own.host()?,
             },
         };
         Ok((specification, parsed.notes))

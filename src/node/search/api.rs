@@ -10,7 +10,11 @@ pub mod proof;
 pub mod report;
 pub mod shortlist;
 
-use knackmesh_protocol::{key::Did, time::Timestamp};
+use knackmesh_protocol::{
+    inquiry::{OrText, Purpose},
+    key::Did,
+    time::Timestamp,
+};
 use serde::{Deserialize, Serialize};
 
 use crate::api::{Code, ScoreFile, method::methods, rfc3339, search::explanation::WhyReport};
@@ -32,7 +36,7 @@ pub struct QueryOrder {
     /// The deadline.
     pub deadline_ms: u64,
     /// For what presentations are asked.
-    pub purpose: String,
+    pub purpose: OrText<Purpose>,
     /// For how many days they are kept.
     pub retention_days: u32,
     /// Where holders exercise their rights.

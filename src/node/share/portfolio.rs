@@ -22,7 +22,7 @@ use crate::{
     clock::now,
     home::IssuerSettings,
     service::{OpenHome, issuer::issuance::refusal, publication::consent::Given, random_id},
-    store::{Act, StoreError, shares::ShareRecord},
+    store::{Act, Shared, StoreError, shares::ShareRecord},
 };
 
 fn invalid(message: impl Into<String>, hint: &str) -> Error {
@@ -136,13 +136,14 @@ impl OpenHome {
     }
 
     fn note_portfolio(&self, act: Act, record: &ShareRecord) -> Result<(), StoreError> {
-        let own = ["name and own words".to_owned()];
+        let titles = record.portfolio.iter().flatten().cloned().map(Shared::Title);
         self.note(Given {
             act,
             audience: audience(record),
-            purpose: String::new(),
+            purpose: "".into(),
             contact: String::new(),
-            shown: own.into_iter().chain(record.portfolio.iter().flatten().cloned()).collect(),
+            host: None,
+            items: [Shared::NameAndWords].into_iter().chain(titles).collect(),
             until: Some(record.until).filter(|_| act == Act::Presented && record.site.is_some()),
             recipient: None,
         })

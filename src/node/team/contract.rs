@@ -326,9 +326,10 @@ impl OpenHome {
         self.note(Given {
             act: Act::Presented,
             audience: domain.clone(),
-            purpose: purpose.clone(),
-            contact: request.map(|one| one.undertaking().contact.clone()).unwrap_or_default(),
-            shown: self.names_of(&ids)?,
+            purpose: purpose.as_str().into(),
+            contact: request.as_ref().map(|one| one.undertaking().contact.clone()).unwrap_or_default(),
+            host: request.and_then(|one| one.undertaking().host.clone()),
+            items: self.names_of(&ids)?,
             until: None,
             recipient: node.map(|node| Recipient { seeker: terms.sponsor(), node }),
         })?;

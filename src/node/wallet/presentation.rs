@@ -88,9 +88,10 @@ impl OpenHome {
         self.note(Given {
             act: Act::Presented,
             audience: verifier.clone().unwrap_or_else(|| "whoever has the file".to_owned()),
-            purpose: purpose.clone(),
+            purpose: purpose.as_str().into(),
             contact: String::new(),
-            shown: self.names_of(&shown)?,
+            host: None,
+            items: self.names_of(&shown)?,
             until: None,
             recipient: None,
         })?;

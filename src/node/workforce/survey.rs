@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use knackmesh_protocol::{
     id::NodeId,
+    inquiry::{OrText, Purpose},
     key::{Did, PublicKey},
     limits::{LETTER_DELIVERY_MS, MAP_K_MAX, MAP_K_MIN, SURVEY_CLAIMS_MAX},
     request::Request as PeerRequest,
@@ -18,11 +19,8 @@ use super::counters::Counters;
 use crate::{
     api::{Error, Exit, JoinedReport, SurveyCode, SurveyReport},
     clock::now,
-    service::{
-        OpenHome,
-        publication::consent::{Given, WORKFORCE},
-    },
-    store::{Act, Joined, OwnSurvey, Parcel, StoreError, records},
+    service::{OpenHome, publication::consent::Given},
+    store::{Act, Joined, OwnSurvey, Parcel, Shared, StoreError, records},
 };
 
 impl OpenHome {
@@ -272,9 +270,10 @@ impl OpenHome {
         self.note(Given {
             act,
             audience: survey.surveyor().did().to_string(),
-            purpose: WORKFORCE.to_owned(),
+            purpose: OrText::Value(Purpose::Workforce),
             contact: String::new(),
-            shown: survey.claims().iter().map(label).collect(),
+            host: None,
+            items: survey.claims().iter().map(label).map(Shared::Title).collect(),
             until: (act != Act::Withdrawn).then(|| survey.expires()),
             recipient: None,
         })

@@ -62,6 +62,11 @@ fn changes_access(before: &Team, after: &Team) -> bool {
 }
 
 impl OpenHome {
+    /// The domain of the hub that runs this home, and can read what is sent to it.
+    pub(crate) fn host(&self) -> Result<Option<String>, Error> {
+        Ok(HubSettings::of_host(&self.home)?.as_ref().and_then(HubSettings::domain).map(str::to_owned))
+    }
+
     /// A contact as it is signed: with the notice of this home's host, if it has one.
     pub(crate) fn signed_contact(&self, contact: &str) -> Result<String, Error> {
         Ok(match HubSettings::of_host(&self.home)?.as_ref().and_then(HubSettings::domain) {

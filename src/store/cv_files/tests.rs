@@ -3,7 +3,7 @@
 use knackmesh_protocol::{
     follow_up,
     id::NodeId,
-    inquiry::{Inquiry, Nonce, Undertaking},
+    inquiry::{Inquiry, Job, Nonce, Undertaking},
     key::SecretKey,
     letter::{Invitation, Letter, Tidings},
     limits::ATTACHMENT_PART_BYTES as PART,
@@ -23,13 +23,23 @@ const MARKERS: [&str; 4] = ["qzname", "qzcontact", "qzfile", "qzcurriculum"];
 pub(crate) fn receive(store: &Store, person: u8, cv: &[u8]) -> u64 {
     let Item::Summary(summary) = summary(person, 1, NOW) else { panic!("no summary") };
     let (view, seeker) = (SecretKey::from_seed([person; 32]), SecretKey::from_seed([0; 32]));
-    let terms =
-        Undertaking { purpose: "hiring".into(), retention_days: 30, contact: "jobs@example.org".into() };
+    let terms = Undertaking {
+        purpose: "hiring".into(),
+        retention_days: 30,
+        contact: "jobs@example.org".into(),
+        host: None,
+    };
     let (skills, nonce) = (vec!["urn:skill:a".parse().unwrap()], Nonce([person; 32]));
     let asked =
         Inquiry::new(seeker.public(), &summary, skills, terms, nonce, NOW, NOW.plus_ms(1000)).unwrap();
     let node = NodeId::of(&seeker.public());
-    let invitation = Invitation { node, role: "Engineer".into(), text: String::new(), organisation: None };
+    let invitation = Invitation {
+        node,
+        role: "Engineer".into(),
+        job: Job::default(),
+        text: String::new(),
+        organisation: None,
+    };
     let asked = Signed::sign(asked.inviting(invitation, NOW.plus_ms(86_400_000)).unwrap(), &seeker);
     let thread = Thread { sent: true, ..Thread::received(&asked, Vec::new(), NOW) };
     let number = store.inquiries.send(&thread).unwrap();

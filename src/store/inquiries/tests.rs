@@ -4,7 +4,7 @@
 use knackmesh_protocol::{
     consent::{Consent, Present},
     follow_up::File,
-    inquiry::{Nonce, Undertaking},
+    inquiry::{Job, Nonce, Undertaking},
     key::SecretKey,
     letter::Invitation,
     limits::ATTACHMENT_PART_BYTES as PART,
@@ -30,13 +30,23 @@ fn summary() -> Signed<Summary> {
 }
 
 fn thread(summary: &Signed<Summary>, seeker: &SecretKey, nonce: u8) -> Thread {
-    let undertaking =
-        Undertaking { purpose: "hiring".into(), retention_days: 30, contact: "jobs@example.org".into() };
+    let undertaking = Undertaking {
+        purpose: "hiring".into(),
+        retention_days: 30,
+        contact: "jobs@example.org".into(),
+        host: None,
+    };
     let skills = vec!["urn:skill:a".parse().unwrap()];
     let nonce = Nonce([nonce; 32]);
     let asked = Inquiry::new(seeker.public(), summary, skills, undertaking, nonce, NOW, NOW.plus_ms(1000));
     let node = NodeId::of(&seeker.public());
-    let invitation = Invitation { node, role: "Engineer".into(), text: String::new(), organisation: None };
+    let invitation = Invitation {
+        node,
+        role: "Engineer".into(),
+        job: Job::default(),
+        text: String::new(),
+        organisation: None,
+    };
     let asked = asked.unwrap().inviting(invitation, NOW.plus_ms(DAY_MS)).unwrap();
     Thread::received(&Signed::sign(asked, seeker), Vec::new(), NOW)
 }

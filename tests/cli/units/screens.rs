@@ -4,7 +4,9 @@ use knackmesh_client::jobs::read_pay;
 use knackmesh_http::internals::*;
 use knackmesh_node::api::{Error, Exit, inquiry::details::WebsiteState, search::number::person};
 use knackmesh_protocol::{
+    inquiry::{Job, OrText, Purpose},
     limits::PAGE_FIELDS_MAX,
+    place::Hours,
     role::{Pay, Per},
     time::Timestamp,
     vocabulary::{Vocabulary, licence},
@@ -55,13 +57,15 @@ fn a_stated_name_is_marked_until_the_trust_list_or_a_domain_backs_it() {
 
 #[test]
 fn what_knack_worded_is_translated_and_what_was_typed_stays() {
-    let german = |text| request_pay(text, Language::German);
-    for text in ["3,900 EUR to 4,600 EUR a month", "EUR 3,900 to 4,600 a month"] {
-        assert_eq!(german(text), "3.900 bis 4.600 EUR im Monat");
-    }
-    assert_eq!(german("EUR 3,900 a month plus tips"), "EUR 3,900 a month plus tips");
-    assert_eq!(purpose("job application", Language::German), "Bewerbung");
-    assert_eq!(purpose("a survey", Language::German), "a survey");
+    let pay = Pay { currency: "EUR".parse().unwrap(), from: 390_000, to: 460_000, per: Per::Month };
+    let (hours, words) = (Some(OrText::Value(Hours::PartTime)), pay.to_string());
+    let job = Job { place: "Bonn".into(), hours, pay: Some(OrText::Value(pay)), ..Job::default() };
+    assert_eq!(request(&job, Language::German), ["Bonn", "Teilzeit", "3.900 bis 4.600 EUR im Monat"]);
+    let (hours, pay) = (Some("part-time".into()), Some(words.as_str().into()));
+    let typed = Job { place: "remote".into(), hours, pay, ..Job::default() };
+    assert_eq!(request(&typed, Language::German), ["remote", "part-time", words.as_str()]);
+    assert_eq!(purpose(Some(Purpose::Application), "job application", Language::German), "Bewerbung");
+    assert_eq!(purpose(None, "job application", Language::German), "job application");
 }
 
 #[test]

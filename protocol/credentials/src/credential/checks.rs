@@ -9,6 +9,8 @@ use std::{borrow::Cow, collections::BTreeMap, fmt};
 
 use serde::{Deserialize, Serialize};
 
+use crate::time::Timestamp;
+
 /// The outcome of one check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
@@ -108,6 +110,9 @@ pub struct Reason {
     pub code: Cow<'static, str>,
     /// The reason in words, fit to be shown.
     pub text: String,
+    /// The date of the status list, where its age is the reason.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub as_of: Option<Timestamp>,
 }
 
 /// How a credential was shown.
@@ -182,7 +187,14 @@ impl Checks {
     /// States that `name` came out as `check`, and why.
     pub(super) fn state(&mut self, name: CheckName, check: Check, code: &'static str, text: String) {
         *self.slot(name) = check;
-        self.reasons.insert(name, Reason { code: Cow::Borrowed(code), text });
+        self.reasons.insert(name, Reason { code: Cow::Borrowed(code), text, as_of: None });
+    }
+
+    /// Gives the reason of a check the date of its status list.
+    pub(super) fn date(&mut self, name: CheckName, as_of: Timestamp) {
+        if let Some(reason) = self.reasons.get_mut(&name) {
+            reason.as_of = Some(as_of);
+        }
     }
 
     fn slot(&mut self, name: CheckName) -> &mut Check {

@@ -637,6 +637,9 @@ fn check_entry(entry: &Value, credential: &Credential, verifier: &Verifier<'_>, 
         }
         if checks.unrevoked == Check::Pass {
             checks.state(CheckName::Unrevoked, Check::Stale, code, text);
+            if !ended {
+                checks.date(CheckName::Unrevoked, list.as_of());
+            }
         }
     }
 }

@@ -53,7 +53,7 @@ impl From<Question> for InviteOrder {
         InviteOrder {
             ranks: asked.ranks,
             people: asked.people,
-            purpose: asked.purpose.unwrap_or(default.purpose),
+            purpose: asked.purpose.map_or(default.purpose, Into::into),
             text: asked.message,
             retention_days: asked.retention_days.unwrap_or(default.retention_days),
             reply_by_ms: asked.reply_by_ms.unwrap_or(default.reply_by_ms),

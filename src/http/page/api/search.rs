@@ -46,7 +46,7 @@ pub(super) async fn query(client: Client, Body(search): Body<Search>) -> Result<
         hours: search.hours,
         top: search.top.unwrap_or(default.top),
         deadline_ms: search.deadline_ms.unwrap_or(default.deadline_ms),
-        purpose: search.purpose.unwrap_or(default.purpose),
+        purpose: search.purpose.map_or(default.purpose, Into::into),
         retention_days: search.retention_days.unwrap_or(default.retention_days),
         contact: search.contact.unwrap_or(default.contact),
         ..Query::new(search.query)

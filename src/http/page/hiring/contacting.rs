@@ -1,5 +1,6 @@
 //! The request that goes to selected matches of a saved job.
 
+use knackmesh_protocol::inquiry::Job;
 use maud::{Markup, html};
 
 use super::{
@@ -14,7 +15,6 @@ use crate::{
     api::{Code, Error, InviteOrder},
     client::{
         hiring::{Contact, with_advert},
-        inquiry::JobDetails,
         jobs::Advert,
     },
     page::inquiry::templates,
@@ -55,28 +55,19 @@ pub(super) async fn send(site: &Site, number: u64, mut form: Form) -> Outcome {
     screen(site, number, &advert, form).await
 }
 
-/// Hours travel by their name, which each reader's screen translates.
-fn details(language: Language, advert: &Advert) -> JobDetails {
-    JobDetails {
-        place: JobDetails::place_of(advert.town.map(|town| places::town(language, town)), &advert.modes),
-        hours: advert.hours.map(|hours| hours.as_str().to_owned()).unwrap_or_default(),
-        pay: facts::stated_pay(advert.pay.as_ref(), advert.pay_wording.as_deref(), language)
-            .unwrap_or_default(),
-        ..JobDetails::default()
-    }
+/// The job, with the town as the sender reads it.
+fn details(language: Language, advert: &Advert) -> Job {
+    Job { place: advert.town.map(|town| places::town(language, town)).unwrap_or_default(), ..advert.job() }
 }
 
 /// The facts of a job as candidates read them.
 pub(super) fn job_facts(language: Language, employer: &str, advert: &Advert) -> Markup {
-    let JobDetails { place, pay, .. } = details(language, advert);
+    let [place, _, pay] = facts::request(&details(language, advert), language);
     let hours = advert.hours.map(|hours| places::hours(language, hours)).unwrap_or_default();
     let facts = [
         ("hire-employer", employer),
         ("hire-title", &advert.title),
-        (
-            if advert.town.is_some() { "places-town" } else { "request-place" },
-            &facts::request_place(&place, language),
-        ),
+        (if advert.town.is_some() { "places-town" } else { "request-place" }, &place),
         ("places-hours", &hours),
         ("hire-pay", &pay),
     ];

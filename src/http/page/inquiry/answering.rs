@@ -15,8 +15,12 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{InquiryReport, InquiryState, inquiry::delivery::Delivery, party::PartyStanding},
-    client::inquiry::{ApplicationStatus, JobDetails},
+    api::{
+        InquiryReport, InquiryState,
+        inquiry::delivery::{Delivery, Track},
+        party::PartyStanding,
+    },
+    client::inquiry::ApplicationStatus,
     clock::now,
 };
 
@@ -26,7 +30,7 @@ const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 pub(super) fn asked(site: &Site, conversation: &Conversation<'_>) -> Markup {
     let Conversation { report, tracking, names, form, .. } = conversation;
     let (row, language, labels) = (&report.row, form.language, Labels::new(site, form.language));
-    let website = JobDetails::read(&report.text).0.website;
+    let website = tracking.details.job.clone().unwrap_or_default().website;
     let party = names.party(&row.with, tracking.details.name.as_deref());
     let is_suspect = party.resembles.is_some() || party.standing == PartyStanding::Barred;
     let is_backed = row.known_as.is_some()
@@ -146,11 +150,14 @@ async fn reply_screen(site: &Site, mut report: InquiryReport, form: &Form) -> Ou
     let (language, names, labels) =
         (form.language, Names::read(site).await?, Labels::new(site, form.language));
     report.showable.iter_mut().for_each(|row| row.label = labels.named(&row.label));
-    let other = inbox::who(language, &report.row, &names, Some(&JobDetails::read(&report.text).0.employer));
+    let tracked = site.client().call(Track(vec![report.row.number])).await?;
+    let details = &tracked.of(report.row.number).details;
+    let other =
+        inbox::who(language, &report.row, &names, Some(&details.job.clone().unwrap_or_default().employer));
     let until = dates::day(language, now().plus_ms(u64::from(report.retention_days) * DAY_MS));
     let caution = site.client().privacy().caution(&report.row.with).await?;
     let checked = site.client().wallet().checked_names().await?;
-    let hosted = reply::hosted(site, form, [&other, &report.contact], &caution).await?;
+    let hosted = reply::hosted(site, form, &other, details.hosted_by.as_deref(), &caution).await?;
     let title = language.with("reply-title", [("job", report.row.role.as_str().into())]);
     let body = html! {
         div.head { h1 { (title) } p { (language.say("reply-how")) } }

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
     credential::{Check, Credential},
+    inquiry::{OrText, Purpose},
     limits::{HEADER_VALUE_BYTES_MAX, LETTER_TEXT_BYTES_MAX, ORGANISATION_BYTES_MAX, PURPOSE_BYTES_MAX},
     vocabulary::licence,
 };
@@ -207,6 +208,9 @@ pub(super) async fn send(site: &Site, language: Language, sent: Sent) -> Outcome
     }
     if !form.has_faults() {
         let [place, hours, pay] = ["place", "hours", "pay"].map(|name| form.sent.get(name).to_owned());
+        // While the field is unchanged, it is what it was filled with.
+        let is_usual = purpose == language.say("ask-purpose-usual");
+        let purpose = if is_usual { OrText::Value(Purpose::Position) } else { OrText::Text(purpose) };
         // The bound is a month, and the way to the node takes a moment.
         let reply_by_ms = reply * DAY_MS - 60_000;
         let order = InviteOrder {

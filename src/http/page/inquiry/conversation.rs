@@ -1,10 +1,10 @@
 //! One conversation: the parts that both sides see, and what they can do in it.
 
-use knackmesh_protocol::{letter::lines, limits::LETTER_TEXT_BYTES_MAX};
+use knackmesh_protocol::{inquiry::Purpose, letter::lines, limits::LETTER_TEXT_BYTES_MAX};
 use maud::{Markup, html};
 
 use super::{
-    super::{access::Access, jobs::facts, labels::Labels, places, tools::projects::invitations},
+    super::{access::Access, jobs::facts, labels::Labels, tools::projects::invitations},
     answering, asking, dates, desk,
     form::Form,
     frame, inbox, interview,
@@ -21,10 +21,7 @@ use crate::{
         Error, Exit, InquiryReport, InquiryState, LetterRow, MatterRow,
         inquiry::delivery::{Delivery, Tracking},
     },
-    client::{
-        inquiry::JobDetails,
-        workspace::{Subject, Topic},
-    },
+    client::workspace::{Subject, Topic},
     system::is_browser,
 };
 
@@ -99,14 +96,14 @@ impl Conversation<'_> {
     /// Employer, job, place, hours and pay, then the request's message.
     pub(super) fn job(&self) -> Markup {
         let (language, row) = (self.form.language, &self.report.row);
-        let (JobDetails { employer, place, hours, pay, .. }, message) = JobDetails::read(&self.report.text);
-        let employer = if row.sent { employer } else { self.other.clone() };
-        let hours = hours.parse().map_or(hours, |hours| frame::sentence(&places::hours(language, hours)));
+        let job = self.tracking.details.stated_job.clone().unwrap_or_default();
+        let ([place, hours, pay], message) = (facts::request(&job, language), self.report.message.as_str());
+        let employer = if row.sent { job.employer } else { self.other.clone() };
         let facts = [
             ("request-employer", employer),
-            ("request-place", facts::request_place(&place, language)),
+            ("request-place", place),
             ("request-hours", hours),
-            ("request-pay", facts::request_pay(&pay, language)),
+            ("request-pay", pay),
         ];
         html! {
             dl.facts {
@@ -129,10 +126,10 @@ impl Conversation<'_> {
         let (language, report) = (self.form.language, self.report);
         let skills: Vec<String> = report.row.skills.iter().map(|skill| labels.named(skill)).collect();
         let facts = [
-            ("asks-purpose", facts::purpose(&report.row.purpose, language)),
+            ("asks-purpose", facts::purpose(report.row.purpose_kind, &report.row.purpose, language)),
             ("asks-skills", skills.join(", ")),
             ("ask-keep", language.with("days", [("days", report.retention_days.into())])),
-            ("ask-contact", knackmesh_protocol::host_notice::split(&report.contact).0.to_owned()),
+            ("ask-contact", report.contact_address.clone()),
             ("asks-ranking", language.say("asks-ranking-used")),
         ];
         let facts = facts.into_iter().filter(|(_, value)| !value.is_empty());
@@ -198,7 +195,7 @@ impl Conversation<'_> {
         let (cv, matter) = (self.cv().filter(|_| has_cv), letter.matter.as_ref());
         let sentence = matter.and_then(|matter| retention::sentence(language, matter));
         let is_application =
-            letter.kind == "accepted" && self.report.row.purpose == knackmesh_protocol::posting::PURPOSE;
+            letter.kind == "accepted" && self.report.row.purpose_kind == Some(Purpose::Application);
         let kind = if is_application { "applied" } else { &letter.kind };
         html! {
             div.row-head {

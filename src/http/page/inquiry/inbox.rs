@@ -7,7 +7,7 @@ use maud::{Markup, html};
 
 use super::{
     super::{
-        jobs::{applying, facts::request_pay},
+        jobs::{applying, facts::request},
         navigation::Role,
         preferences::Preferences,
     },
@@ -165,11 +165,10 @@ pub(super) fn last_words(language: Language, one: &Conversation) -> String {
 
 fn line(language: Language, one: &Conversation, tracking: &Tracking, names: &Names) -> Markup {
     let (row, details) = (&one.inquiry, &tracking.details);
-    let facts = details
-        .job
-        .iter()
-        .filter(|_| !row.sent)
-        .flat_map(|job| [job.place.clone(), request_pay(&job.pay, language)]);
+    let facts = details.stated_job.iter().filter(|_| !row.sent).flat_map(|job| {
+        let [place, _, pay] = request(job, language);
+        [place, pay]
+    });
     // A stranger's row has none of the stranger's words in its heading, and no preview.
     if let Some(party) = one.party.as_ref().filter(|party| party.is_apart) {
         return html! {

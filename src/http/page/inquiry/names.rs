@@ -12,13 +12,11 @@ use super::{
     site::{Answer, Outcome, Site},
     words::{Language, Translate},
 };
-use crate::{
-    api::{
-        Error, TrustReport,
-        inquiry::details::{Directory, WebsiteCheck, WebsiteState, domain_of, origin_of},
-        party::{Party, PartyStanding},
-    },
-    compat::SharedItem,
+use crate::api::{
+    Error, TrustReport,
+    inquiry::details::{Directory, WebsiteCheck, WebsiteState, domain_of, origin_of},
+    party::{Party, PartyStanding},
+    publication::Shared,
 };
 
 /// The names on the owner's trust list, and those that others state.
@@ -196,11 +194,12 @@ pub(super) async fn check(site: &Site, sent: &Sent) -> Outcome {
 }
 
 /// An entry of a consent record's data, in the reader's language.
-pub(crate) fn shared(language: Language, item: &str) -> String {
-    match SharedItem::of(item) {
-        SharedItem::Name(name) => language.with("names-shared-name", [("name", name.into())]),
-        SharedItem::Cv(file) => language.with("names-shared-cv", [("file", file.into())]),
-        SharedItem::NoCredential => language.say("seen-no-certificate"),
-        SharedItem::Other(item) => item.to_owned(),
+pub(crate) fn shared(language: Language, item: &Shared) -> String {
+    match item {
+        Shared::Name(name) => language.with("names-shared-name", [("name", name.into())]),
+        Shared::Cv(file) => language.with("names-shared-cv", [("file", file.into())]),
+        Shared::NoCredential => language.say("seen-no-certificate"),
+        Shared::NameAndWords => language.say("names-shared-words"),
+        Shared::Title(title) => title.clone(),
     }
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use knackmesh_protocol::{host_notice, limits::ATTACHMENT_BYTES_MAX, vocabulary::licence};
+use knackmesh_protocol::{limits::ATTACHMENT_BYTES_MAX, vocabulary::licence};
 use maud::{Markup, html};
 
 use super::{
@@ -145,10 +145,11 @@ fn checked_name(form: &Form, showable: &[ShowableRow], checked: &[OwnName]) -> M
 pub(crate) async fn hosted(
     site: &Site,
     form: &Form,
-    [employer, contact]: [&str; 2],
+    employer: &str,
+    host: Option<&str>,
     caution: &Caution,
 ) -> Result<Markup, Error> {
-    let (language, (_, Some(host))) = (form.language, host_notice::split(contact)) else {
+    let (language, Some(host)) = (form.language, host) else {
         return Ok(Markup::default());
     };
     let is_own = site.client().hub().uses_domain(host).await?;

@@ -1,6 +1,6 @@
 //! Applying to a posted job: the form, and the applications that have not become a conversation.
 
-use knackmesh_protocol::{application::NO_PROFILE, host_notice, key::PublicKey, text::shown};
+use knackmesh_protocol::{application::NO_PROFILE, key::PublicKey, text::shown};
 use maud::{Markup, html};
 
 use super::{
@@ -139,10 +139,10 @@ async fn screen(site: &Site, language: Language, key: PublicKey, form: Option<Fo
     };
     let has_profile = preview.content.claims().iter().any(|claim| claim.skill().as_str() != NO_PROFILE);
     let titles = site.client().publication().titles_in(&[Some(&preview.content)]).await?;
-    let (days, contact) = (preview.terms.retention_days, shown(host_notice::split(&preview.terms.contact).0));
+    let (days, contact) = (preview.terms.retention_days, shown(&preview.terms.contact));
     let name = names.stated(language, row.by.as_str(), row.organisation.as_deref());
     let checked = site.client().wallet().checked_names().await?;
-    let hosted = reply::hosted(site, &form, [&name, &preview.terms.contact], &caution).await?;
+    let hosted = reply::hosted(site, &form, &name, preview.terms.host.as_deref(), &caution).await?;
     let body = html! {
         (head)
         (form.summary())

@@ -1,8 +1,8 @@
 //! Pay, prices, days and terms in the reader's language.
 
 use knackmesh_protocol::{
+    inquiry::{Job, Purpose},
     place::Town,
-    posting,
     role::{Cost, Currency, Pay, Per},
     summary::Terms,
     terms::Availability,
@@ -13,13 +13,7 @@ use super::{
     places,
     words::{Language, Translate},
 };
-use crate::{
-    api::InviteOrder,
-    client::{
-        jobs::{self, AdvertAnswer, read_pay},
-        search::Query,
-    },
-};
+use crate::client::jobs::{self, AdvertAnswer};
 
 /// `EUR 3,900 to 4,600 a month`.
 pub fn pay_text(pay: &Pay, language: Language) -> String {
@@ -73,24 +67,29 @@ pub(crate) fn answer_text(answer: &AdvertAnswer, labels: Labels<'_>, language: L
     }
 }
 
-/// The pay in a request, which travels as text. It is translated if Knack worded it, in whichever language; what a person typed stays.
-pub fn request_pay(text: &str, language: Language) -> String {
-    let is_worded = |pay: &Pay| {
-        jobs::pay_text(pay) == text || Language::ALL.into_iter().any(|other| pay_text(pay, other) == text)
+/// Place, hours and pay of a request. Values are in the reader's language; what a person typed stays.
+pub fn request(job: &Job, language: Language) -> [String; 3] {
+    let sentence = |text: String| crate::page::frame::sentence(&text);
+    let place = match (job.remote, job.place.as_str()) {
+        (false, place) => place.to_owned(),
+        (true, "") => sentence(language.say("mode-remote")),
+        (true, place) => format!("{place}, {}", language.say("mode-remote")),
     };
-    let pay = read_pay(text).filter(is_worded);
-    pay.map_or_else(|| text.to_owned(), |pay| pay_text(&pay, language))
+    let hours =
+        job.hours.as_ref().map(|hours| hours.worded(|hours| sentence(places::hours(language, *hours))));
+    let pay = job.pay.as_ref().map(|pay| pay.worded(|pay| pay_text(pay, language)));
+    [place, hours.unwrap_or_default(), pay.unwrap_or_default()]
 }
 
-/// The purpose of a request. It is translated if it is one of Knack's own; what a person typed stays.
-pub fn purpose(text: &str, language: Language) -> String {
-    const USUAL: &str = "ask-purpose-usual";
-    match text {
-        posting::PURPOSE => language.say("job-purpose-application"),
-        InviteOrder::PURPOSE => language.say("job-purpose-hiring"),
-        Query::PURPOSE => language.say("job-purpose-recruitment"),
-        _ if Language::ALL.into_iter().any(|other| other.say(USUAL) == text) => language.say(USUAL),
-        _ => text.to_owned(),
+/// A purpose in the reader's language, or else the `text` that a person typed.
+pub fn purpose(kind: Option<Purpose>, text: &str, language: Language) -> String {
+    match kind {
+        Some(Purpose::Application) => language.say("job-purpose-application"),
+        Some(Purpose::Hiring) => language.say("job-purpose-hiring"),
+        Some(Purpose::Position) => language.say("ask-purpose-usual"),
+        Some(Purpose::Recruitment | Purpose::AmongMembers) => language.say("job-purpose-recruitment"),
+        Some(Purpose::Workforce) => language.say("job-purpose-workforce"),
+        None => text.to_owned(),
     }
 }
 
@@ -109,15 +108,6 @@ fn number(language: Language, amount: u64, currency: &Currency) -> String {
 /// `31 January 2027`, in whatever time zone it is read.
 pub(crate) fn day_text(day: Availability, language: Language) -> String {
     language.date(&day.to_string())
-}
-
-/// The place that a request states, with remote work in the reader's language.
-pub(crate) fn request_place(place: &str, language: Language) -> String {
-    match place.strip_suffix(knackmesh_protocol::terms::WorkMode::Remote.name()) {
-        Some("") => crate::page::frame::sentence(&language.say("mode-remote")),
-        Some(town) if town.ends_with(", ") => town.to_owned() + &language.say("mode-remote"),
-        _ => place.to_owned(),
-    }
 }
 
 /// The town or else the region, and the modes of work.

@@ -120,13 +120,13 @@ fn line(
         }
         p {
             (language.with("seen-got", [("day", dates::moment(language, row.at).into())]))
-            @if !row.purpose.is_empty() { " " (language.with("seen-purpose", [("purpose", crate::page::jobs::facts::purpose(&row.purpose, language).into())])) }
+            @if !row.purpose.is_empty() { " " (language.with("seen-purpose", [("purpose", crate::page::jobs::facts::purpose(row.purpose_kind, &row.purpose, language).into())])) }
         }
         @if let Some(request) = request { (delivery(language, Some(&request.delivery(at_hub)))) }
-        @if !row.shown.is_empty() { ul.skills { @for name in &row.shown { li { (Labels::new(site, language).named(&shared(language, name))) } } } }
-        @let (contact, host) = knackmesh_protocol::host_notice::split(&row.contact);
+        @if !row.shown.is_empty() { ul.skills { @for name in &row.items { li { (Labels::new(site, language).named(&shared(language, name))) } } } }
+        @let contact = &row.contact_address;
         @if !contact.is_empty() { p.hint { (language.say("seen-contact")) ": " (contact) } }
-        @if let Some(host) = host { p.hint { (language.with("hosted-processor", [("host", host.into())])) } }
+        @if let Some(host) = row.hosted_by.as_deref() { p.hint { (language.with("hosted-processor", [("host", host.into())])) } }
         form.actions method="post" action="/seen-by" {
             @if row.state == ConsentState::Given || request.is_some_and(|request| request.trouble.is_some()) {
                 button.slim name="recall" value=(row.number) { (language.with("seen-back", [("who", who.clone().into())])) }

@@ -139,7 +139,7 @@ pub fn order(text: &str, top: usize, deadline_ms: u64) -> QueryOrder {
         query: text.to_owned(),
         top,
         deadline_ms,
-        purpose: "a measurement".to_owned(),
+        purpose: "a measurement".into(),
         retention_days: 1,
         contact: "bench@example.org".to_owned(),
         fetch: false,

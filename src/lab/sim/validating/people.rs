@@ -220,7 +220,7 @@ pub async fn people(plan: &Full, seed: u64) -> Result<Measured, Error> {
                     query,
                     top: top as usize,
                     deadline_ms: DEADLINE_MS,
-                    purpose: "a search".to_owned(),
+                    purpose: "a search".into(),
                     retention_days: 30,
                     contact: "privacy@example.org".to_owned(),
                     fetch: false,

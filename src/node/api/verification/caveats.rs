@@ -23,13 +23,16 @@ impl ChecksRow {
         let is_only_stale =
             self.unrevoked == Check::Stale && self.untampered == Check::Pass && !self.has_failed();
         let reason = self.reasons.iter().find(|reason| is_only_stale && reason.check == "unrevoked")?;
-        reason.time()
+        reason.status_date()
     }
 
     /// The date of its status list, where it verifies by one that is not fresh.
     #[doc(hidden)]
     pub fn verified_as_of(&self) -> Option<Timestamp> {
-        self.reasons.iter().find(|one| self.verified && one.check == "unrevoked" && one.code == AS_OF)?.time()
+        self.reasons
+            .iter()
+            .find(|one| self.verified && one.check == "unrevoked" && one.code == AS_OF)?
+            .status_date()
     }
 
     /// The name in its issuer's certificate, if a trust anchor confirms it.

@@ -1,6 +1,9 @@
 //! The six checks of a credential.
 
-use knackmesh_protocol::credential::{Check, Checks, Credential, Shown};
+use knackmesh_protocol::{
+    credential::{Check, Checks, Credential, Shown},
+    time::Timestamp,
+};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -62,6 +65,10 @@ pub struct ReasonRow {
     pub code: String,
     /// Why.
     pub reason: String,
+    /// The date of the status list, where its age is the reason.
+    #[serde(default, with = "crate::api::rfc3339::optional", skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<schemas::DateTime>")]
+    pub as_of: Option<Timestamp>,
 }
 
 impl ChecksRow {
@@ -97,7 +104,10 @@ impl ChecksRow {
             reasons: checks
                 .reasons
                 .iter()
-                .map(|(check, reason)| ReasonRow::new(&check.to_string(), &reason.code, &reason.text))
+                .map(|(check, reason)| ReasonRow {
+                    as_of: reason.as_of,
+                    ..ReasonRow::new(&check.to_string(), &reason.code, &reason.text)
+                })
                 .collect(),
             log: None,
         }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use knackmesh_protocol::{id::Id, key::PublicKey};
+use knackmesh_protocol::{id::Id, inquiry::Job, key::PublicKey};
 use serde::{Deserialize, Serialize};
 
 use super::{
@@ -11,11 +11,7 @@ use super::{
     export::{Background, ExportRecord},
 };
 use crate::api::{
-    InviteOrder,
-    inquiry::{delivery::Event, details::JobDetails},
-    jobs::Advert,
-    method::methods,
-    search::feedback::Thumb,
+    InviteOrder, inquiry::delivery::Event, jobs::Advert, method::methods, search::feedback::Thumb,
 };
 
 methods! {
@@ -29,7 +25,7 @@ methods! {
         => |home, p| home.link_posting(p.number, p.key);
     MarkSeen "hiring_mark_seen" { number: u64 } -> () where Computer => |home, p| home.mark_job_seen(p.number);
     /// Returns the numbers of the inquiries.
-    ContactMatches "hiring_contact" { number: u64, invite: InviteOrder, details: JobDetails } -> Vec<u64> where Computer
+    ContactMatches "hiring_contact" { number: u64, invite: InviteOrder, details: Job } -> Vec<u64> where Computer
         => |home, p| home.contact_matches(p);
     /// Shortlists a person with a note, or removes them without one.
     SetShortlisted "hiring_shortlist" { number: u64, view: String, note: Option<String> } -> () where Computer

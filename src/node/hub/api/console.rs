@@ -3,7 +3,6 @@
 use std::net::IpAddr;
 
 use knackmesh_protocol::{
-    headers::Headers,
     hub::{
         cases::{Decision, Ground, Reported},
         directory::Kind,
@@ -203,10 +202,10 @@ impl CaseRow {
             }
             Reported::Request { inquiry, letter } => {
                 let invitation = inquiry.body().invitation();
-                let (headers, text) = Headers::read(invitation.map_or("", |invitation| &invitation.text));
+                let text = invitation.map_or("", |invitation| &invitation.text);
                 (self.kind, self.text) = (CaseKind::Message, text.to_owned());
                 self.title = shown(invitation.map_or("", |invitation| &invitation.role));
-                self.stated = Some(shown(&headers.employer)).filter(|name| !name.is_empty());
+                self.stated = invitation.map(|one| shown(&one.job.employer)).filter(|name| !name.is_empty());
                 if let Some(tidings @ Tidings::Wrote { .. }) = letter.as_ref().map(|one| one.body().tidings())
                 {
                     self.text = format!("{}\n\n{}", self.text, tidings.to_text());

@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeMap, fmt};
 
-use knackmesh_protocol::{hub::request::Denial, id::Id, time::Timestamp};
+use knackmesh_protocol::{hub::request::Denial, id::Id, inquiry::Job, time::Timestamp};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize, Serializer};
 use serde_json::{Value, json};
@@ -154,9 +154,13 @@ pub struct Details {
     /// In the employer's home: the checked name of each presented credential.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub checked_names: Vec<super::details::CheckedName>,
-    /// The header lines of the request's text.
+    /// The request's job, in English.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub job: Option<JobDetails>,
+    /// The same as it is signed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<schemas::StatedJob>")]
+    pub stated_job: Option<Job>,
     /// The last check of the employer's website.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub website_check: Option<WebsiteCheck>,
@@ -259,6 +263,7 @@ impl Tracked {
                 checked_names: Vec::new(),
                 name: None,
                 job: None,
+                stated_job: None,
                 website_check: None,
                 cv: None,
                 unsealed: false,

@@ -5,12 +5,11 @@ use std::{collections::BTreeMap, fmt};
 use knackmesh_protocol::{
     did::Origin,
     follow_up::{File, is_document, safe_name},
-    headers::{Headers, TooLong},
+    inquiry::{Job, OrText},
     letter::Letter,
     limits::{ATTACHMENT_BYTES_MAX, CONTACT_BYTES_MAX, HEADER_VALUE_BYTES_MAX, LETTER_TEXT_BYTES_MAX},
     signed::Signed,
     summary::Summary,
-    terms::WorkMode,
     text::shown,
     time::Timestamp,
 };
@@ -37,12 +36,6 @@ impl Code {
     /// The file of a received CV is damaged or missing.
     pub const CV_DAMAGED: Code = Code::new("cv_damaged");
 }
-
-/// How a consent record begins the entries for a name and a CV. Stored records are recognised by these texts.
-pub const SHOWN_NAME: &str = "name: ";
-pub const SHOWN_CV: &str = "CV: ";
-/// The data listed in the record of an acceptance without a presentation. Stored records are recognised by this text.
-pub(crate) const NO_CREDENTIAL: &str = "answer and contact, no credential";
 
 /// How an employer or a school presents itself.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -125,7 +118,7 @@ mod base64_text {
     }
 }
 
-/// What a request states about its job. An empty field is not stated.
+/// A job in words. An empty field is not stated. What is sent this way stays text, and no reader translates it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(default, deny_unknown_fields)]
 pub struct JobDetails {
@@ -141,42 +134,34 @@ pub struct JobDetails {
     pub pay: String,
 }
 
-impl JobDetails {
-    /// The place of a job. Remote work travels by its name, after any town, and each reader's screen translates it.
-    #[doc(hidden)]
-    pub fn place_of(town: Option<String>, modes: &[WorkMode]) -> String {
-        let remote = modes.contains(&WorkMode::Remote).then(|| WorkMode::Remote.name().to_owned());
-        Vec::from_iter(town.into_iter().chain(remote)).join(", ")
+impl From<JobDetails> for Job {
+    fn from(JobDetails { employer, website, place, hours, pay }: JobDetails) -> Job {
+        let (hours, pay) = (Some(OrText::Text(hours)), Some(OrText::Text(pay)));
+        Job { employer, website, place, remote: false, hours, pay }.shown()
     }
+}
 
-    /// What the inquiry that answers an application states. Employer and applicant must arrive at the same.
-    #[doc(hidden)]
-    pub fn of_posting(
-        role: &knackmesh_protocol::role::Role,
-        details: &knackmesh_protocol::posting::Details,
-    ) -> JobDetails {
-        JobDetails {
-            employer: details.organisation.clone().unwrap_or_default(),
-            place: details.town.map(|town| town.name(false).to_owned()).unwrap_or_default(),
-            hours: details.hours.map(|hours| hours.to_string()).unwrap_or_default(),
-            pay: role.pay().map(crate::api::jobs::pay_text).unwrap_or_default(),
-            ..JobDetails::default()
-        }
+impl From<&Job> for JobDetails {
+    fn from(job: &Job) -> JobDetails {
+        let [employer, website, place, hours, pay] = job.in_english();
+        JobDetails { employer, website, place, hours, pay }
     }
+}
 
-    /// The details at the start of a request's text, and the message after them.
-    pub fn read(text: &str) -> (JobDetails, &str) {
-        let (Headers { employer, website, place, hours, pay, .. }, message) = Headers::read(text);
-        (JobDetails { employer, website, place, hours, pay }, message)
-    }
-
-    #[doc(hidden)]
-    pub fn write(self, message: &str) -> Result<String, TooLong> {
-        let mut headers = Headers::default();
-        (headers.employer, headers.website) = (self.employer, self.website);
-        (headers.place, headers.hours, headers.pay) = (self.place, self.hours, self.pay);
-        headers.write(message)
-    }
+/// What the inquiry that answers an application states. Employer and applicant must arrive at the same.
+pub fn job_of_posting(
+    role: &knackmesh_protocol::role::Role,
+    details: &knackmesh_protocol::posting::Details,
+) -> Job {
+    let job = Job {
+        employer: details.organisation.as_deref().map(shown).unwrap_or_default(),
+        place: details.town.map(|town| shown(town.name(false))).unwrap_or_default(),
+        hours: details.hours.map(OrText::Value),
+        pay: role.pay().cloned().map(OrText::Value),
+        ..Job::default()
+    };
+    // A name that is too long for an invitation must not keep people from applying.
+    if job.check().is_ok() { job } else { Job::default() }
 }
 
 /// A candidate's acceptance. The default proves the skills that were asked for, and says nothing else.
@@ -414,7 +399,7 @@ methods! {
     RecordWebsiteCheck "record_website_check" { did: String, check: WebsiteCheck } -> ()
         => |home, p| home.store.inquiries.put_website_check(&p.did, &p.check);
     /// Sends a request to the order's recipients, then to the holders of `summaries`.
-    SendRequests "send_requests" { order: InviteOrder, job: JobDetails, summaries: Vec<Signed<Summary>> }
+    SendRequests "send_requests" { order: InviteOrder, job: Job, summaries: Vec<Signed<Summary>> }
         -> Vec<InquiryRow> where Computer => |home, p| home.inquire(&p.order, &p.job, &p.summaries);
     SendReply "send_reply" { number: u64, reply: Acceptance } -> InquiryReport
         => |home, p| home.recall_presentable(p.number).await.and_then(|()| home.accept(p.number, &p.reply));

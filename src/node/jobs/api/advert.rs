@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
     growth::Need,
+    inquiry::{Job, OrText},
     place::{Hours, Town},
     posting::{Details, end_of},
     query::Job,
@@ -171,6 +172,18 @@ impl Advert {
     /// The pay in English, or else as it is written.
     pub fn pay_text(&self) -> Option<String> {
         self.pay.as_ref().map(pay_text).or_else(|| self.pay_wording.clone())
+    }
+
+    /// What a request about this job states. The town is named in English.
+    #[doc(hidden)]
+    pub fn job(&self) -> Job {
+        Job {
+            place: self.town.map(|town| town.name(false).to_owned()).unwrap_or_default(),
+            remote: self.modes.contains(&WorkMode::Remote),
+            hours: self.hours.map(OrText::Value),
+            pay: self.pay.clone().map(OrText::Value).or_else(|| self.pay_wording.clone().map(OrText::Text)),
+            ..Job::default()
+        }
     }
 
     /// `options` with what the advert says of its posting.

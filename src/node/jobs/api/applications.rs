@@ -3,7 +3,7 @@
 use knackmesh_protocol::{
     application::{Applied, Apply, Complete},
     id::{Id, NodeId},
-    inquiry::{Inquiry, Undertaking},
+    inquiry::{Inquiry, Job, Undertaking},
     key::{Did, PublicKey},
     limits::LATE_REPLY_MS,
     signed::Signed,
@@ -115,8 +115,8 @@ pub struct Vacancy {
     pub organisation: Option<String>,
     pub node: NodeId,
     pub terms: Undertaking,
-    /// The text of the employer's inquiry.
-    pub offer: String,
+    /// The job that the employer's inquiry will state.
+    pub offer: Job,
 }
 
 /// What is sent of a complete application.

@@ -2,13 +2,13 @@
 
 use std::fmt;
 
-use knackmesh_protocol::time::Timestamp;
+use knackmesh_protocol::{inquiry::Purpose, time::Timestamp};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::{
     api::{method::methods, publication::report::ErasureReport, rfc3339, schemas},
-    store::Act,
+    store::{Act, Shared},
 };
 
 /// An act by which consent was given, or ended.
@@ -24,10 +24,22 @@ pub struct ConsentRow {
     pub to: String,
     /// For what.
     pub purpose: String,
-    /// Where the recipient answers for the data; empty where nobody said so.
+    /// The same as a value; absent where somebody stated the purpose in their own words.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<schemas::PurposeKind>")]
+    pub purpose_kind: Option<Purpose>,
+    /// Where the recipient answers for the data, and who hosts it; empty where nobody said so.
     pub contact: String,
-    /// What was shown: names of skills or of credentials.
+    /// The same without the host.
+    pub contact_address: String,
+    /// The domain of the hub that hosts the recipient.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub hosted_by: Option<String>,
+    /// What was shown, in English.
     pub shown: Vec<String>,
+    /// The same as values.
+    #[schemars(with = "Vec<schemas::SharedItem>")]
+    pub items: Vec<Shared>,
     /// When.
     #[serde(with = "rfc3339")]
     #[schemars(with = "schemas::DateTime")]

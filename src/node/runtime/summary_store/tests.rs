@@ -184,8 +184,12 @@ impl Twins {
     /// statement, where nobody is left out.
     fn searches_are_equal(&mut self, query: &Query) {
         self.said += 1;
-        let undertaking =
-            Undertaking { purpose: "a search".into(), retention_days: 30, contact: "a@example.org".into() };
+        let undertaking = Undertaking {
+            purpose: "a search".into(),
+            retention_days: 30,
+            contact: "a@example.org".into(),
+            host: None,
+        };
         let specification = Specification { query: query.clone(), top: TOP, deadline_ms: 1000, undertaking };
         let id = CommandId(self.said);
         let begun = self.hand(Input::Command(id, Command::Search(specification)));

@@ -63,7 +63,7 @@ impl OpenHome {
         staffing.seats.iter_mut().enumerate().for_each(|(at, seat)| seat.gains = gains_of(&held, at));
         staffing.is_published = self.has_published_awards(&held)?;
         let request = self.request_from(held.contract().body().sponsor())?;
-        staffing.request = request.map(|(number, one)| (number, one.undertaking().contact.clone()));
+        staffing.request = request.map(|(number, one)| (number, one.undertaking().host.clone()));
         let applicants: BTreeSet<Did> = held.joins().map(|join| join.body().member().did()).collect();
         if applicants.is_empty() {
             return Ok(staffing);

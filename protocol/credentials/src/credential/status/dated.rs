@@ -57,6 +57,7 @@ pub(super) fn accept(credential: &Credential, verifier: &Verifier<'_>, checks: &
         && let Some((as_of, _)) = credential.dated_status(verifier)
     {
         checks.state(CheckName::Unrevoked, Check::Pass, AS_OF, format!("not revoked as of {as_of}"));
+        checks.date(CheckName::Unrevoked, as_of);
         checks.state(CheckName::Fresh, Check::NotChecked, AS_OF, "no later status list is known".to_owned());
     }
 }

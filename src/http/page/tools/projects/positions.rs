@@ -2,7 +2,6 @@
 
 use knackmesh_protocol::{
     growth::{Need, has_levels},
-    host_notice,
     key::Did,
     skill::{Level, SkillId},
     team::{Seat, Why},
@@ -33,13 +32,13 @@ pub(super) async fn disclosure(
     sponsor: &str,
 ) -> Result<Markup, Error> {
     let language = form.language;
-    let Some((number, contact)) = staffing.request.as_ref().filter(|_| is_running(report.row.state)) else {
+    let Some((number, host)) = staffing.request.as_ref().filter(|_| is_running(report.row.state)) else {
         return Ok(html! { p.soft { (language.say("project-ask-why")) } });
     };
     let caution = site.client().privacy().caution(report.sponsor.as_str()).await?;
-    let hosted = reply::hosted(site, form, [sponsor, contact.as_str()], &caution).await?;
+    let hosted = reply::hosted(site, form, sponsor, host.as_deref(), &caution).await?;
     let requests = site.client().inquiry().list(false).await?;
-    let is_private = host_notice::split(contact).1.is_some();
+    let is_private = host.is_some();
     Ok(html! {
         p.soft { (language.say(if is_private { "project-ask-private" } else { "project-ask-why" })) }
         // A reply has told her of the host already.

@@ -36,6 +36,7 @@ names-unnamed = Organisation ohne Namen { $code }
 names-candidate = Person { $code }
 names-shared-name = Ihr Name ({ $name })
 names-shared-cv = Ihr Lebenslauf ({ $file })
+names-shared-words = Name und eigene Worte
 website-check = Website prüfen
 website-check-hint = Die Website sieht dabei Ihre IP-Adresse.
 website-verified = Website bestätigt

@@ -53,6 +53,7 @@ job-advert-read = Anzeige lesen
 job-purpose-application = Bewerbung
 job-purpose-hiring = Stellenbesetzung
 job-purpose-recruitment = Personalsuche
+job-purpose-workforce = Personalplanung
 job-asks = Anforderungen
 job-location = Arbeitsort
 job-start = Beginn

@@ -36,6 +36,7 @@ names-unnamed = Unnamed organisation { $code }
 names-candidate = Candidate { $code }
 names-shared-name = Your name ({ $name })
 names-shared-cv = Your CV ({ $file })
+names-shared-words = name and own words
 website-check = Check website
 website-check-hint = The website will see your IP address.
 website-verified = Website verified

@@ -53,6 +53,7 @@ job-advert-read = Read the advert
 job-purpose-application = job application
 job-purpose-hiring = hiring
 job-purpose-recruitment = recruitment
+job-purpose-workforce = workforce
 job-asks = Requirements
 job-location = Location
 job-start = Start date

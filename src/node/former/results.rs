@@ -8,7 +8,6 @@ use knackmesh_protocol::{
 use serde_json::Value;
 
 use crate::api::{
-    FoundRow,
     place::AreaAndHours,
     search::candidate::{Candidate, Distance, SearchReport},
 };
@@ -44,13 +43,6 @@ fn read_explanation(result: &mut Candidate) {
     for line in &mut result.score_lines {
         line.skill =
             result.claims.iter().find(|claim| claim.label == line.label).map(|claim| claim.skill.clone());
-    }
-}
-
-impl FoundRow {
-    /// The area and the hours that the person had published when a query found them.
-    pub fn area_and_hours(&self) -> AreaAndHours {
-        area_and_hours(&self.explanation)
     }
 }
 
