@@ -14,10 +14,10 @@ use crate::{
     inquiry::{Disclosure, Inquiry, InquiryDraft, InquiryError, Job, Nonce, Undertaking},
     key::{Did, PublicKey, SecretKey},
     letter::{Invitation, Letter, Tidings},
-    limits::{APPLICATION_REPLY_MS, LEASE_MAX_MS, LEASE_MIN_MS},
+    limits::{APPLICATION_REPLY_MS, LEASE_MIN_MS},
     peer::PublishError,
     signed::Signed,
-    summary::{Content, Reach, Summary},
+    summary::{Applicant, Content, Reach, Summary},
     time::Timestamp,
 };
 
@@ -86,9 +86,6 @@ impl Complete {
     }
 }
 
-/// The one claim of somebody who applies without a profile, since a summary needs one.
-pub const NO_PROFILE: &str = "urn:knackmesh:application:no-profile";
-
 /// An inquiry that its employer has yet to sign, for writing an acceptance. It has the final id, and no node decodes it.
 #[doc(hidden)]
 pub fn provisional(inquiry: Inquiry) -> Signed<Inquiry> {
@@ -104,7 +101,7 @@ impl Apply {
         let summary = self.summary.body();
         let skills = summary.content().claims().iter().map(|claim| claim.skill().clone()).collect();
         let nonce = Nonce(Id::of(&[self.posting.as_bytes(), &self.summary.id().0[..]].concat()).0);
-        let issued = summary.issued().plus_ms(LEASE_MAX_MS);
+        let issued = summary.issued();
         let invitation =
             Invitation { node, role: self.title.clone(), job, text: String::new(), organisation: None };
         Inquiry::try_from(InquiryDraft {
@@ -135,55 +132,25 @@ impl Apply {
     }
 }
 
-/// Signs a summary for one application. Its lease is long over, so no node would keep it if the employer published it.
+/// Signs a summary for one application. `node` is the applicant's own, or the hub of a member. Somebody without a profile
+/// sends the default content.
 ///
 /// # Errors
 /// When the content is too large.
-pub fn private_summary(
+pub fn sign_summary(
     content: Content,
     view: &SecretKey,
+    applicant: Applicant,
     node: NodeId,
     now: Timestamp,
 ) -> Result<Signed<Summary>, PublishError> {
-    sign_private(content, view, 0, node, now)
-}
-
-/// The same for a member of `hub`, which forwards the application. Its sequence tells the employer to write to the mailbox.
-///
-/// # Errors
-/// When the content is too large.
-pub fn member_summary(
-    content: Content,
-    view: &SecretKey,
-    hub: NodeId,
-    now: Timestamp,
-) -> Result<Signed<Summary>, PublishError> {
-    sign_private(content, view, MEMBER_SEQUENCE, hub, now)
-}
-
-const MEMBER_SEQUENCE: u64 = 1;
-
-fn sign_private(
-    content: Content,
-    view: &SecretKey,
-    sequence: u64,
-    node: NodeId,
-    now: Timestamp,
-) -> Result<Signed<Summary>, PublishError> {
-    let issued = now.minus_ms(LEASE_MAX_MS);
-    let consent =
-        Signed::sign(Consent::give(view.public(), content, Present::Ask, issued, LEASE_MIN_MS)?, view);
-    Ok(Signed::sign(Summary::new(&consent, sequence, Reach::Direct(node), issued)?, view))
-}
-
-/// Whether a summary was signed for an application. It was never public, so it is erased with the application.
-pub fn is_private(summary: &Summary) -> bool {
-    summary.sequence() <= MEMBER_SEQUENCE && summary.expires().since_ms(summary.issued()) == LEASE_MIN_MS
+    let consent = Signed::sign(Consent::give(view.public(), content, Present::Ask, now, LEASE_MIN_MS)?, view);
+    Ok(Signed::sign(Summary::allowed_by(&consent, 0, Reach::Direct(node), now, Some(applicant))?, view))
 }
 
 /// Whether a summary is that of an application which a hub forwarded for its member.
 pub fn is_of_member(summary: &Summary) -> bool {
-    is_private(summary) && summary.sequence() == MEMBER_SEQUENCE
+    summary.application() == Some(Applicant::Member)
 }
 
 #[cfg(test)]
@@ -194,14 +161,27 @@ mod tests {
     use crate::{skill::Level, summary::Terms, vocabulary::Vocabulary};
 
     #[test]
+    fn only_an_application_may_be_without_a_profile() {
+        let (now, view) = (Timestamp::from_unix_ms(1_800_000_000_000), SecretKey::from_seed([1; 32]));
+        let node = NodeId::of(&view.public());
+        let sent = sign_summary(Content::default(), &view, Applicant::Member, node.clone(), now).unwrap();
+        let read = Signed::<Summary>::decode(&sent.encode()).unwrap();
+        assert!(read == sent && is_of_member(read.body()) && read.body().issued() == now);
+
+        let consent =
+            Consent::give(view.public(), Content::default(), Present::Ask, now, LEASE_MIN_MS).unwrap();
+        assert!(Summary::new(&Signed::sign(consent, &view), 1, Reach::Direct(node), now).is_err());
+    }
+
+    #[test]
     fn only_the_inquiry_that_was_promised_answers_an_application() {
         let now = Timestamp::from_unix_ms(1_800_000_000_000);
         let [view, employer] = [1, 2].map(|seed| SecretKey::from_seed([seed; 32]));
         let (node, bare) = (NodeId::of(&employer.public()), [("urn:skill:a".parse().unwrap(), Level::MIN)]);
         let (content, _) =
             Content::draft(&[], &bare, Terms::default(), &Vocabulary::sample(), &view).unwrap();
-        let summary = private_summary(content, &view, NodeId::of(&view.public()), now).unwrap();
-        assert!(is_private(summary.body()) && !summary.body().is_current(now.minus_ms(LEASE_MAX_MS / 2)));
+        let summary = sign_summary(content, &view, Applicant::Node, NodeId::of(&view.public()), now).unwrap();
+        assert!(![now.minus_ms(1), now].into_iter().any(|at| summary.body().is_current(at)));
 
         let terms = |retention_days| Undertaking {
             purpose: "p".into(),

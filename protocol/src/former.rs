@@ -1,4 +1,5 @@
-//! The only reader of format-1 statements. It never writes one.
+//! The only reader of format-1 statements. It never writes one, except the inquiry that an applicant has
+//! accepted by its hash (`inquiry::countersign`).
 //!
 //! Format 1 carried some data in disguise: in a message, a URL, a claim or a nonce. Nobody but its author can sign such a
 //! statement again, so it is kept as it is, and [`Statement::lift`](crate::signed::Statement::lift) gives it today's fields.

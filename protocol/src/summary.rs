@@ -179,8 +179,9 @@ pub struct Terms {
     pub available: Option<Availability>,
 }
 
-/// Everything a summary says of a person: the fields that a stranger will see.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// Everything a summary says of a person: the fields that a stranger will see. The default says nothing, and is legal
+/// only in an application.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Content {
     claims: Vec<Claim>,
     headline: String,
@@ -199,6 +200,7 @@ pub(crate) struct Details {
 }
 
 /// A content that has not been checked.
+#[derive(PartialEq)]
 pub(crate) struct ContentDraft {
     pub claims: Vec<Claim>,
     pub headline: String,
@@ -438,6 +440,16 @@ impl Reach {
     }
 }
 
+/// Who applies with a summary, and thus how the employer answers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Applicant {
+    /// Somebody whose own node is the summary's [`Reach`].
+    Node,
+    /// A member of the hub that is its [`Reach`]. The employer writes to her mailbox.
+    Member,
+}
+
 /// A summary: content, whose it is, how long it lives, and how its holder is reached.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "SummaryDraft", deny_unknown_fields)]
@@ -451,6 +463,8 @@ pub struct Summary {
     reach: Reach,
     present: Present,
     consent: Id,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    application: Option<Applicant>,
 }
 
 #[derive(Deserialize)]
@@ -465,17 +479,37 @@ pub(crate) struct SummaryDraft {
     pub reach: Reach,
     pub present: Present,
     pub consent: Id,
+    #[serde(default)]
+    pub application: Option<Applicant>,
 }
 
 impl TryFrom<SummaryDraft> for Summary {
     type Error = SummaryError;
 
     fn try_from(d: SummaryDraft) -> Result<Self, SummaryError> {
-        if d.expires <= d.issued || d.expires.since_ms(d.issued) > LEASE_MAX_MS {
+        let SummaryDraft {
+            format,
+            view,
+            sequence,
+            issued,
+            expires,
+            content,
+            reach,
+            present,
+            consent,
+            application,
+        } = d;
+        let is_in_time = match application {
+            Some(_) => expires == issued,
+            None => issued < expires && expires.since_ms(issued) <= LEASE_MAX_MS,
+        };
+        if !is_in_time {
             return Err(SummaryError::Lease);
         }
-        let SummaryDraft { format, view, sequence, issued, expires, content, reach, present, consent } = d;
-        Ok(Summary { format, view, sequence, issued, expires, content, reach, present, consent })
+        if content.claims.is_empty() && application.is_none() {
+            return Err(SummaryError::Empty);
+        }
+        Ok(Summary { format, view, sequence, issued, expires, content, reach, present, consent, application })
     }
 }
 
@@ -491,6 +525,17 @@ impl Summary {
         reach: Reach,
         now: Timestamp,
     ) -> Result<Self, SummaryError> {
+        Summary::allowed_by(consent, sequence, reach, now, None)
+    }
+
+    /// The same, or with `application` one that has no lease, so that no node keeps it if an employer passes it on.
+    pub(crate) fn allowed_by(
+        consent: &Signed<Consent>,
+        sequence: u64,
+        reach: Reach,
+        now: Timestamp,
+        application: Option<Applicant>,
+    ) -> Result<Self, SummaryError> {
         let (id, consent) = (consent.id(), consent.body());
         if !consent.covers(now) || consent.members_of().is_some_and(|hub| hub != reach.node()) {
             return Err(SummaryError::NoConsent);
@@ -500,11 +545,12 @@ impl Summary {
             view: consent.view(),
             sequence,
             issued: now,
-            expires: consent.expires(),
+            expires: if application.is_some() { now } else { consent.expires() },
             content: consent.content().clone(),
             reach,
             present: consent.present(),
             consent: id,
+            application,
         })?;
         if wire::encode(&summary).len() > SUMMARY_BYTES_MAX {
             return Err(SummaryError::TooLarge);
@@ -560,9 +606,14 @@ impl Summary {
         self.consent
     }
 
-    /// Whether it is alive at `now` and was not issued too far ahead of it.
+    /// Who applies with it, if it was signed for an application. It was then never public, and is erased with the application.
+    pub fn application(&self) -> Option<Applicant> {
+        self.application
+    }
+
+    /// Whether it is alive at `now` and was not issued too far ahead of it. That of an application never is.
     pub fn is_current(&self, now: Timestamp) -> bool {
-        is_current(self.issued, self.expires, now)
+        self.application.is_none() && is_current(self.issued, self.expires, now)
     }
 }
 

@@ -100,7 +100,7 @@ impl Inquiries {
         // Published proofs are credentials too.
         thread.summary.take_if(|summary| !summary.body().content().proofs().is_empty());
         // An applicant's summary was never public.
-        thread.summary.take_if(|summary| knackmesh_protocol::application::is_private(summary.body()));
+        thread.summary.take_if(|summary| summary.body().application().is_some());
         self.put(number, &thread)?;
         self.record_event(EventKind::ConversationErased, number)?;
         self.record(number, |journal| journal.erased = Some(at))

@@ -23,7 +23,7 @@ use crate::{
 };
 
 /// The one claim of somebody who applied without a profile.
-pub const NO_PROFILE: &str = "urn:knackmesh:application:no-profile";
+pub(super) const NO_PROFILE: &str = "urn:knackmesh:application:no-profile";
 
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]

@@ -1,5 +1,5 @@
 //! A summary of format 1. Its last claims were the introduction, the area and the hours, and its headline ended with
-//! the own words.
+//! the own words. That of an application had a back-dated lease, and a false claim in place of a missing profile.
 //!
 //! Specification: `spec/summary.md`, "Format 1".
 
@@ -7,20 +7,20 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-use super::Format2;
+use super::{Format2, inquiry::NO_PROFILE};
 use crate::{
     consent::Present,
     id::Id,
     key::PublicKey,
     keywords::OwnWords,
-    limits::{CLAIMS_MAX, SUMMARY_BYTES_MAX},
+    limits::{CLAIMS_MAX, LEASE_MAX_MS, LEASE_MIN_MS, SUMMARY_BYTES_MAX},
     percent,
     place::{Area, Hours},
     signed::Signed,
     skill::{Level, SkillId},
     summary::{
-        CAREER_URI, Claim, Content, ContentDraft, Details, INTRODUCTION_URI, Introduction, Reach, Summary,
-        SummaryDraft, SummaryError, Terms,
+        Applicant, CAREER_URI, Claim, Content, ContentDraft, Details, INTRODUCTION_URI, Introduction, Reach,
+        Summary, SummaryDraft, SummaryError, Terms,
     },
     time::Timestamp,
     wire,
@@ -67,7 +67,7 @@ impl Summary1 {
     fn lift(self) -> Option<Summary> {
         let Summary1 { view, sequence, issued, expires, content, reach, present, consent } = self;
         let content = content.lift()?;
-        let draft = SummaryDraft {
+        let mut draft = SummaryDraft {
             format: Format2,
             view,
             sequence,
@@ -77,7 +77,16 @@ impl Summary1 {
             reach,
             present,
             consent,
+            application: None,
         };
+        if sequence <= 1 && expires.since_ms(issued) == LEASE_MIN_MS {
+            let signed = issued.plus_ms(LEASE_MAX_MS);
+            draft.application = Some(if sequence == 0 { Applicant::Node } else { Applicant::Member });
+            (draft.sequence, draft.issued, draft.expires) = (0, signed, signed);
+            if matches!(draft.content.claims(), [only] if only.skill().as_str() == NO_PROFILE) {
+                draft.content = Content::default();
+            }
+        }
         draft.try_into().ok()
     }
 }
@@ -233,6 +242,19 @@ mod tests {
         assert_eq!((typed.claims().len(), typed.headline()), (IDS.len(), HEADLINE));
         assert_eq!((typed.area(), typed.hours()), (None, None));
         assert!(typed.introduction().is_empty() && typed.own_words().is_empty());
+    }
+
+    #[test]
+    fn a_back_dated_lease_was_an_application() {
+        let mut former: Summary1 = wire::decode_kept(&body(content(&[NO_PROFILE], "no-profile"))).unwrap();
+        assert_eq!(lift(&wire::encode(&former)).unwrap().application(), None);
+        former.expires = Timestamp::EPOCH.plus_ms(LEASE_MIN_MS);
+        for (sequence, applicant) in [(0, Applicant::Node), (1, Applicant::Member)] {
+            former.sequence = sequence;
+            let summary = lift(&wire::encode(&former)).unwrap();
+            assert_eq!((summary.application(), summary.content()), (Some(applicant), &Content::default()));
+            assert_eq!(summary.issued(), Timestamp::EPOCH.plus_ms(LEASE_MAX_MS));
+        }
     }
 
     #[test]

@@ -43,7 +43,8 @@ impl SummaryHeader {
     }
 
     pub(super) fn is_current(&self, now: Timestamp) -> bool {
-        summary::is_current(self.issued, self.expires, now)
+        // The summary of an application has no lease.
+        self.issued < self.expires && summary::is_current(self.issued, self.expires, now)
     }
 }
 

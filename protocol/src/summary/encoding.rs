@@ -87,6 +87,9 @@ impl<'de> Deserialize<'de> for Content {
         if is_json {
             draft.remove_repetitions();
         }
+        if draft == ContentDraft::from(Content::default()) {
+            return Ok(Content::default());
+        }
         Content::try_from(draft).map_err(de::Error::custom)
     }
 }

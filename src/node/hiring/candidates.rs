@@ -6,7 +6,6 @@ use std::{
 };
 
 use knackmesh_protocol::{
-    application::NO_PROFILE,
     growth::Holding,
     key::PublicKey,
     skill::{Level, SkillId, Tier},
@@ -197,7 +196,9 @@ impl<'a> Comparison<'a> {
             quote: Some(words),
         };
         let reading: CvReading = self.home.store.inquiries.reading(inquiry)?.unwrap_or_default();
-        let adds = |skill: &SkillId| has(NO_PROFILE) || !(licence::is_exact(skill) || has(skill.as_str()));
+        let adds = |skill: &SkillId| {
+            summary.content().claims().is_empty() || !(licence::is_exact(skill) || has(skill.as_str()))
+        };
         Ok(reading.skills.into_iter().filter(|(skill, _)| adds(skill)).map(claim).collect())
     }
 
@@ -208,7 +209,7 @@ impl<'a> Comparison<'a> {
             level: Level::MAX,
             tier: Tier::Claimed,
         });
-        holdings(summary).into_iter().filter(|held| held.skill.as_str() != NO_PROFILE).chain(read).collect()
+        holdings(summary).into_iter().chain(read).collect()
     }
 
     fn distance_km(&self, summary: &Summary) -> Option<u32> {
@@ -375,8 +376,7 @@ impl OpenHome {
     ) -> Vec<CandidateClaim> {
         let (mut standing, mut proofs) = reader.judge(summary);
         let skills = Vec::from_iter(standing.iter().map(|one| one.skill.clone()));
-        standing
-            .retain(|one| one.skill.as_str() != NO_PROFILE && !origin::is_of_any(&one.skill, skills.iter()));
+        standing.retain(|one| !origin::is_of_any(&one.skill, skills.iter()));
         // Only a presented credential has the issuer's own spelling.
         for proof in proofs.iter_mut().filter(|proof| proof.awarded_by.is_some()) {
             let row =

@@ -5,7 +5,6 @@
 use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
-    application::NO_PROFILE,
     former::summary::is_detail_claim,
     inquiry::{Inquiry, contact_line},
     key::{Did, PublicKey, SecretKey},
@@ -97,8 +96,7 @@ impl OpenHome {
         let role = asked.invitation().map(|invitation| invitation.role.as_str()).unwrap_or_default();
         // They are the claims of her profile.
         let is_erased = thread.sent && self.store.inquiries.journal(number)?.erased.is_some();
-        let skills = (asked.skills().iter())
-            .filter(|skill| !is_erased && !is_detail_claim(skill) && skill.as_str() != NO_PROFILE);
+        let skills = (asked.skills().iter()).filter(|skill| !is_erased && !is_detail_claim(skill));
         Ok(InquiryRow {
             number,
             sent: thread.sent,

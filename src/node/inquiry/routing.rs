@@ -8,7 +8,7 @@ use knackmesh_protocol::{
     id::{Id, NodeId},
     inquiry::Inquiry,
     key::PublicKey,
-    limits::{LEASE_MAX_MS, LETTER_DELIVERY_MS, RETENTION_DAYS_MAX},
+    limits::{LETTER_DELIVERY_MS, RETENTION_DAYS_MAX},
     request::Request,
     signed::Signed,
     summary::Summary,
@@ -38,9 +38,9 @@ pub(crate) enum Way {
 }
 
 fn location_of(summary: &Summary) -> Location {
-    let sequence = match application::is_private(summary) {
+    let sequence = match summary.application().is_some() {
         // When it was signed, so that only a later publication replaces it.
-        true => summary.issued().plus_ms(LEASE_MAX_MS).unix_ms(),
+        true => summary.issued().unix_ms(),
         false => summary.sequence(),
     };
     let is_hub = hub_of(summary).is_some() || application::is_of_member(summary);

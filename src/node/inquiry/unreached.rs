@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
-    application::{NO_PROFILE, is_of_member},
+    application::is_of_member,
     decision::Decision,
     letter::Tidings,
     limits::{APPLICANT_MAILS_MAX, UNREACHED_NOTICE_MS},
@@ -29,7 +29,7 @@ use crate::{
 const SETTING: Key<Vec<(u64, (Timestamp, ApplicantMail))>> = records::UNREACHED_APPLICANTS.of();
 
 fn has_profile(thread: &Thread) -> bool {
-    thread.inquiry.body().skills().iter().any(|skill| skill.as_str() != NO_PROFILE)
+    !thread.inquiry.body().skills().is_empty()
 }
 
 /// `None` if the applicant wrote last.

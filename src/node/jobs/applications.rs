@@ -1,15 +1,14 @@
 //! The applicant's side: an application waits in the home until the employer answers it with an inquiry, which is accepted.
 
 use knackmesh_protocol::{
-    application::{Applied, Apply, Complete, NO_PROFILE, member_summary, private_summary, provisional},
+    application::{Applied, Apply, Complete, provisional, sign_summary},
     id::{Id, NodeId},
     inquiry::Inquiry,
     key::PublicKey,
     letter::Letter,
     limits::{APPLICATION_DELIVERY_MS, APPLICATIONS_WAITING_MAX},
     signed::Signed,
-    skill::Level,
-    summary::{Content, Opening, Terms},
+    summary::{Applicant, Content, Opening},
     text::shown,
     wire,
 };
@@ -74,9 +73,7 @@ impl OpenHome {
         match self.draft(ProofsOrder::default(), &ClaimsOrder::default(), &Issuers::Named(Vec::new())).await {
             Ok((Draft { content, openings, .. }, ..)) => Ok((content, openings)),
             Err(error) if error.exit == Exit::NoConsent && may_be_empty => {
-                let claims = Vec::from_iter(NO_PROFILE.parse().ok().map(|id| (id, Level::MIN)));
-                Content::draft(&[], &claims, Terms::default(), &self.vocabulary, &self.identity.view)
-                    .or(Err(error))
+                Ok((Content::default(), Vec::new()))
             }
             Err(error) => Err(error),
         }
@@ -110,11 +107,11 @@ impl OpenHome {
             *name = skill.to_string();
         }
         self.keep_mailbox()?;
-        let summary = match self.used_hubs()?.into_iter().next() {
-            Some(first) => member_summary(content, &self.identity.view, first.hub.node, now()),
-            None => private_summary(content, &self.identity.view, self.identity.node_id.clone(), now()),
+        let (applicant, reach) = match self.used_hubs()?.into_iter().next() {
+            Some(first) => (Applicant::Member, first.hub.node),
+            None => (Applicant::Node, self.identity.node_id.clone()),
         };
-        let summary = summary
+        let summary = sign_summary(content, &self.identity.view, applicant, reach, now())
             .map_err(|e| Error::new(Exit::Refused, e.to_string(), "leave some claims out of your profile"))?;
         let Vacancy { posting, title, by, organisation, node, terms, offer } = vacancy;
         let apply = Apply::new(posting, title.clone(), terms, summary);

@@ -1,6 +1,6 @@
 //! The shortlist: people who were verified or accepted an inquiry, until the end of what was undertaken towards them.
 
-use knackmesh_protocol::{application, signed::Signed, skill::Tier, summary::Summary, time::Timestamp, wire};
+use knackmesh_protocol::{signed::Signed, skill::Tier, summary::Summary, time::Timestamp, wire};
 
 use super::verdicts::Grounds;
 use crate::{
@@ -183,7 +183,7 @@ impl OpenHome {
         let found = serde_json::to_string(found).unwrap_or_default();
         let grounds = grounds.as_ref().map(wire::encode).unwrap_or_default();
         // An application's summary has no lease: its consent lasts for the retention period.
-        let is_application = application::is_private(summary.body());
+        let is_application = summary.body().application().is_some();
         let (view, published_until) =
             (summary.body().view(), if is_application { until } else { summary.body().expires() });
         let (keeps_note, note) = (note.is_none(), note.unwrap_or_default());

@@ -1,6 +1,6 @@
 //! Applying to a posted job: the form, and the applications that have not become a conversation.
 
-use knackmesh_protocol::{application::NO_PROFILE, key::PublicKey, text::shown};
+use knackmesh_protocol::{key::PublicKey, text::shown};
 use maud::{Markup, html};
 
 use super::{
@@ -137,7 +137,7 @@ async fn screen(site: &Site, language: Language, key: PublicKey, form: Option<Fo
             form
         }
     };
-    let has_profile = preview.content.claims().iter().any(|claim| claim.skill().as_str() != NO_PROFILE);
+    let has_profile = !preview.content.claims().is_empty();
     let titles = site.client().publication().titles_in(&[Some(&preview.content)]).await?;
     let (days, contact) = (preview.terms.retention_days, shown(&preview.terms.contact));
     let name = names.stated(language, row.by.as_str(), row.organisation.as_deref());

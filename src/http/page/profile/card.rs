@@ -3,7 +3,6 @@
 use std::{cmp::Reverse, collections::BTreeMap};
 
 use knackmesh_protocol::{
-    application::NO_PROFILE,
     keywords::{OwnWords, is_same},
     place::Town,
     skill::{Level, SkillId},
@@ -179,9 +178,7 @@ impl Card {
     ) -> Card {
         let claims = Vec::from_iter(claims);
         let badges = Vec::from_iter(claims.iter().map(|(skill, ..)| skill.clone()));
-        let claims = claims
-            .into_iter()
-            .filter(|(skill, ..)| skill.as_str() != NO_PROFILE && !origin::is_of_any(skill, badges.iter()));
+        let claims = claims.into_iter().filter(|(skill, ..)| !origin::is_of_any(skill, badges.iter()));
         let named = claims.map(|(skill, fallback, level, backing)| CardSkill {
             name: name(site, language, &skill, fallback),
             level: level.filter(|_| !licence::is_exact(&skill)),

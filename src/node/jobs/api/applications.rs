@@ -99,7 +99,7 @@ pub struct Applicant {
     pub posting: PublicKey,
     /// The number of the inquiry that answered the application.
     pub inquiry: u64,
-    /// The applicant's profile. Its lease is over, so that it cannot be published.
+    /// The applicant's profile. It has no lease, so that it cannot be published.
     pub summary: Signed<Summary>,
     /// When the application arrived.
     #[serde(with = "rfc3339")]
