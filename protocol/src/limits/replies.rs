@@ -1,7 +1,7 @@
 //! Bounds of job details, replies and their files.
 
 limits! {
-    /// The value of one header line of an invitation or an acceptance, and the name of an attached file.
+    /// One text of an invitation's job, the name in an acceptance, and the name of an attached file.
     HEADER_VALUE_BYTES_MAX: usize = 200;
     /// The file that follows an acceptance. A conversation holds one.
     ATTACHMENT_BYTES_MAX: usize = 10 * 1024 * 1024;
