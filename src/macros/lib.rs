@@ -1,12 +1,45 @@
-//! What the private crates need because they are several: `#[boxed]`. Tests have `#[virtual_time]`.
+//! `#[operations]` for the node, `#[boxed]` for calls between the private crates, and `#[virtual_time]` for tests.
 //!
 //! This crate is internal and promises nothing. The stable API is what `knackmesh` re-exports.
 
 mod boxing;
+mod operation;
 
 use proc_macro::TokenStream;
 use quote::ToTokens;
 use syn::{ImplItem, ItemFn, ItemImpl, parse_macro_input};
+
+/// Makes an operation of each method with `#[operation]` in an `impl` of `OpenHome`, `Node` or `PostingSource`. A module has at
+/// most one such block, and its feature's `api.rs` lists the module in `operations!`.
+///
+/// ```text
+/// #[operation(Computer)]
+/// fn turn_down(&mut self, number: u64, people: &[String]) -> Result<Vec<u64>, Error>
+/// ```
+///
+/// This declares `TurnDown { number: u64, people: Vec<String> }` with the output `Vec<u64>`, named `turn_down` on the socket. If
+/// the only argument has the operation's own type, that type is declared by hand.
+///
+/// | method of | runs |
+/// |---|---|
+/// | `OpenHome` | in one transaction, without the network and the index |
+/// | `PostingSource` | on the node's postings, which a command without a node reads from the store |
+/// | `Node` | in one transaction, with the peer, the index and the network |
+/// | `Node`, with a last argument `Sender<Output>` | on the node, which sends the output later. An error ends the node |
+///
+/// | argument of `#[operation]` | meaning |
+/// |---|---|
+/// | `Computer`, `Internal`, … | a variant of `api::method::Flag` |
+/// | `name = ListJobs` | the type's name, if it is not that of the method |
+/// | `tuple` | the type is a newtype, or a unit struct if the method has no argument |
+/// | `role = …`, `logs = "…"` | `Method::ROLE` and `Method::LOGS` |
+/// | `socket = "…"` | the name on the socket, if it is not that of the type |
+#[proc_macro_attribute]
+pub fn operations(_: TokenStream, item: TokenStream) -> TokenStream {
+    operation::expand(parse_macro_input!(item as ItemImpl))
+        .unwrap_or_else(syn::Error::into_compile_error)
+        .into()
+}
 
 /// Boxes the future of each `async fn` of an inherent `impl` that has a receiver and is not generic. Signatures stay as they are.
 #[proc_macro_attribute]

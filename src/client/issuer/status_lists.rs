@@ -182,7 +182,7 @@ impl Issuer<'_> {
     ) -> Result<Vec<StatusListRow>, Error> {
         let StatusExport { ref out, ref from, allow_missing, format } = *export;
         let mut lists = self.status_lists(format, Vec::new()).await?;
-        let exported = self.client.call(ExportedLists::default()).await?;
+        let exported = self.client.call(ExportedLists { add: Vec::new() }).await?;
         let (mut rounds, mut missing) = (vec![Vec::new(); from.len() + 1], Vec::new());
         for list in lists.iter().filter(|list| !list.is_token()) {
             let mut copies = Vec::new();

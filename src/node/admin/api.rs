@@ -10,12 +10,16 @@ use knackmesh_protocol::{message::Replica, peer::Placement, skill::SkillId, time
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-pub use self::turned_away::GetTurnedAway;
 pub(crate) use self::turned_away::{Reason, TurnedAway};
 use crate::{
-    api::{Code, ConditionReport, Error, Exit, PeerRow, carried::Bytes, method::methods, rfc3339, schemas},
+    api::{Code, Error, Exit, carried::Bytes, rfc3339, schemas},
     settings::SettingError,
 };
+
+crate::api::method::operations! {
+    admin, admin::node, runtime::capacity, runtime::dispatch, runtime::obtaining, runtime::open_home::clock,
+    runtime::requests,
+}
 
 impl Code {
     /// A backup was sealed with another passphrase.
@@ -178,23 +182,4 @@ pub struct Archived {
     pub issued: u64,
 }
 
-methods! {
-    GetStatus "node.status" {} -> StatusReport where WithoutIndex => |node, _| Box::pin(node.status()).await;
-    ListPeers "node.peers" {} -> Vec<PeerRow> where WithoutIndex => |node, _| node.peers().await;
-    /// It vouches for the index, so it needs that.
-    GetCondition "node.condition" {} -> ConditionReport => |node, _| node.condition().await;
-    /// The output is OpenMetrics text.
-    GetMetrics "node.metrics" {} -> String where WithoutIndex => |node, _| Box::pin(node.metrics()).await;
-    /// Joins a network by these addresses, until the node ends.
-    JoinNetwork "node.join" { addresses: Vec<String> } -> () => |node, p| node.join_network(p.addresses).await;
-    WriteArchive "backup.archive" {} -> Archived => |home, _| home.archive();
-    /// The archive was encrypted, and is where it has to be.
-    NoteBackedUp "backup.note_done" {} -> () => |home, _| home.backed_up();
-    /// Asks a running node to shut down. Its loop answers, and then ends.
-    Stop "node.stop" () -> () => |home, _| home.refuse_stop();
-    GetTrustedTime "node.trusted_time" {} -> knackmesh_protocol::hub::rules::TrustedTime where Computer
-        => |home, _| home.trusted_time().map_err(crate::api::Error::from);
-    /// The output is what the clock shows.
-    ConfirmClock "node.confirm_clock" {} -> Timestamp where Computer, WithoutIndex => |node, _| node.confirm_clock();
-    SendRequest "send_request" _ -> Bytes => |node, p, sender| node.send_request(p, sender).await;
-}
+pub use crate::hub::node::maintenance::ConfirmClock;

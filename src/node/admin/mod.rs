@@ -11,8 +11,10 @@ use crate::{
     store::records,
 };
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// Writes all of the home into one file, which replaces what an earlier command may have left.
+    #[operation(name = WriteArchive)]
     pub(crate) fn archive(&self) -> Result<Archived, Error> {
         let path = self.home.scratch()?.join(ARCHIVE);
         let _ = std::fs::remove_file(&path);
@@ -22,8 +24,18 @@ impl OpenHome {
         Ok(Archived { path, credentials, issued })
     }
 
+    /// The archive was encrypted, and is where it has to be.
+    #[operation(name = NoteBackedUp)]
     pub(crate) fn backed_up(&self) -> Result<(), Error> {
         self.store.set_muted(records::BACKED_UP, &now())?;
         Ok(())
+    }
+
+    /// Asks a running node to shut down. Its loop answers, and then ends.
+    ///
+    /// A running node's event loop takes the request to stop before it gets here.
+    #[operation(name = Stop, tuple, socket = "node.stop")]
+    fn refuse_stop(&self) -> Result<(), Error> {
+        Err(crate::api::method::not_understood("no node runs"))
     }
 }

@@ -21,20 +21,26 @@ const END: &str = "# EOF\n";
 /// What is said of a home in which nothing can be written.
 const READ_ONLY: &str = "the home cannot be written to";
 
+#[knackmesh_macros::operations]
 impl Node {
     /// Connected nodes.
+    #[operation(name = ListPeers, WithoutIndex)]
     pub(crate) async fn peers(&self) -> Result<Vec<PeerRow>, Error> {
         let peers = self.looked_at().await.map(|snapshot| snapshot.peers).unwrap_or_default();
         Ok(peers.into_iter().map(peer_row).collect())
     }
 
+    /// It vouches for the index, so it needs that.
+    ///
     /// How the home is.
+    #[operation(name = GetCondition)]
     pub(crate) async fn condition(&self) -> Result<ConditionReport, Error> {
         let snapshot = self.looked_at().await;
         Ok(self.condition_of(snapshot)?)
     }
 
     /// What is counted, as OpenMetrics text. Nothing in it names a person, a peer or a query.
+    #[operation(name = GetMetrics, WithoutIndex)]
     pub(crate) async fn metrics(&self) -> Result<String, Error> {
         let snapshot = self.looked_at().await;
         let counted = snapshot.as_ref().map(|s| s.counters.clone()).unwrap_or_default();
@@ -52,6 +58,7 @@ impl Node {
         Ok(text)
     }
 
+    #[operation(Computer, Internal)]
     pub(crate) fn note_health(&mut self, health: Health) -> Result<(), Error> {
         if let Some(server) = &mut self.hub_server {
             server.health = Some(health);
@@ -59,6 +66,8 @@ impl Node {
         Ok(())
     }
 
+    /// `None` until the checks have run.
+    #[operation(name = GetHealth, Computer, Internal)]
     pub(crate) fn health(&self) -> Option<Health> {
         self.hub_server.as_ref()?.health.clone()
     }

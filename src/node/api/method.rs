@@ -1,4 +1,4 @@
-//! Typed methods: what a client asks of its own node. A new operation is one line in the `methods!` table of its noun.
+//! Typed methods: what a client asks of its own node. Each is a function with `#[operation]`, in its feature's folder.
 //!
 //! In one process, parameters and output are moved. Only the socket encodes them.
 
@@ -19,8 +19,15 @@ pub trait Method: Any + Send + Serialize + DeserializeOwned {
     /// Its name on the socket.
     const NAME: &'static str;
     const FLAGS: &'static [Flag];
+    /// The least role that may ask for it in a workspace.
+    const ROLE: Option<Role> = None;
+    /// What the activity log calls it.
+    const LOGS: Option<&'static str> = None;
     type Output: Any + Send + Serialize + DeserializeOwned;
 }
+
+/// A role in a workspace.
+pub type Role = &'static str;
 
 /// What sets a method apart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -46,21 +53,24 @@ impl Flag {
     }
 }
 
-/// Declares the methods of a module, each as `Name "name on the socket" PARAMETERS -> Output where FLAGS => HANDLER;`.
-///
-/// | parameters | the type is |
-/// |---|---|
-/// | `{ field: Type }`, `(Type)`, `()` | declared here, as a struct, a newtype or a unit struct |
-/// | `_` | declared elsewhere |
-///
-/// | handler | runs |
-/// |---|---|
-/// | `\|home, p\|` | in one transaction on the open home, and returns the output |
-/// | `\|postings, p\|` | on the node's postings, which a command without a node reads from the store |
-/// | `\|node, p\|` | in one transaction on the node, with its peer, index and network |
-/// | `\|node, p, sender\|` | on the node, which sends the output later through a [`Sender`]. An error ends the node |
-///
-/// Handlers are compiled where they are dispatched, in `service/methods.rs` and `node/methods.rs`.
+/// Lists the modules with a feature's operations, for dispatch and the socket, and exports the operations' types.
+macro_rules! operations {
+    ($($($module:ident)::+),* $(,)?) => {
+        $(
+            #[allow(unused_imports, reason = "a module may have only types that are declared by hand")]
+            pub use $crate::$($module)::+::operations::*;
+        )*
+
+        pub(crate) fn register_operations(table: &mut $crate::runtime::operations::Table) {
+            $($crate::$($module)::+::register_operations(table);)*
+        }
+    };
+}
+pub(crate) use operations;
+
+/// The former way to declare operations, as a table. Write a function with `#[operation]` instead: see `src/macros/lib.rs`. A table
+/// is dispatched once `runtime/operations.rs` calls its `register_table`.
+#[allow(unused_macros, reason = "no table is left")]
 macro_rules! methods {
     ($(
         $(#[$meta:meta])* $name:ident $wire:literal $shape:tt -> $output:ty $(where $($flag:ident),*)?
@@ -69,7 +79,6 @@ macro_rules! methods {
         $(
             $crate::api::method::methods!(@type $(#[$meta])* $name $shape);
 
-            #[doc(hidden)]
             impl $crate::api::method::Method for $name {
                 const NAME: &'static str = $wire;
                 const FLAGS: &'static [$crate::api::method::Flag] =
@@ -78,10 +87,25 @@ macro_rules! methods {
             }
         )*
 
-        macro_rules! handlers {
-            ($then:ident) => { $($then!($on $name |$on, $params $(, $sender)?| $handler);)* };
+        pub(crate) fn register_table(table: &mut $crate::runtime::operations::Table) {
+            $(table.add::<$name>($crate::api::method::methods!(@handler $on $on $name $params $($sender)? => $handler));)*
         }
-        pub(crate) use handlers;
+    };
+    (@handler home $($rest:tt)*) => { $crate::api::method::methods!(@now Home $($rest)*) };
+    (@handler node $on:ident $name:ident $params:tt $sender:ident => $handler:expr) => {
+        $crate::runtime::operations::Handler::Later(|$on, params, sender| Box::pin(async move {
+            let $sender = $crate::api::method::Sender::new(sender);
+            let Ok($params) = params.take::<$name>() else { return Ok(()) };
+            $handler
+        }))
+    };
+    (@handler node $($rest:tt)*) => { $crate::api::method::methods!(@now Node $($rest)*) };
+    (@now $kind:ident $on:ident $name:ident $params:tt => $handler:expr) => {
+        $crate::runtime::operations::Handler::$kind(|$on, params| Box::pin(async move {
+            let $params = params.take::<$name>()?;
+            let output: <$name as $crate::api::method::Method>::Output = $handler?;
+            Ok($crate::api::method::Erased::of(output))
+        }))
     };
     (@flags home $($flag:ident)*) => { &[$($crate::api::method::Flag::$flag),*] };
     (@flags node $($flag:ident)*) => { $crate::api::method::methods!(@flags home Node $($flag)*) };
@@ -98,35 +122,8 @@ macro_rules! methods {
         pub struct $name { $(pub $field: $kind),* }
     };
 }
+#[allow(unused_imports, reason = "no table is left")]
 pub(crate) use methods;
-
-/// Expands `$then!(home|postings|node Name HANDLER)` for every method, with the name's module as `table`.
-macro_rules! for_each_method {
-    ($then:ident) => {
-        // Every module that declares methods. For one that is missing, the compiler reports an unused macro.
-        $crate::api::method::for_each_method! { $then:
-            admin, admin::turned_away, exports, hiring::methods, hub::backups, hub::console, hub::directory, hub::employer, hub::exchange,
-            hub::confirmations, hub::health, hub::membership, hub::observed, hub::operation, hub::requests, hub::search, hub::series,
-            inquiry::delivery, inquiry::details, inquiry::inbox, inquiry::interview, inquiry::retention,
-            inquiry::kept_reply, issuer::batch, hub::moves, events,
-            issuer::mailing, issuer::once, issuer::pickup, issuer::roll, jobs::applications, jobs::enrolments, jobs::hosting, jobs::postings,
-            hub::referrals,
-            staff_map,
-            hub::feeds, hub::mirror, hub::partners, jobs::alerts, jobs::selection, jobs::trends, openid4vci, openid4vp, place, privacy, profiles,
-            publication::certified, publication::proofs, publication::state, search::candidate,
-            search::feedback, search::listing, search::proof, hub::statistics, key_replacement, lifetimes, share, table, team,
-            inquiry, issuer, jobs, publication, publication::consent, search, search::shortlist, tlog, trust, wallet,
-            trust::anchors, trust::witnesses, wallet::checklist, wallet::paper,
-            wallet::report, wallet::versions, wallet::words, workforce, workspace,
-        }
-    };
-    ($then:ident: $($($module:ident)::+,)*) => {$({
-        #[allow(unused_imports, reason = "a dispatcher takes only its own kind of handler")]
-        use $crate::api::$($module)::+ as table;
-        table::handlers!($then);
-    })*};
-}
-pub(crate) use for_each_method;
 
 /// A method's parameters or output, without its type.
 pub struct Erased(Box<dyn Any + Send>);

@@ -4,8 +4,12 @@ use knackmesh_protocol::time::Timestamp;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{Code, method::methods, rfc3339, schemas};
+use crate::api::{Code, rfc3339, schemas};
 pub use crate::store::events::{Audience, EventData, EventKind};
+
+crate::api::method::operations! {
+    events,
+}
 
 impl Code {
     /// Events after the cursor have been deleted for their age or number.
@@ -40,13 +44,4 @@ pub struct EventPage {
     pub cursor: u64,
     /// Whether more events are waiting.
     pub has_more: bool,
-}
-
-methods! {
-    /// Without a cursor it begins at the oldest event.
-    PollEvents "events.poll" { after: Option<u64>, audience: Audience, most: usize } -> EventPage where Computer
-        => |home, p| home.poll_events(&p);
-    /// Records which event the webhook has accepted, and returns the next.
-    NextWebhookEvent "events.webhook" { accepted: Option<u64> } -> Option<LoggedEvent> where Computer, Internal
-        => |home, p| home.next_webhook_event(p.accepted);
 }

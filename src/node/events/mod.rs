@@ -6,16 +6,24 @@ use crate::service::OpenHome;
 use crate::{
     api::{
         Code, Error, Exit,
-        events::{Audience, EventPage, LoggedEvent, PollEvents},
+        events::{Audience, EventPage, LoggedEvent},
     },
     clock::now,
     store::{events::EventRecord, records::WEBHOOK_CURSOR},
 };
 
+#[knackmesh_macros::operations]
 impl OpenHome {
-    pub(crate) fn poll_events(&self, poll: &PollEvents) -> Result<EventPage, Error> {
+    /// Without a cursor it begins at the oldest event.
+    #[operation(Computer)]
+    pub(crate) fn poll_events(
+        &self,
+        after: Option<u64>,
+        audience: Audience,
+        most: usize,
+    ) -> Result<EventPage, Error> {
         let log = self.store.event_log(now())?;
-        let after = poll.after.unwrap_or(log.expired);
+        let after = after.unwrap_or(log.expired);
         let refused = |code, message: &str| {
             let hint = "compare your copies with the current lists, then poll without `after` and skip the ids that you know";
             Err(Error::new(Exit::Refused, message, hint).with_code(code))
@@ -32,8 +40,8 @@ impl OpenHome {
                 "this cursor is too old: events after it have been deleted",
             );
         }
-        let most = poll.most.max(1);
-        let mut found = self.store.events_after(after, poll.audience, most.saturating_add(1))?;
+        let most = most.max(1);
+        let mut found = self.store.events_after(after, audience, most.saturating_add(1))?;
         let has_more = found.len() > most;
         found.truncate(most);
         // The last page also passes the events of other roles, so that their expiry cannot end this cursor.
@@ -41,6 +49,8 @@ impl OpenHome {
         Ok(EventPage { events: found.into_iter().map(logged).collect(), cursor, has_more })
     }
 
+    /// Records which event the webhook has accepted, and returns the next.
+    #[operation(Computer, Internal)]
     pub(crate) fn next_webhook_event(&self, accepted: Option<u64>) -> Result<Option<LoggedEvent>, Error> {
         if let Some(id) = accepted {
             self.store.set_muted(WEBHOOK_CURSOR, &id)?;

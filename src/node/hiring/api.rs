@@ -23,6 +23,10 @@ use serde::{Deserialize, Serialize};
 use self::applicants::{Milestone, MilestoneCounts, OtherApplication};
 use crate::api::{Code, Error, Exit, InviteOrder, jobs::Advert, rfc3339, schemas, search::feedback::Thumb};
 
+crate::api::method::operations! {
+    hiring, hiring::applications, hiring::candidates, hiring::exports, hiring::marks, hiring::node,
+}
+
 /// The type of the webhook's event for new matches.
 pub const MATCHED_EVENT: &str = "job.matched";
 

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use knackmesh_protocol::decision::Decision;
+use knackmesh_protocol::inquiry::Job;
 
 use super::{
     marks::check_note,
@@ -10,11 +11,10 @@ use super::{
 };
 use crate::{
     api::{
-        Code, Error, Exit,
+        Code, Error, Exit, InviteOrder,
         hiring::{
             CandidateState, Stage,
-            applicants::{Milestone, Step},
-            methods::{ContactMatches, FillPosition, MoveCandidates, SetShortlisted, TurnDown},
+            applicants::{CvReading, Milestone, Step},
         },
         inquiry::inbox::Template,
     },
@@ -22,10 +22,18 @@ use crate::{
     service::OpenHome,
 };
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    /// Returns the numbers of the inquiries.
+    ///
     /// Sends a request to each of `invite.people`, or to nobody.
-    pub(crate) fn contact_matches(&mut self, order: ContactMatches) -> Result<Vec<u64>, Error> {
-        let ContactMatches { number, mut invite, details } = order;
+    #[operation(Computer)]
+    pub(crate) fn contact_matches(
+        &mut self,
+        number: u64,
+        mut invite: InviteOrder,
+        details: Job,
+    ) -> Result<Vec<u64>, Error> {
         self.open_record(number)?;
         let pipeline = self.pipeline(number, None)?;
         let (mut named, mut summaries) = (BTreeSet::new(), Vec::new());
@@ -52,9 +60,13 @@ impl OpenHome {
         Ok(inquiries)
     }
 
+    /// Shortlists a person with a note, or removes them without one.
+    #[operation(Computer)]
     pub(crate) fn set_shortlisted(
         &self,
-        SetShortlisted { number, view, note }: SetShortlisted,
+        number: u64,
+        view: String,
+        note: Option<String>,
     ) -> Result<(), Error> {
         self.job_record(number)?;
         let pipeline = self.pipeline_of(number, Some(&view), None)?;
@@ -67,9 +79,12 @@ impl OpenHome {
     }
 
     /// Moves all of them, or nobody. Of somebody whose conversation is over, only the hire can be taken back.
+    #[operation(Computer)]
     pub(crate) fn move_candidates(
         &mut self,
-        MoveCandidates { number, people, to }: MoveCandidates,
+        number: u64,
+        people: Vec<String>,
+        to: Step,
     ) -> Result<(), Error> {
         self.job_record(number)?;
         let pipeline = self.pipeline(number, None)?;
@@ -97,10 +112,15 @@ impl OpenHome {
         Ok(())
     }
 
+    /// Returns the numbers of the inquiries that were ended.
+    ///
     /// Somebody who is closed already is passed over, so that a repeated request tells nobody twice.
+    #[operation(Computer)]
     pub(crate) fn turn_down(
         &mut self,
-        TurnDown { number, people, message }: TurnDown,
+        number: u64,
+        people: Vec<String>,
+        message: String,
     ) -> Result<Vec<u64>, Error> {
         let (pipeline, mut ended) = (self.pipeline(number, None)?, Vec::new());
         let title = self.job_record(number)?.draft.advert.title;
@@ -111,9 +131,16 @@ impl OpenHome {
         Ok(ended)
     }
 
+    /// Returns the numbers of the inquiries that were ended.
+    ///
     /// Ends every open conversation but those with the people hired, now or before a reopening, and deletes the matches.
-    pub(crate) fn fill_position(&mut self, order: FillPosition) -> Result<Vec<u64>, Error> {
-        let FillPosition { number, message, hired } = order;
+    #[operation(Computer)]
+    pub(crate) fn fill_position(
+        &mut self,
+        number: u64,
+        message: String,
+        hired: Vec<String>,
+    ) -> Result<Vec<u64>, Error> {
         let (mut record, pipeline) = (self.open_record(number)?, self.pipeline(number, None)?);
         for view in BTreeSet::from_iter(&hired) {
             let entry = pipeline.entry(view)?;
@@ -161,6 +188,7 @@ impl OpenHome {
     }
 
     /// Applications stay as they are, and no retention period changes.
+    #[operation(Computer)]
     pub(crate) fn reopen_job(&self, number: u64) -> Result<(), Error> {
         let mut record = self.job_record(number)?;
         record.filled = None;
@@ -202,6 +230,16 @@ impl OpenHome {
             self.store.inquiries.put(inquiry, &thread)?;
         }
         Ok(())
+    }
+
+    #[operation(Computer)]
+    fn get_cv_reading(&mut self, inquiry: u64) -> Result<Option<CvReading>, Error> {
+        Ok(self.store.inquiries.reading(inquiry)?)
+    }
+
+    #[operation(Computer)]
+    fn put_cv_reading(&mut self, inquiry: u64, reading: CvReading) -> Result<(), Error> {
+        Ok(self.store.inquiries.put_reading(inquiry, &reading)?)
     }
 }
 

@@ -278,6 +278,7 @@ fn retained(one: &Candidate) -> Option<u64> {
     one.inquiry.filter(|_| one.state != CandidateState::Erased)
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     pub(crate) fn candidates(
         &self,
@@ -325,9 +326,11 @@ impl OpenHome {
         })
     }
 
-    pub(crate) fn unread_cvs(&self, job: u64, stage: Stage) -> Result<Vec<u64>, Error> {
+    /// The conversations at a stage whose CV is not read yet, the latest first.
+    #[operation(name = ListUnreadCvs, Computer)]
+    pub(crate) fn unread_cvs(&self, number: u64, stage: Stage) -> Result<Vec<u64>, Error> {
         let mut unread = Vec::new();
-        for Head { standing, state } in self.conversation_index()?.of_job(job, None)?.into_iter().rev() {
+        for Head { standing, state } in self.conversation_index()?.of_job(number, None)?.into_iter().rev() {
             if standing.has_cv
                 && state.stage() == stage
                 && self.store.inquiries.reading::<serde::de::IgnoredAny>(standing.number)?.is_none()

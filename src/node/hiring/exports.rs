@@ -13,7 +13,6 @@ use crate::{
         hiring::{
             CandidateState,
             export::{Background, ExportRecord},
-            methods::{RecordCopy, RecordExport},
         },
     },
     clock::{now, today},
@@ -36,7 +35,10 @@ fn digest(person: &str) -> Id {
     Id::of(person.as_bytes())
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    /// By their numbers on the shortlist: of all on it, or of those of one job.
+    #[operation(name = GetBackgrounds, Computer)]
     pub(crate) fn backgrounds(&self, job: Option<u64>) -> Result<BTreeMap<u64, Background>, Error> {
         let index = self.conversation_index()?;
         let mut heads: Vec<Head> = match job {
@@ -74,24 +76,31 @@ impl OpenHome {
         Ok(all)
     }
 
-    pub(crate) fn record_export(&self, order: RecordExport) -> Result<ExportRecord, Error> {
+    /// Records a file with these entries of the shortlist. Without a name it gets one with this extension.
+    #[operation(Computer)]
+    pub(crate) fn record_export(
+        &self,
+        entries: Vec<u64>,
+        file: Option<String>,
+        extension: String,
+    ) -> Result<ExportRecord, Error> {
         let mut listed = self.store.shortlist.all(now())?;
-        listed.retain(|(number, _)| order.entries.contains(number));
+        listed.retain(|(number, _)| entries.contains(number));
         let Some(until) =
-            listed.iter().map(|(_, one)| one.until).min().filter(|_| listed.len() == order.entries.len())
+            listed.iter().map(|(_, one)| one.until).min().filter(|_| listed.len() == entries.len())
         else {
             let error =
                 Error::new(Exit::Refused, "the shortlist has changed, so nothing was exported", "try again");
             return Err(error.with_code(Code::NOT_SHORTLISTED));
         };
         let people = listed.iter().flat_map(|(_, one)| [one.view.to_string(), one.holder.clone()]).collect();
-        let name = |number| {
-            order.file.unwrap_or_else(|| format!("shortlist-{}-{number}.{}", today(), order.extension))
-        };
+        let name = |number| file.unwrap_or_else(|| format!("shortlist-{}-{number}.{}", today(), extension));
         self.note_export(name, people, listed.len(), until)
     }
 
-    pub(crate) fn record_copy(&self, RecordCopy { who, file }: RecordCopy) -> Result<(), Error> {
+    /// Records a file with data on one candidate, if that has a retention period.
+    #[operation(Computer)]
+    pub(crate) fn record_copy(&self, who: String, file: String) -> Result<(), Error> {
         let (candidate, mut ends) = (self.find_candidate(&who)?, Vec::new());
         for number in candidate.inquiries {
             ends.extend(self.store.inquiries.retention_end(number, &self.thread(number)?)?);
@@ -133,6 +142,7 @@ impl OpenHome {
         Ok(record)
     }
 
+    #[operation(name = ListExports, Computer)]
     pub(crate) fn exports(&self) -> Result<Vec<ExportRecord>, StoreError> {
         let row = |(record, _): (ExportRecord, _)| ExportRecord {
             is_due: record.erasure_requested || record.delete_by <= now(),
@@ -141,6 +151,7 @@ impl OpenHome {
         Ok(self.stored_exports()?.files.into_iter().rev().map(row).collect())
     }
 
+    #[operation(Computer)]
     pub(crate) fn forget_export(&self, number: u64) -> Result<(), Error> {
         let mut exports = self.stored_exports()?;
         if exports.files.extract_if(.., |(record, _)| record.number == number).count() == 0 {

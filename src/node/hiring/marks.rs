@@ -5,10 +5,7 @@ use knackmesh_protocol::limits::CANDIDATE_NOTE_BYTES_MAX;
 use crate::{
     api::{
         Code, Error, Exit,
-        hiring::{
-            Candidate, CandidateState,
-            methods::{RateCandidates, SetNote},
-        },
+        hiring::{Candidate, CandidateState},
         search::feedback::Thumb,
     },
     clock::now,
@@ -16,10 +13,14 @@ use crate::{
     store::JobApplication,
 };
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    #[operation(Computer)]
     pub(crate) fn rate_candidates(
         &self,
-        RateCandidates { number, people, fit }: RateCandidates,
+        number: u64,
+        people: Vec<String>,
+        fit: Option<Thumb>,
     ) -> Result<(), Error> {
         self.open_record(number)?;
         let (pipeline, is_good_fit) = (self.pipeline(number, None)?, fit.map(|thumb| thumb == Thumb::Up));
@@ -29,7 +30,8 @@ impl OpenHome {
         self.rerank(number)
     }
 
-    pub(crate) fn set_note(&self, SetNote { number, view, note }: SetNote) -> Result<(), Error> {
+    #[operation(Computer)]
+    pub(crate) fn set_note(&self, number: u64, view: String, note: String) -> Result<(), Error> {
         check_note(&note)?;
         self.job_record(number)?;
         match self.pipeline_of(number, Some(&view), None)?.markable(&view)? {

@@ -1,11 +1,11 @@
 //! Saved jobs: storing them, posting links, and the events of the webhook.
 
 pub mod api;
-mod applications;
-mod candidates;
-mod exports;
+pub(crate) mod applications;
+pub(crate) mod candidates;
+pub(crate) mod exports;
 pub mod fit;
-mod marks;
+pub(crate) mod marks;
 pub(crate) mod matching;
 pub(crate) mod node;
 mod order;
@@ -29,15 +29,12 @@ use serde_json::json;
 use crate::{
     api::{
         Code, Error, Exit,
-        hiring::{
-            JobDraft, MATCHED_EVENT, SavedJob, StageCounts,
-            methods::{ListJobs, ListMatchEvents, SaveJob, ShortlistViews},
-        },
+        hiring::{JobDraft, MATCHED_EVENT, SavedJob, StageCounts},
         inquiry::delivery::Event,
     },
     clock::now,
     service::OpenHome,
-    store::StoreError,
+    store::{StoreError, hiring_totals::HiringTotals},
 };
 
 /// A saved job as it is stored.
@@ -56,8 +53,11 @@ struct Record {
     farther_away: usize,
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
-    pub(crate) fn save_job(&self, SaveJob { number, draft }: SaveJob) -> Result<SavedJob, Error> {
+    /// Saves a new job, or replaces one.
+    #[operation(Computer)]
+    pub(crate) fn save_job(&self, number: Option<u64>, draft: JobDraft) -> Result<SavedJob, Error> {
         check(&draft)?;
         let number = match number {
             Some(number) => {
@@ -87,11 +87,13 @@ impl OpenHome {
         Ok(self.saved_job(number)?.0)
     }
 
-    pub(crate) fn saved_jobs(&self, _: ListJobs) -> Result<Vec<SavedJob>, Error> {
+    #[operation(name = ListJobs)]
+    pub(crate) fn saved_jobs(&self) -> Result<Vec<SavedJob>, Error> {
         let numbers = self.store.saved_jobs().numbers(false)?;
         numbers.into_iter().map(|number| Ok(self.saved_job(number)?.0)).collect()
     }
 
+    #[operation(name = GetJob, Computer)]
     pub(crate) fn saved_job(&self, number: u64) -> Result<(SavedJob, JobDraft), Error> {
         let record = self.job_record(number)?;
         let counts = self.stage_counts(number)?;
@@ -99,12 +101,15 @@ impl OpenHome {
     }
 
     /// Its conversations remain. Applicants who wait for a decision are told that it has closed.
+    #[operation(Computer)]
     pub(crate) fn delete_job(&mut self, number: u64) -> Result<(), Error> {
         self.job_record(number)?;
         self.close_applications(number)?;
         Ok(self.store.saved_jobs().delete(number)?)
     }
 
+    /// Records under which key a job is posted.
+    #[operation(Computer)]
     pub(crate) fn link_posting(&self, number: u64, key: PublicKey) -> Result<(), Error> {
         let mut record = self.open_record(number)?;
         record.postings.retain(|known| *known != key);
@@ -132,6 +137,7 @@ impl OpenHome {
         self.put_record(number, &record)
     }
 
+    #[operation(name = MarkSeen, Computer)]
     pub(crate) fn mark_job_seen(&self, number: u64) -> Result<(), Error> {
         self.job_record(number)?;
         if !self.store.is_read_only() {
@@ -140,7 +146,9 @@ impl OpenHome {
         Ok(())
     }
 
-    pub(crate) fn shortlist_views(&self, _: ShortlistViews) -> Result<BTreeMap<u64, String>, StoreError> {
+    /// The pseudonym of each entry of the shortlist, by its number.
+    #[operation(Computer)]
+    pub(crate) fn shortlist_views(&self) -> Result<BTreeMap<u64, String>, StoreError> {
         Ok(self
             .store
             .shortlist
@@ -151,7 +159,8 @@ impl OpenHome {
     }
 
     /// One event for the new matches of each search, until the webhook accepts it.
-    pub(crate) fn match_events(&self, _: ListMatchEvents) -> Result<Vec<Event>, Error> {
+    #[operation(name = ListMatchEvents, Computer)]
+    pub(crate) fn match_events(&self) -> Result<Vec<Event>, Error> {
         let mut events = Vec::new();
         for ((job, found), views) in self.unannounced_matches()? {
             let data =
@@ -162,6 +171,7 @@ impl OpenHome {
         Ok(events)
     }
 
+    #[operation(Computer)]
     pub(crate) fn acknowledge_match_event(&self, id: Id) -> Result<(), StoreError> {
         let meant = self.unannounced_matches()?.into_keys().find(|(job, found)| event_id(*job, *found) == id);
         meant.map_or(Ok(()), |(job, found)| self.store.saved_jobs().mark_announced(job, found))
@@ -225,6 +235,16 @@ impl OpenHome {
             has_more: record.has_more,
             farther_away: record.farther_away,
         }
+    }
+
+    #[operation]
+    fn job_of_inquiry(&mut self, inquiry: u64) -> Result<Option<u64>, Error> {
+        Ok(self.store.saved_jobs().job_of(inquiry)?)
+    }
+
+    #[operation(Computer, Internal)]
+    fn get_hiring_totals(&mut self) -> Result<HiringTotals, Error> {
+        Ok(self.store.hiring_totals()?)
     }
 }
 

@@ -2,8 +2,10 @@
 
 pub(crate) mod job_news;
 
+use std::collections::BTreeSet;
+
 use knackmesh_protocol::{
-    id::Id,
+    id::{Id, NodeId},
     message::Item,
     peer::{Change, Index, KnownLeads, Outcome, ReplicaOutcome, Reply, SearchTrace, Specification},
     ranking,
@@ -13,14 +15,11 @@ use knackmesh_protocol::{
 };
 use tracing::{debug, warn};
 
-use crate::node::{Node, NodeError, methods::Sender, read_query, requests::Wait};
+use crate::api::method::Sender;
 use crate::{
     api::{
         Error, Exit,
-        hiring::{
-            SavedJob,
-            methods::{Activity, CountLeads, SearchJob, TendJobs},
-        },
+        hiring::{SavedJob, methods::Activity},
         hub::search::HubSearch,
         method::encode,
     },
@@ -31,16 +30,28 @@ use crate::{
     },
     shared_index::SharedIndex,
 };
+use crate::{
+    api::{
+        hiring::{CandidatePage, methods::ListCandidates},
+        jobs::Advert,
+    },
+    node::{Node, NodeError, read_query, requests::Wait},
+};
 
 const DEADLINE_MS: u64 = 6_000;
 
+#[knackmesh_macros::operations]
 impl Node {
+    /// Updates the matches from the local index and, unless `is_local`, from the network.
+    #[operation(Computer)]
     pub(crate) async fn search_job(
         &mut self,
-        order: SearchJob,
+        number: u64,
+        is_local: bool,
+        hubs: Option<crate::api::hub::search::HubAnswers>,
+        only_news: Option<bool>,
         sender: Sender<SavedJob>,
     ) -> Result<(), NodeError> {
-        let SearchJob { number, is_local, hubs, only_news } = order;
         if only_news == Some(true) && self.host.is_none() && matches!(self.has_news(number), Ok(false)) {
             self.job_news.note_no_news(number);
             respond(sender, self.own.saved_job(number).map(|(job, _)| job));
@@ -200,7 +211,9 @@ impl Node {
         Ok(Some((named, recorded)))
     }
 
-    pub(crate) fn count_leads(&self, CountLeads { query, advert }: CountLeads) -> Result<usize, Error> {
+    /// Counts the people in the local index who match a query and, if given, fit a job.
+    #[operation(Computer)]
+    pub(crate) fn count_leads(&self, query: String, advert: Option<Advert>) -> Result<usize, Error> {
         let query = read_query(&query, &self.own.vocabulary)?.query;
         let criteria = advert.as_ref().map(|advert| Criteria::new(advert, &self.own.vocabulary));
         let mut leads = self.shelf.nominate(&query, LEADS, now()).summaries;
@@ -210,7 +223,9 @@ impl Node {
         Ok(leads.len())
     }
 
-    pub(crate) fn tend_jobs(&mut self, _: TendJobs) -> Result<Activity, Error> {
+    /// Deletes expired matches, and reports what the upkeep decides by.
+    #[operation(Computer, Internal)]
+    pub(crate) fn tend_jobs(&mut self) -> Result<Activity, Error> {
         let (store, time) = (&self.own.store, self.own.trusted_time()?);
         if !store.is_read_only() && store.saved_jobs().forget_expired(time)? {
             store.flush_erased()?;
@@ -239,6 +254,17 @@ impl Node {
             }
             _ => {}
         }
+    }
+
+    #[operation(Computer)]
+    fn list_candidates(&mut self, params: ListCandidates) -> Result<CandidatePage, Error> {
+        self.own.candidates(params, |view| self.peer.has_withdrawn(view))
+    }
+
+    /// What a hub named when it last searched for a saved job, and need not send again.
+    #[operation(Computer, WithoutIndex)]
+    fn get_known_leads(&mut self, job: u64, hub: NodeId) -> Result<BTreeSet<Tag>, Error> {
+        self.known_leads(job).map(|mut known| known.remove(&hub).unwrap_or_default())
     }
 }
 

@@ -26,7 +26,7 @@ use tracing::{debug, info};
 use crate::{
     api::{
         Error, Exit,
-        hub::backups::{BeginBackup, EndingsState, ReplicaStatus},
+        hub::backups::{EndingsState, ReplicaStatus},
     },
     backup::BackupKey,
     clock::now,
@@ -153,6 +153,7 @@ impl Drop for LogWriter {
     }
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// Takes up the log of endings, if the home keeps one.
     pub(crate) fn open_log(&mut self) -> Result<(), StoreError> {
@@ -209,6 +210,7 @@ impl OpenHome {
         log.writing.is_some()
     }
 
+    #[operation(name = GetEndingsState, Computer)]
     pub(crate) fn endings_state(&self) -> Result<EndingsState, Error> {
         let log = self.backups.log.as_ref();
         let hangs = |log: &LogWriter| {
@@ -234,6 +236,7 @@ impl OpenHome {
             .then(|| JoinSet::from_iter([Replica::of(&self.home).run(serves)]))
     }
 
+    #[operation(name = GetReplica, Computer)]
     pub(crate) fn replica_status(&self) -> Result<Option<ReplicaStatus>, Error> {
         let Some(settings) = HubSettings::load(&self.home)?.and_then(|hub| hub.backup) else {
             return Ok(None);
@@ -260,6 +263,8 @@ impl OpenHome {
         }))
     }
 
+    /// Makes the journal follow `hub.toml`. Returns the passphrase if it needs a `key` that is wrapped with it.
+    #[operation(Computer)]
     pub(crate) fn configure_replica(&self, key: Option<BackupKey>) -> Result<Option<String>, Error> {
         let target = match (HubSettings::load(&self.home)?.and_then(|hub| hub.backup), Target::of(&self.home))
         {
@@ -280,8 +285,16 @@ impl OpenHome {
         Replica::of(&self.home).configure(target).map(|()| None).map_err(|e| failed(&e))
     }
 
-    pub(crate) fn begin_backup(&mut self, params: BeginBackup) -> Result<(usize, u64), Error> {
-        let BeginBackup { file, passphrase, key, folder } = params;
+    /// Begins to write a backup into a file that exists, and keeps the log in `folder` from now on. The caller supplies a `key` that
+    /// `passphrase` wraps, to spare the hub scrypt's memory. Returns the numbers of credentials held and issued.
+    #[operation(Computer)]
+    pub(crate) fn begin_backup(
+        &mut self,
+        file: PathBuf,
+        passphrase: String,
+        key: Option<BackupKey>,
+        folder: Option<PathBuf>,
+    ) -> Result<(usize, u64), Error> {
         let (workspaces, replica) = (self.prepare_backup(folder.as_deref())?, Replica::of(&self.home));
         let mut sealed = File::options().write(true).open(&file).map_err(|e| unwritten(&file, &e))?;
         let write = move || {
@@ -292,6 +305,8 @@ impl OpenHome {
         Ok((self.store.credential_count()?, self.store.issued.count()?))
     }
 
+    /// Begins to write a backup into the replica. Returns what `IsBackupDone` knows it by.
+    #[operation(Computer)]
     pub(crate) fn begin_daily_backup(&mut self, occasion: Occasion) -> Result<PathBuf, Error> {
         let target = Target::of(&self.home).ok_or_else(|| failed(&"the hub has no replica"))?;
         let (workspaces, replica) =
@@ -313,6 +328,8 @@ impl OpenHome {
         Ok(open.filter_map(|one| self.home.workspace(&one.id)).collect())
     }
 
+    /// Whether that backup is written.
+    #[operation(Computer)]
     pub(crate) fn is_backup_done(&mut self, file: &Path) -> Result<bool, Error> {
         let writing = self.backups.writing.get(file).ok_or_else(|| failed(&"the hub has stopped"))?;
         let Some(written) = writing.result_within(Duration::ZERO) else { return Ok(false) };

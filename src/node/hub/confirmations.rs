@@ -5,7 +5,7 @@ use knackmesh_protocol::{id::Id, limits::BADGE_ISSUERS_MAX, text::shown};
 use crate::{
     api::{
         Error, Exit,
-        hub::confirmations::{BadgeIssuer, Confirmation, SetBadgeIssuer, SetConfirmation},
+        hub::confirmations::{BadgeIssuer, Confirmation},
     },
     service::OpenHome,
     store::records::{self, Key, Prefix},
@@ -14,12 +14,16 @@ use crate::{
 const ISSUERS: Key<Vec<BadgeIssuer>> = records::BADGE_ISSUERS.of();
 const CONFIRMATIONS: Prefix<Confirmation> = records::CONFIRMATIONS.of();
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    #[operation(name = ListBadgeIssuers, Computer)]
     pub(crate) fn badge_issuers(&self) -> Result<Vec<BadgeIssuer>, Error> {
         Ok(self.store.get(ISSUERS)?.unwrap_or_default())
     }
 
-    pub(crate) fn set_badge_issuer(&self, SetBadgeIssuer { id, name }: SetBadgeIssuer) -> Result<(), Error> {
+    /// Without a name, the issuer is removed.
+    #[operation(Computer)]
+    pub(crate) fn set_badge_issuer(&self, id: String, name: Option<String>) -> Result<(), Error> {
         let mut all = self.badge_issuers()?;
         all.retain(|one| one.id != id);
         all.extend(name.map(|name| BadgeIssuer { id, name: shown(&name) }));
@@ -30,15 +34,16 @@ impl OpenHome {
         Ok(self.store.put(ISSUERS, &all)?)
     }
 
+    /// All, or those of one licence number.
+    #[operation(name = ListConfirmations, Computer)]
     pub(crate) fn confirmations(&self, number: Option<Id>) -> Result<Vec<Confirmation>, Error> {
         let all = self.store.settings_under(CONFIRMATIONS)?.into_iter().map(|(_, one)| one);
         Ok(all.filter(|one| number.is_none() || one.number == number).collect())
     }
 
-    pub(crate) fn set_confirmation(
-        &self,
-        SetConfirmation { pickup, kept }: SetConfirmation,
-    ) -> Result<(), Error> {
+    /// Without `kept`, it is deleted.
+    #[operation(Computer)]
+    pub(crate) fn set_confirmation(&self, pickup: u64, kept: Option<Confirmation>) -> Result<(), Error> {
         let row = CONFIRMATIONS.at(pickup);
         Ok(kept.map_or_else(|| self.store.remove(&row), |kept| self.store.put(&row, &kept))?)
     }

@@ -47,7 +47,10 @@ pub(crate) struct VouchingCache(Mutex<Option<(Stamp, Arc<Vouching>)>>);
 
 type Stamp = (Option<Timestamp>, u64);
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    /// For each hub that the home uses or has joined, and whether it hears from anybody.
+    #[operation(name = ListAssociations)]
     pub(crate) fn associations(&self) -> Result<(Vec<(NodeId, Association)>, bool), Error> {
         let used = self
             .used_hubs()?
@@ -180,15 +183,19 @@ impl OpenHome {
             != self.applied_stamp(self.directory_plan()?.stamp()))
     }
 
+    /// The associations whose directories this home follows.
+    #[operation(name = ListCheckers, Computer)]
     pub(crate) fn association_dids(&self) -> Result<Vec<Did>, Error> {
         Ok(self.read_vouching()?.merged.associations.clone())
     }
 
     /// The replaced keys that count, the own hubs' first.
+    #[operation(name = ListFollowedSuccessions)]
     pub(crate) fn successions(&self) -> Result<Vec<Succession>, Error> {
         Ok(self.read_vouching()?.merged.successions.clone())
     }
 
+    #[operation(name = ListOverrides)]
     pub(crate) fn overrides(&self) -> Result<Vec<Override>, Error> {
         let vouching = self.read_vouching()?;
         let recognised = self.trust.own_entries().filter(|(_, entry)| !entry.distrusted);
@@ -343,10 +350,12 @@ impl OpenHome {
         self.apply_directories().map(drop)
     }
 
+    #[operation(name = GetAppearance, Computer)]
     pub(crate) fn appearance(&self) -> Result<Appearance, Error> {
         Ok(self.store.get(APPEARANCE)?.unwrap_or_default())
     }
 
+    #[operation(Computer)]
     pub(crate) fn set_appearance(&self, appearance: &Appearance) -> Result<(), Error> {
         Ok(self.store.put(APPEARANCE, appearance)?)
     }

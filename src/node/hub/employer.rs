@@ -5,7 +5,7 @@ use knackmesh_protocol::{id::NodeId, limits::JOINED_HUBS_MAX};
 use crate::{
     api::{
         Error, Exit,
-        hub::employer::{Admission, SetSubscription},
+        hub::employer::{Admission, Subscription},
     },
     service::OpenHome,
     store::records::{self, Key},
@@ -13,17 +13,21 @@ use crate::{
 
 const SETTING: Key<Vec<Admission>> = records::JOINED_HUBS.of();
 
+#[knackmesh_macros::operations]
 impl OpenHome {
-    /// The hubs that have admitted this node by a code.
+    /// Those of them that have admitted this node by a code.
+    #[operation(name = ListJoinedHubs)]
     pub(crate) fn joined_hubs(&self) -> Result<Vec<Admission>, Error> {
         Ok(self.all_joined_hubs()?.into_iter().filter(|joined| !joined.is_guest).collect())
     }
 
     /// Those, and the hubs that it has joined as a guest.
+    #[operation(name = ListAllJoinedHubs)]
     pub(crate) fn all_joined_hubs(&self) -> Result<Vec<Admission>, Error> {
         Ok(self.store.get(SETTING)?.unwrap_or_default())
     }
 
+    #[operation(Computer)]
     pub(crate) fn note_offer_of_mail(&self, node: &NodeId, offers_mail: bool) -> Result<(), Error> {
         let mut hubs = self.all_joined_hubs()?;
         for known in hubs.iter_mut().filter(|known| known.hub.node == *node) {
@@ -51,10 +55,8 @@ impl OpenHome {
         Ok(self.store.put(SETTING, &hubs)?)
     }
 
-    pub(crate) fn set_subscription(
-        &self,
-        SetSubscription { node, mail }: SetSubscription,
-    ) -> Result<(), Error> {
+    #[operation(Computer)]
+    pub(crate) fn set_subscription(&self, node: NodeId, mail: Subscription) -> Result<(), Error> {
         let mut hubs = self.all_joined_hubs()?;
         hubs.iter_mut().filter(|known| known.hub.node == node).for_each(|known| known.mail = mail.clone());
         Ok(self.store.put(SETTING, &hubs)?)

@@ -5,7 +5,8 @@ use std::{collections::BTreeSet, sync::Arc};
 use knackmesh_protocol::{
     hub::{
         directory::Directory,
-        following::{self, Excerpt, ListedHub},
+        federation::Update,
+        following::{self, Excerpt, Federation, ListedHub},
     },
     id::{Id, NodeId},
     key::{Did, PublicKey},
@@ -20,7 +21,7 @@ use crate::{
     api::{
         Error,
         carried::Cbor,
-        hub::directory::{Choice, Missing, TakeExcerpts, TakeLists},
+        hub::directory::{Choice, Missing, TakeExcerpts},
         party::precedence::{Merged, Role, Source},
     },
     clock::now,
@@ -143,6 +144,7 @@ fn partner(licences: bool) -> Role {
     if licences { Role::LicensingPartner } else { Role::Partner }
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     fn following(&self, hub: &NodeId) -> Result<Following, Error> {
         Ok(self.store.get(&FOLLOWING.at(hub))?.unwrap_or_default())
@@ -237,8 +239,14 @@ impl OpenHome {
         self.store_lists((hub, state), &lists, manifest, true)
     }
 
-    pub(crate) fn take_followed_lists(&self, taken: TakeLists) -> Result<Missing, Error> {
-        let TakeLists { hub, federation, update } = taken;
+    /// Stores a signed `Federation` and an `Update`, which the next [`TakeDirectories`] applies.
+    #[operation(name = TakeLists)]
+    pub(crate) fn take_followed_lists(
+        &self,
+        hub: NodeId,
+        federation: Option<Cbor<Signed<Federation>>>,
+        update: Option<Cbor<Update>>,
+    ) -> Result<Missing, Error> {
         let federation = federation.map(|Cbor(federation)| federation);
         let update = update.map(|Cbor(update)| update).unwrap_or_default();
         let state = self.change_following(&hub, |state| {

@@ -25,8 +25,10 @@ const SETTING: Key<Vec<Membership>> = records::HUBS.of();
 /// For how long after it began a member connects to the other party of a direct conversation.
 const VISITS_MS: u64 = 90 * 86_400_000;
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// The first hub, the standby, then those that were left.
+    #[operation(name = ListMemberships)]
     pub(crate) fn memberships(&self) -> Result<Vec<Membership>, StoreError> {
         Ok(self.store.get(SETTING)?.unwrap_or_default())
     }
@@ -36,6 +38,8 @@ impl OpenHome {
         Ok(self.memberships()?.into_iter().filter(Membership::is_used).collect())
     }
 
+    /// Adds a hub, or replaces what is known of it.
+    #[operation]
     pub(crate) fn add_membership(&mut self, membership: Membership) -> Result<(), Error> {
         let mut all = self.memberships()?;
         check_room(&all, &membership.hub.node)?;
@@ -62,6 +66,7 @@ impl OpenHome {
         self.keep_memberships(all)
     }
 
+    #[operation]
     pub(crate) fn change_membership(&mut self, hub: &NodeId, change: Change) -> Result<(), Error> {
         let mut all = self.memberships()?;
         let Some(at) = all.iter().position(|one| one.hub.node == *hub) else { return Ok(()) };

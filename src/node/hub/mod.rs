@@ -2,12 +2,12 @@
 
 pub mod api;
 pub(crate) mod backups;
-mod confirmations;
+pub(crate) mod confirmations;
 pub(crate) mod directory;
-mod employer;
-mod following;
+pub(crate) mod employer;
+pub(crate) mod following;
 pub mod membership;
 pub(crate) mod node;
-mod nodes;
-mod observed;
+pub(crate) mod nodes;
+pub(crate) mod observed;
 mod series;

@@ -12,11 +12,14 @@ use crate::{
     store::{StoreError, records},
 };
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     pub(crate) fn node_hubs(&self) -> Result<Vec<(NodeId, Vec<HubAddress>)>, StoreError> {
         Ok(self.store.get(records::NODE_HUBS)?.unwrap_or_default())
     }
 
+    /// The hubs of a node, as far as they are known.
+    #[operation(name = GetNodeHubs)]
     pub(crate) fn hubs_of_node(&self, node: &NodeId) -> Result<Vec<HubAddress>, Error> {
         Ok(self
             .node_hubs()?
@@ -26,7 +29,10 @@ impl OpenHome {
             .unwrap_or_default())
     }
 
+    /// Remembers where a node is a member.
+    ///
     /// Adds a hub that somebody named. It comes first, and keeps addresses that are known already.
+    #[operation]
     pub(crate) fn note_node_hub(&mut self, node: NodeId, mut hub: HubAddress) -> Result<(), Error> {
         let mut hubs = self.hubs_of_node(&node)?;
         let known = hubs.iter().position(|known| known.node == hub.node).map(|at| hubs.remove(at));

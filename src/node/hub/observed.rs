@@ -3,7 +3,7 @@
 use knackmesh_protocol::{id::Id, peer::ClockDifference, time::Timestamp};
 
 use crate::{
-    api::{Error, hub::observed::IsForeignToken},
+    api::Error,
     clock::now,
     home::HomeError,
     service::OpenHome,
@@ -13,6 +13,7 @@ use crate::{
 /// Tokens of earlier processes that are recognised.
 const TOKENS_KEPT: usize = 32;
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// How far the own clock is from the nearest of the hubs' clocks.
     pub(crate) fn hub_clock(&self) -> Result<Option<ClockDifference>, StoreError> {
@@ -21,7 +22,10 @@ impl OpenHome {
         Ok(differences.min_by_key(|clock| clock.ahead_ms.unsigned_abs()))
     }
 
+    /// The token with which this process checks in. It is durable before it leaves.
+    ///
     /// Each process has its own token, so that two copies of a folder differ too.
+    #[operation(name = GetCheckInToken)]
     pub(crate) fn check_in_token(&mut self) -> Result<Id, Error> {
         let mut tokens = self.check_ins()?;
         if let Some(token) = self.check_in.filter(|token| tokens.iter().any(|(kept, _)| kept == token)) {
@@ -36,11 +40,14 @@ impl OpenHome {
         Ok(token)
     }
 
+    /// Whether a token that a hub last saw `at` some time is another computer's.
+    ///
     /// A token from before the oldest that is remembered may be this home's own, or from before its restore.
-    pub(crate) fn is_foreign_token(&self, params: &IsForeignToken) -> Result<bool, StoreError> {
+    #[operation]
+    pub(crate) fn is_foreign_token(&self, token: Id, at: Timestamp) -> Result<bool, StoreError> {
         let tokens = self.check_ins()?;
-        let is_recent = tokens.last().is_some_and(|(_, oldest)| *oldest < params.at);
-        Ok(is_recent && tokens.iter().all(|(own, _)| *own != params.token))
+        let is_recent = tokens.last().is_some_and(|(_, oldest)| *oldest < at);
+        Ok(is_recent && tokens.iter().all(|(own, _)| *own != token))
     }
 
     /// Newest first, each with the time at which it was made.

@@ -23,8 +23,15 @@ use knackmesh_protocol::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{ChecksRow, Code, SkillRow, method::methods, rfc3339, schemas};
+use crate::api::{ChecksRow, Code, SkillRow, rfc3339, schemas};
 pub use crate::store::Askers;
+
+crate::api::method::operations! {
+    inquiry::conversation, inquiry::delivery, inquiry::erasure, inquiry::inbox, inquiry::interview,
+    inquiry::kept_reply, inquiry::listing, inquiry::moves, inquiry::organisation, inquiry::presented,
+    inquiry::reply, inquiry::request, inquiry::retention, inquiry::routing, inquiry::unreached,
+    inquiry::unread,
+}
 
 impl Code {
     /// There is no inquiry with this number.
@@ -362,26 +369,4 @@ pub struct RulesReport {
     /// Domains from which nothing is taken in.
     #[serde(default)]
     pub hidden_from: Vec<String>,
-}
-
-methods! {
-    ListInquiries "inquiry.list" { sent: bool } -> Vec<InquiryRow> => |home, p| home.rows(p.sent);
-    /// With `quietly` its news stays news: a script looked, and not the owner.
-    ShowInquiry "inquiry.show" { number: u64, quietly: bool } -> InquiryReport
-        => |home, p| home.recall_presentable(p.number).await.and_then(|()| home.show_inquiry(p.number, p.quietly));
-    /// The searcher is told only if there is a reason.
-    DeclineInquiry "inquiry.decline" { number: u64, reason: Option<String> } -> InquiryReport
-        => |home, p| home.decline(p.number, p.reason);
-    WriteMessage "inquiry.write" { number: u64, text: String } -> InquiryReport
-        => |home, p| home.write(p.number, knackmesh_protocol::letter::Tidings::message(p.text));
-    /// `project` names one of the home's contracts. `text` may be empty.
-    InviteToProject "inquiry.invite_to_project" { number: u64, project: String, text: String } -> InquiryReport
-        => |home, p| home.invite_to_project(p.number, &p.project, &p.text);
-    EndInquiry "inquiry.end" { number: u64 } -> InquiryReport
-        => |home, p| home.write(p.number, knackmesh_protocol::letter::Tidings::Ended);
-    /// `who` is the number of one of the searcher's inquiries, or their DID.
-    BlockSearcher "inquiry.block" { who: String, blocked: bool } -> RulesReport => |home, p| home.block(&p.who, p.blocked);
-    /// What is absent stays. `a_day` is 0 for no limit; the lists hold domains.
-    ChangeRules "inquiry.change_rules" { from: Option<Askers>, a_day: Option<u32>, hide_from: Vec<String>, show_to: Vec<String> }
-        -> RulesReport => |home, p| home.change_rules(p);
 }

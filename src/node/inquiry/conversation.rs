@@ -21,17 +21,24 @@ use knackmesh_protocol::{
 use crate::{
     api::{
         Code, Error, Exit, InquiryReport, InquiryRow, InquiryState, LetterRow, Promises, RulesReport,
-        inquiry::{ChangeRules, delivery::Delivery},
-        publication::certified::title_among,
+        inquiry::delivery::Delivery, publication::certified::title_among,
     },
     clock::now,
     service::OpenHome,
-    store::{Parcel, Progress, StoreError, Thread, records},
+    store::{Askers, Parcel, Progress, StoreError, Thread, records},
 };
 
+#[knackmesh_macros::operations]
 impl OpenHome {
-    pub(crate) fn change_rules(&mut self, change: ChangeRules) -> Result<RulesReport, Error> {
-        let ChangeRules { from, a_day, hide_from, show_to } = change;
+    /// What is absent stays. `a_day` is 0 for no limit; the lists hold domains.
+    #[operation]
+    pub(crate) fn change_rules(
+        &mut self,
+        from: Option<Askers>,
+        a_day: Option<u32>,
+        hide_from: Vec<String>,
+        show_to: Vec<String>,
+    ) -> Result<RulesReport, Error> {
         let mut rules = self.store.rules()?;
         rules.hidden_from.extend(hide_from.iter().map(|name| domain(name)).collect::<Result<Vec<_>, _>>()?);
         rules.hidden_from.retain(|known| !show_to.iter().any(|name| name.eq_ignore_ascii_case(known)));
@@ -48,6 +55,7 @@ impl OpenHome {
         self.store.inquiries.post(parcel)
     }
 
+    #[operation(name = ListInquiries)]
     pub(crate) fn rows(&self, sent: bool) -> Result<Vec<InquiryRow>, Error> {
         let threads = self.store.inquiries.all(sent)?;
         let promises = if sent { BTreeMap::new() } else { self.promises(&threads)? };
@@ -141,8 +149,12 @@ impl OpenHome {
         })
     }
 
+    /// With `quietly` its news stays news: a script looked, and not the owner.
+    ///
     /// Shows one, which its owner has seen then, unless it is shown quietly.
-    pub(crate) fn show_inquiry(&mut self, number: u64, quietly: bool) -> Result<InquiryReport, Error> {
+    #[operation]
+    pub(crate) async fn show_inquiry(&mut self, number: u64, quietly: bool) -> Result<InquiryReport, Error> {
+        self.recall_presentable(number).await?;
         let mut thread = self.thread(number)?;
         let mut report = self.inquiry_report(number, &thread)?;
         if !thread.sent {
@@ -201,6 +213,8 @@ impl OpenHome {
         })
     }
 
+    /// The searcher is told only if there is a reason.
+    #[operation(name = DeclineInquiry)]
     pub(crate) fn decline(&mut self, number: u64, reason: Option<String>) -> Result<InquiryReport, Error> {
         let mut thread = self.received(number)?;
         thread.state = Progress::Declined;
@@ -252,6 +266,8 @@ impl OpenHome {
         self.send(number, thread, tidings)
     }
 
+    /// `project` names one of the home's contracts. `text` may be empty.
+    #[operation]
     pub(crate) fn invite_to_project(
         &mut self,
         number: u64,
@@ -321,7 +337,10 @@ impl OpenHome {
         self.inquiry_report(number, &thread)
     }
 
+    /// `who` is the number of one of the searcher's inquiries, or their DID.
+    ///
     /// Takes in nothing of a seeker from now on, and forgets what came, or lets them ask again.
+    #[operation(name = BlockSearcher)]
     pub(crate) fn block(&mut self, who: &str, blocked: bool) -> Result<RulesReport, Error> {
         let seeker: PublicKey = match who.parse::<u64>() {
             Ok(number) => self.received(number)?.inquiry.body().seeker(),
@@ -348,6 +367,16 @@ impl OpenHome {
         let blocked = rules.blocked.iter().map(PublicKey::did).collect();
         let hidden_from = rules.hidden_from.into_iter().collect();
         Ok(RulesReport { from: rules.from, a_day: rules.a_day, blocked, hidden_from })
+    }
+
+    #[operation]
+    fn write_message(&mut self, number: u64, text: String) -> Result<InquiryReport, Error> {
+        self.write(number, knackmesh_protocol::letter::Tidings::message(text))
+    }
+
+    #[operation]
+    fn end_inquiry(&mut self, number: u64) -> Result<InquiryReport, Error> {
+        self.write(number, knackmesh_protocol::letter::Tidings::Ended)
     }
 }
 

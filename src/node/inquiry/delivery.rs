@@ -18,7 +18,7 @@ use crate::{
     api::{
         Error,
         inquiry::{
-            delivery::{Cv, Delivery, Details, Event, ListEvents, Track, Tracked, Tracking},
+            delivery::{Cv, Delivery, Details, Event, Tracked, Tracking},
             details::JobDetails,
         },
     },
@@ -46,8 +46,11 @@ pub(crate) fn waits_until(thread: &Thread, is_erased: bool, left: Timestamp) -> 
     }
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
-    pub(crate) fn track(&self, Track(numbers): Track) -> Result<Tracked, Error> {
+    /// Asks for the delivery state of inquiries, by number.
+    #[operation(tuple)]
+    pub(crate) fn track(&self, numbers: Vec<u64>) -> Result<Tracked, Error> {
         let (outgoing, mut tracked) = (self.outgoing()?, BTreeMap::new());
         for number in numbers {
             if let Some(thread) = self.store.inquiries.get(number)? {
@@ -179,10 +182,12 @@ impl OpenHome {
         Ok(Tracking { latest, letters, erased: journal.erased, details })
     }
 
-    pub(crate) fn events(&self, _: ListEvents) -> Result<Vec<Event>, Error> {
+    /// Asks for unseen inquiries and unreported erasures.
+    #[operation(name = ListEvents, tuple, Computer)]
+    pub(crate) fn events(&self) -> Result<Vec<Event>, Error> {
         let mut rows = [self.rows(false)?, self.rows(true)?].concat();
         rows.retain(|row| row.news);
-        let tracked = self.track(Track(rows.iter().map(|row| row.number).collect()))?;
+        let tracked = self.track(rows.iter().map(|row| row.number).collect())?;
         let mut events = Vec::new();
         for row in rows.iter().filter(|row| tracked.of(row.number).erased.is_none()) {
             let kind = if row.sent { "inquiry.answered" } else { "inquiry.received" };
@@ -207,6 +212,12 @@ impl OpenHome {
             events.push(event(id, "data.deleted", at, &data));
         }
         Ok(events)
+    }
+
+    /// Records that the webhook accepted an event.
+    #[operation(tuple, Computer)]
+    fn acknowledge_event(&mut self, id: Id) -> Result<(), Error> {
+        Ok(self.store.dequeue_erasure(id)?)
     }
 }
 

@@ -62,6 +62,7 @@ impl Erasures {
     }
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// Erases everything of the request's signer. No date is compared: the two clocks need not agree.
     pub(crate) fn erase_on_request(
@@ -93,6 +94,7 @@ impl OpenHome {
     }
 
     /// Erases a member whose erasure this workspace's hub has passed on.
+    #[operation(tuple, Computer, Internal)]
     pub(crate) fn erase_member(&mut self, member: &ErasedMember) -> Result<(), Error> {
         self.forget_member_as_issuer(member)?;
         if member.own_request.is_some() {
@@ -130,6 +132,7 @@ impl OpenHome {
     }
 
     /// The pseudonyms of which searches have left a summary here.
+    #[operation(name = ListFoundViews, Computer, Internal)]
     pub(crate) fn found_views(&self) -> Result<Vec<PublicKey>, Error> {
         let matched =
             [self.store.saved_jobs().matched_views()?, self.store.shortlist.found_holders()?].concat();
@@ -139,6 +142,7 @@ impl OpenHome {
     }
 
     /// A hub may know of a withdrawal, and not of the later summary that a search has found elsewhere.
+    #[operation(name = ForgetWithdrawn, tuple, Computer, Internal)]
     pub(crate) fn forget_withdrawn_at_hub(
         &mut self,
         mut withdrawn: Vec<(PublicKey, u64)>,

@@ -17,7 +17,7 @@ use crate::{
         inquiry::{
             delivery::Delivery,
             details::{Standing, normalised},
-            inbox::{Conversation, DeliveryState, LastMessage, MessageKind, SetTemplate, Template},
+            inbox::{Conversation, DeliveryState, LastMessage, MessageKind, Template},
         },
     },
     service::{
@@ -100,15 +100,19 @@ impl ConversationReader<'_> {
     }
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     pub(super) fn conversation_reader(&self) -> Result<ConversationReader<'_>, Error> {
         Ok(ConversationReader { home: self, outgoing: self.outgoing()?, notes: None })
     }
 
+    #[operation(name = GetConversation, Computer)]
     pub(crate) fn conversation(&self, number: u64) -> Result<Conversation, Error> {
         Ok(self.conversation_reader()?.read(number, &self.thread(number)?)?.0)
     }
 
+    /// Sent or received ones, the latest first.
+    #[operation(name = ListConversations)]
     pub(crate) fn conversations(&self, sent: bool) -> Result<Vec<Conversation>, Error> {
         let (mut reader, mut all) = (self.conversation_reader()?, Vec::new());
         for (number, thread) in self.store.inquiries.all(sent)? {
@@ -118,14 +122,14 @@ impl OpenHome {
         Ok(all)
     }
 
+    #[operation(name = ListTemplates, Computer)]
     pub(crate) fn templates(&self) -> Result<Vec<Template>, Error> {
         Ok(self.store.get(TEMPLATES)?.unwrap_or_default())
     }
 
-    pub(crate) fn set_template(
-        &self,
-        SetTemplate { name, text }: SetTemplate,
-    ) -> Result<Vec<Template>, Error> {
+    /// Adds or replaces a template; without a text it is deleted.
+    #[operation(Computer)]
+    pub(crate) fn set_template(&self, name: String, text: Option<String>) -> Result<Vec<Template>, Error> {
         let (mut all, name) = (self.templates()?, shown(&name));
         let existed = all.extract_if(.., |one| one.name == name).count() > 0;
         match text.map(|text| normalised(text.trim())) {

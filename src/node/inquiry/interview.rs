@@ -16,7 +16,7 @@ use crate::{
         Code, Error, Exit, InquiryReport,
         inquiry::{
             details::{Attachment, normalised},
-            interview::{AnswerInterview, GetCalendar, Interview, ProposeInterview},
+            interview::{Interview, Proposal},
         },
         search::number::person,
     },
@@ -74,13 +74,18 @@ fn not_open(number: u64) -> Error {
         .with_code(Code::INTERVIEW_NOT_OPEN)
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     fn interview(&self, number: u64, thread: &Thread) -> Result<Option<Interview>, Error> {
         Ok(self.tracking(number, thread, &self.outgoing()?)?.details.interview)
     }
 
-    pub(crate) fn propose_interview(&mut self, order: ProposeInterview) -> Result<InquiryReport, Error> {
-        let ProposeInterview { number, proposal } = order;
+    #[operation]
+    pub(crate) fn propose_interview(
+        &mut self,
+        number: u64,
+        proposal: Proposal,
+    ) -> Result<InquiryReport, Error> {
         let round =
             self.thread(number)?.agreement().map_or(1, |last| (last.slot.round + 1).min(INTERVIEW_ROUND_MAX));
         let slot =
@@ -95,8 +100,15 @@ impl OpenHome {
         self.take_step(number, slot, Step::Proposed, &proposal.message)
     }
 
-    pub(crate) fn answer_interview(&mut self, order: AnswerInterview) -> Result<InquiryReport, Error> {
-        let AnswerInterview { number, round, accepts, message } = order;
+    /// Accepts the proposal with this number, or else calls it off.
+    #[operation]
+    pub(crate) fn answer_interview(
+        &mut self,
+        number: u64,
+        round: u32,
+        accepts: bool,
+        message: String,
+    ) -> Result<InquiryReport, Error> {
         let thread = self.thread(number)?;
         let may = |one: &Interview| {
             one.round == round && if accepts { one.can_be_accepted } else { one.state != Step::Cancelled }
@@ -123,10 +135,16 @@ impl OpenHome {
         Ok(self.inquiry(number)?.0)
     }
 
+    /// `title` and `cancelled` are the words for an interview, and `retention` leads the day by which an employer must delete the event.
+    ///
     /// An employer's file names the candidate, so it is recorded as an export.
+    #[operation(name = GetCalendar)]
     pub(crate) fn calendar(
         &self,
-        GetCalendar { number, title, cancelled, retention }: GetCalendar,
+        number: u64,
+        title: String,
+        cancelled: Option<String>,
+        retention: String,
     ) -> Result<Attachment, Error> {
         let (report, thread) = self.inquiry(number)?;
         let interview = self

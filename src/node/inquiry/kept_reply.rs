@@ -19,6 +19,7 @@ use crate::{
 
 const SETTING: Key<KeptReply> = records::KEPT_REPLY.of();
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     pub(crate) fn kept_reply(&self) -> Result<KeptReply, Error> {
         let mut kept = self.kept_names()?;
@@ -45,6 +46,7 @@ impl OpenHome {
     }
 
     /// What a reply leaves out stays as it was, and so does the CV if the new one is too large to keep, or could not be sent.
+    #[operation(tuple)]
     pub(crate) fn keep_reply(&self, reply: Acceptance) -> Result<(), Error> {
         let old = self.kept_names()?;
         let cv = reply.cv.filter(|cv| cv.bytes.len() <= KEPT_CV_BYTES_MAX && is_document(&cv.name));
@@ -69,8 +71,14 @@ impl OpenHome {
         Ok(())
     }
 
+    #[operation]
     pub(crate) fn forget_reply(&self) -> Result<(), Error> {
         self.store.put_own_file(SETTING.name().as_bytes(), &[])?;
         Ok(self.store.remove(SETTING)?)
+    }
+
+    #[operation]
+    fn get_kept_reply(&mut self, only_names: Option<bool>) -> Result<KeptReply, Error> {
+        if only_names == Some(true) { self.kept_names() } else { self.kept_reply() }
     }
 }

@@ -40,6 +40,7 @@ fn folders(one: &Conversation) -> u8 {
     is_in.into_iter().rev().fold(0, |bits, is_in| bits << 1 | u8::from(is_in))
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// Reads only the conversations that have changed since the last call.
     pub(crate) fn conversation_index(&self) -> Result<Listing<'_>, Error> {
@@ -79,6 +80,7 @@ impl OpenHome {
         Ok(listing)
     }
 
+    #[operation(name = PageConversations, tuple, Computer)]
     pub(crate) fn conversation_page(&self, query: &ConversationQuery) -> Result<ConversationPage, Error> {
         let (listing, jobs) = (self.conversation_index()?, query.jobs.as_deref());
         let filter = ListingFilter { jobs, role: &query.role, words: &query.words };
@@ -87,5 +89,11 @@ impl OpenHome {
         let read = |number| Ok(reader.read(number, &self.thread(number)?)?.0);
         let conversations = numbers.into_iter().map(read).collect::<Result<_, Error>>()?;
         Ok(ConversationPage { conversations, counts, roles: listing.roles(jobs)? })
+    }
+
+    /// The pseudonyms that have conversations, but none about these jobs.
+    #[operation(Computer)]
+    fn list_people_outside(&mut self, jobs: Vec<u64>) -> Result<Vec<String>, Error> {
+        Ok(self.conversation_index()?.people_outside(&jobs)?)
     }
 }

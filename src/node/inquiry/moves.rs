@@ -13,7 +13,7 @@ use knackmesh_protocol::{
 };
 
 use crate::{
-    api::{Error, hub::moves::UnconfirmedMove},
+    api::{Error, carried::Cbor, hub::moves::UnconfirmedMove},
     clock::now,
     service::OpenHome,
     store::{
@@ -22,6 +22,7 @@ use crate::{
     },
 };
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// Where this node takes requests, as a searcher names it to a member. Without addresses, a repeat keeps its bytes.
     pub(crate) fn return_hubs(&self) -> Result<Vec<HubAddress>, Error> {
@@ -41,6 +42,7 @@ impl OpenHome {
     }
 
     /// One for each searcher who knows none of the owner's hubs, and has an open conversation or something to fetch.
+    #[operation(name = ListUnconfirmedMoves, Internal)]
     pub(crate) fn unconfirmed_moves(&self) -> Result<Vec<UnconfirmedMove>, Error> {
         let (memberships, inquiries) = (self.memberships()?, &self.store.inquiries);
         let used = Vec::from_iter(memberships.iter().filter(|one| one.is_used()).map(|one| one.hub.clone()));
@@ -77,6 +79,7 @@ impl OpenHome {
         Ok(searchers.into_values().collect())
     }
 
+    #[operation(tuple, Internal)]
     pub(crate) fn confirm_move(&mut self, confirmed: &UnconfirmedMove) -> Result<(), Error> {
         let Some(first) = confirmed.moved.hubs.first() else { return Ok(()) };
         for route in self.store.inquiries.answered_routes()? {
@@ -110,14 +113,18 @@ impl OpenHome {
         Ok(())
     }
 
+    /// The views in conversations that go on, and whose last known hub is this one.
+    #[operation(name = ListViewsAtHub, Computer, Internal)]
     pub(crate) fn views_at_hub(&self, hub: &NodeId) -> Result<Vec<PublicKey>, Error> {
         let mut routes = self.store.inquiries.searcher_routes()?;
         routes.retain(|route| route.newest.node == *hub && now() < route.until);
         Ok(Vec::from_iter(BTreeSet::from_iter(routes.iter().map(|route| route.view))))
     }
 
-    pub(crate) fn follow_summaries(&mut self, found: &Found) -> Result<(), Error> {
-        for envelope in found.summaries.iter().take(HUB_SUMMARIES_MAX) {
+    /// Lets conversations follow the summaries that a hub has found.
+    #[operation(Computer, Internal)]
+    pub(crate) fn follow_summaries(&mut self, found: &Cbor<Found>) -> Result<(), Error> {
+        for envelope in found.0.summaries.iter().take(HUB_SUMMARIES_MAX) {
             let Ok(summary) = Signed::<Summary>::decode(&envelope.0) else { continue };
             for route in self.store.inquiries.routes_to_view(&summary.body().view())? {
                 if let Some((number, thread)) = self.store.inquiries.of_inquiry(route.inquiry)? {

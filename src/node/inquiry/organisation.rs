@@ -9,7 +9,7 @@ use knackmesh_protocol::{
 use crate::{
     api::{
         Code, Error, Exit,
-        inquiry::details::{Attachment, Directory, GetDirectory, OrganisationProfile, origin_of},
+        inquiry::details::{Attachment, Directory, OrganisationProfile, WebsiteCheck, origin_of},
     },
     service::OpenHome,
     store::records::{self, Key},
@@ -19,16 +19,19 @@ const PROFILE: Key<OrganisationProfile> = records::ORGANISATION.of();
 /// Apart from the profile, which every screen reads.
 const LOGO: Key<Option<Attachment>> = records::ORGANISATION_LOGO.of();
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     pub(crate) fn organisation_profile(&self) -> Result<Option<OrganisationProfile>, Error> {
         self.read_organisation(true)
     }
 
+    #[operation(name = GetOrganisation)]
     pub(crate) fn read_organisation(&self, with_logo: bool) -> Result<Option<OrganisationProfile>, Error> {
         let logo = if with_logo { self.store.get(LOGO)?.flatten() } else { None };
         Ok(self.store.get(PROFILE)?.map(|profile| OrganisationProfile { logo, ..profile }))
     }
 
+    #[operation(Computer)]
     pub(crate) fn set_organisation(
         &self,
         profile: OrganisationProfile,
@@ -63,7 +66,8 @@ impl OpenHome {
         Ok(OrganisationProfile { logo, ..profile })
     }
 
-    pub(crate) fn directory(&self, _: GetDirectory) -> Result<Directory, Error> {
+    #[operation(name = GetDirectory)]
+    pub(crate) fn directory(&self) -> Result<Directory, Error> {
         let store = &self.store;
         if !store.is_read_only()
             && store.get(records::ISSUERS_NAMED)?.is_none()
@@ -86,5 +90,10 @@ impl OpenHome {
                 .collect(),
             vouching: (*self.vouching()).clone(),
         })
+    }
+
+    #[operation]
+    fn record_website_check(&mut self, did: String, check: WebsiteCheck) -> Result<(), Error> {
+        Ok(self.store.inquiries.put_website_check(&did, &check)?)
     }
 }

@@ -29,6 +29,7 @@ pub(super) fn credentials(disclosure: &Disclosure) -> Vec<Credential> {
     presentation::credentials(&disclosure.presentation).unwrap_or_default()
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     pub(crate) fn presented_credentials(&self, number: u64) -> Result<Vec<Credential>, Error> {
         Ok(self
@@ -50,15 +51,18 @@ impl OpenHome {
         Ok(proofs.credentials().filter(is_beside).cloned().collect())
     }
 
-    pub(crate) fn presented_texts(&self, number: u64) -> Result<Vec<String>, Error> {
+    /// Asks for the texts of the credentials that were presented for an inquiry.
+    #[operation(name = GetPresented)]
+    pub(crate) fn presented_texts(&self, inquiry: u64) -> Result<Vec<String>, Error> {
         Ok(self
-            .presented_credentials(number)?
+            .presented_credentials(inquiry)?
             .iter()
             .map(|credential| credential.text().to_owned())
             .collect())
     }
 
-    /// The names that the presented credentials state for their issuers.
+    /// Asks for the names that the credentials presented for an inquiry state for their issuers.
+    #[operation(name = GetIssuerNames)]
     pub(crate) fn presented_issuers(&self, number: u64) -> Result<BTreeMap<String, String>, Error> {
         let shown = self.store.inquiries.presented(number)?.map(|(disclosure, _)| credentials(&disclosure));
         let named = |one: &Credential| Some((one.issuer().to_owned(), text::shown(&one.issuer_name()?)));
@@ -277,5 +281,12 @@ impl OpenHome {
                 kept_until,
             },
         }))
+    }
+
+    /// Asks for the texts of the published proofs of those credentials.
+    #[operation(Computer)]
+    fn get_published_beside(&mut self, inquiry: u64) -> Result<Vec<String>, Error> {
+        self.published_beside(inquiry)
+            .map(|all| all.iter().map(|one| one.text().to_owned()).collect::<Vec<_>>())
     }
 }

@@ -45,6 +45,7 @@ fn part_in(parcel: &Parcel) -> Option<Signed<Part>> {
     Signed::<Part>::from_request(&parcel.request)
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// What the owner could show an employer who waits for an answer.
     pub(super) fn showable(&self, thread: &Thread) -> Result<Vec<ShowableRow>, Error> {
@@ -368,6 +369,7 @@ impl OpenHome {
     }
 
     /// The CV that came with an acceptance, under a name that is safe to save.
+    #[operation(name = GetCv)]
     pub(crate) fn received_cv(&self, number: u64) -> Result<Attachment, Error> {
         let thread = self.thread(number)?;
         match self.store.inquiries.attachment(number)? {
@@ -392,5 +394,11 @@ impl OpenHome {
                 Err(Error::new(Exit::Refused, message, hint).with_code(Code::CV_NOT_FOUND))
             }
         }
+    }
+
+    #[operation]
+    async fn send_reply(&mut self, number: u64, reply: Acceptance) -> Result<InquiryReport, Error> {
+        self.recall_presentable(number).await?;
+        self.accept(number, &reply)
     }
 }

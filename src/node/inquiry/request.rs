@@ -21,8 +21,10 @@ use crate::{
     store::{Parcel, Progress, Thread},
 };
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// Sends a request to the order's recipients in the last query, then to the holders of `summaries`.
+    #[operation(name = SendRequests, Computer)]
     pub(crate) fn inquire(
         &mut self,
         order: &InviteOrder,
@@ -141,6 +143,7 @@ impl OpenHome {
     }
 
     /// The states of inquiries. Unknown numbers are left out.
+    #[operation(name = GetStandings)]
     pub(crate) fn standings(&self, numbers: &[u64]) -> Result<Vec<Standing>, Error> {
         let mut standings = Vec::new();
         for &number in numbers {
@@ -171,6 +174,7 @@ impl OpenHome {
     }
 
     /// Ends the sent inquiries among `numbers` that are still open, with a message unless that is empty. Returns those ended.
+    #[operation(Computer)]
     pub(crate) fn close_inquiries(&mut self, numbers: &[u64], last_message: &str) -> Result<Vec<u64>, Error> {
         self.close_deciding(numbers, None, last_message)
     }

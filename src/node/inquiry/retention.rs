@@ -27,6 +27,7 @@ use crate::{
     store::{Act, Progress, Recipient, Shared, StoreError, Thread, records},
 };
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     pub(super) fn retention(&self, number: u64, thread: &Thread) -> Result<Option<Retention>, StoreError> {
         let journal = self.store.inquiries.journal(number)?;
@@ -46,6 +47,8 @@ impl OpenHome {
         }))
     }
 
+    /// Sets the employer's period for requests about a job.
+    #[operation(Computer)]
     pub(crate) fn set_keep_days(&self, numbers: &[u64], days: u32) -> Result<(), StoreError> {
         numbers
             .iter()
@@ -60,6 +63,7 @@ impl OpenHome {
         self.set_posting_end(posting, closes)
     }
 
+    #[operation(Computer)]
     pub(crate) fn request_extension(
         &mut self,
         number: u64,
@@ -97,6 +101,7 @@ impl OpenHome {
         Ok(())
     }
 
+    #[operation]
     pub(crate) fn agree_to_extension(
         &mut self,
         number: u64,
@@ -189,6 +194,8 @@ impl OpenHome {
         if known == numbers { Ok(()) } else { self.store.put(records::EXPIRING, &numbers) }
     }
 
+    /// The earliest first.
+    #[operation(name = ListExpiring, Computer)]
     pub(crate) fn expiring(&self) -> Result<Vec<Expiring>, StoreError> {
         let mut all = Vec::new();
         for inquiry in self.store.get(records::EXPIRING)?.unwrap_or_default() {

@@ -47,6 +47,7 @@ fn location_of(summary: &Summary) -> Location {
     Location { sequence, node: summary.reach().node().clone(), is_hub }
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     pub(crate) fn way(&self, parcel: &Parcel) -> Result<Way, Error> {
         let inquiries = &self.store.inquiries;
@@ -198,7 +199,8 @@ impl OpenHome {
         })
     }
 
-    /// Records why a hub has not taken a message of a conversation.
+    /// Records why a hub has not taken a message of a sent inquiry.
+    #[operation(Internal)]
     pub(crate) fn note_denial(&self, inquiry: Id, denial: Denial) -> Result<(), StoreError> {
         let inquiries = &self.store.inquiries;
         match inquiries.of_inquiry(inquiry)? {
@@ -209,6 +211,7 @@ impl OpenHome {
         }
     }
 
+    #[operation(name = ListErasuresAtHub)]
     pub(crate) fn erasures_at_hub(&self) -> Result<ErasuresAtHub, StoreError> {
         let routes = self.store.inquiries.answered_routes()?.into_iter();
         let times: BTreeMap<_, _> =

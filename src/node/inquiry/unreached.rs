@@ -45,6 +45,7 @@ fn news(thread: &Thread) -> Option<News> {
     })
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// By inquiry: when the employer last wrote, and the state of the e-mail about that.
     fn unreached_entries(&self) -> Result<BTreeMap<u64, (Timestamp, ApplicantMail)>, StoreError> {
@@ -74,6 +75,7 @@ impl OpenHome {
         Ok(())
     }
 
+    #[operation(name = ListUnreached, Computer)]
     pub(crate) fn unreached(&self) -> Result<Vec<Unreached>, StoreError> {
         let mut all = Vec::new();
         for (inquiry, (_, mail)) in self.unreached_entries()? {
@@ -102,6 +104,7 @@ impl OpenHome {
         Ok(all)
     }
 
+    #[operation(Computer, Internal)]
     pub(crate) fn settle_applicant_mail(&self, order: &SettleApplicantMail) -> Result<(), StoreError> {
         let SettleApplicantMail { inquiry, letters, mail } = *order;
         let Some(thread) = self.store.inquiries.get(inquiry)? else { return Ok(()) };

@@ -2,20 +2,25 @@
 
 use knackmesh_protocol::{
     id::{Id, NodeId},
+    key::PublicKey,
     limits::UNREACHED_NOTICE_MS,
     time::Timestamp,
     wire,
 };
 
 use crate::{
-    api::workspace::Waiting,
+    api::{Error, workspace::Waiting},
     clock::now,
     service::OpenHome,
     store::{StoreError, records},
 };
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    /// The replies and enrolments that wait.
+    ///
     /// A further reply or enrolment is another item, also while an earlier one waits.
+    #[operation(name = ListUnread, Computer, Internal)]
     pub(crate) fn unread_news(&self) -> Result<Vec<Waiting>, StoreError> {
         let digest = |reply: (u64, Timestamp)| {
             Id::of(&wire::encode(&reply))
@@ -56,7 +61,10 @@ impl OpenHome {
         self.store.put(records::RECENT_RECALLS, &all)
     }
 
+    /// When the last unread reply came that none of these hubs has e-mailed about.
+    ///
     /// A hub e-mails by itself about an application, and about the replies of its own members.
+    #[operation(name = GetUnannouncedReply, Computer, Internal)]
     pub(crate) fn unannounced_reply(&self, hubs: &[NodeId]) -> Result<Option<Timestamp>, StoreError> {
         let (inquiries, mut last) = (&self.store.inquiries, None);
         let announced = self.store.get(records::REPLIES_ANNOUNCED)?.unwrap_or_default();
@@ -74,7 +82,14 @@ impl OpenHome {
         Ok(last)
     }
 
+    #[operation(Computer, Internal)]
     pub(crate) fn note_announced(&self, until: Timestamp) -> Result<(), StoreError> {
         self.store.put(records::REPLIES_ANNOUNCED, &until)
+    }
+
+    /// Asks a hub whether a member needs no e-mail from a workspace; `None` without a mailbox.
+    #[operation(Computer, Internal)]
+    fn is_notified(&mut self, view: PublicKey) -> Result<Option<bool>, Error> {
+        Ok(self.hub_rules().is_notified(&self.store.mailboxes(), &view)?)
     }
 }

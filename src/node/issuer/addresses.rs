@@ -41,6 +41,7 @@ struct Check {
     due: Option<Timestamp>,
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// Answers a claim whose signature the transport has checked. The caller commits.
     pub(crate) fn answer_claim(&mut self, claim: &Claim) -> Result<Handover, Error> {
@@ -77,6 +78,7 @@ impl OpenHome {
     }
 
     /// The hubs that would e-mail a code for this home.
+    #[operation(name = ListCodeHubs, Computer)]
     pub(crate) fn code_hubs(&self) -> Result<Vec<CodeHub>, Error> {
         let used =
             self.used_hubs()?.into_iter().filter(|one| one.offers_mail && !one.is_lost && !one.is_visitor);
@@ -86,6 +88,7 @@ impl OpenHome {
     }
 
     /// Whose address a personal link of this home's site needs a proof of.
+    #[operation(name = GetLinkRecipient, Computer)]
     pub(crate) fn link_recipient(&self, control: ControlKey) -> Result<Option<Recipient>, Error> {
         let Some(address) = self.share_recipient(control)? else { return Ok(None) };
         let code = self.code_for(String::from(control).as_bytes(), &address).to_string();
@@ -93,6 +96,7 @@ impl OpenHome {
     }
 
     /// Over the limit nothing is to be sent: the earlier e-mails have the same code.
+    #[operation(Computer)]
     pub(crate) fn count_link_code(&self, control: ControlKey) -> Result<bool, Error> {
         let mut table = self.store.mailboxes();
         let is_within = self.hub_rules().count_share_code(&mut table, now(), control.key().id())?;
@@ -100,6 +104,8 @@ impl OpenHome {
         Ok(is_within)
     }
 
+    /// With the end of its collection code.
+    #[operation(name = GetPickupRecipient, Computer)]
     pub(crate) fn pickup_recipient(&self, number: u64) -> Result<(Recipient, Timestamp), Error> {
         let record = self.pickup_record(number)?;
         let code = self.address_code(&record).to_string();
@@ -108,6 +114,7 @@ impl OpenHome {
 
     /// Gives the links of earlier releases their addresses, and returns the waiting pickups that were e-mailed.
     /// `None` once that is finished.
+    #[operation(Computer)]
     pub(crate) fn tie_earlier_links(&self) -> Result<Option<Vec<u64>>, Error> {
         if self.store.get(records::ADDRESSES_TIED)?.is_some() {
             return Ok(None);
@@ -126,6 +133,7 @@ impl OpenHome {
         Ok((!all.is_empty()).then_some(mailed))
     }
 
+    #[operation(Computer)]
     pub(crate) fn finish_tying(&self) -> Result<(), Error> {
         Ok(self.store.put(records::ADDRESSES_TIED, &true)?)
     }
@@ -191,6 +199,7 @@ impl OpenHome {
     }
 
     /// The task that is due, which is due again later unless it is finished; else when the next one is.
+    #[operation(Computer)]
     pub(crate) fn take_address_task(&self) -> Result<Result<AddressTask, Option<Timestamp>>, Error> {
         let all = self.store.settings_under(CHECKS)?.into_iter();
         let due = all.filter_map(|(number, check)| Some((check.due?, number.parse::<u64>().ok()?))).min();
@@ -216,6 +225,7 @@ impl OpenHome {
     }
 
     /// A code that was sent does not finish the task that a collection has set since.
+    #[operation(Computer)]
     pub(crate) fn finish_address_task(&self, number: u64, is_code: bool) -> Result<(), Error> {
         match self.store.get(&CHECKS.at(number))? {
             Some(_) if !is_code => self.reset_address_check(number),

@@ -19,10 +19,15 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
-use crate::api::{
-    AttestOrder, Code, Error, IssuedRow, PromiseOrder, issuer::report::StatusChange, method::methods,
-};
+use crate::api::{Code, IssuedRow};
 pub use crate::store::Registered;
+
+crate::api::method::operations! {
+    issuer::addresses, issuer::check_links, issuer::classes, issuer::collections, issuer::copies,
+    issuer::erasure, issuer::escrow, issuer::issuance, issuer::issuance::recertification, issuer::mailing,
+    issuer::notices, issuer::once, issuer::openid4vci, issuer::pickups, issuer::register, issuer::roll,
+    issuer::versions,
+}
 
 impl Code {
     /// The register has no credential with that id.
@@ -252,25 +257,4 @@ pub struct PublishedList {
     pub url: String,
     /// The list; null when there is none.
     pub text: Option<String>,
-}
-
-methods! {
-    /// The output is the credential's text.
-    IssueCredential "issuer.issue" (IssueOrder) -> String where Computer => |home, p| home.issue(&p.0);
-    /// Signs at most [`knackmesh_protocol::limits::ISSUE_AT_ONCE_MAX`], or with `dry` only checks them.
-    IssueMany "issuer.issue_many" { orders: Vec<IssueOrder>, dry: bool } -> Vec<Result<Issued, Error>> where Computer
-        => |home, p| home.issue_each(&p.orders, p.dry);
-    SignDocument "issuer.sign" (SignOrder) -> String where Computer => |home, p| home.sign(p.0);
-    /// Signs a credential and seals it for an assessor. The output is the promise's text.
-    PromiseCredential "issuer.promise" (PromiseOrder) -> String where Computer => |home, p| home.promise(&p.0);
-    /// The output is the key that opens the promise, if it was earned.
-    AttestPromise "issuer.attest" (AttestOrder) -> Option<String> where Computer => |home, p| home.attest(&p.0);
-    ListIssued "issuer.list" { from: u64 } -> IssuedPage where Computer => |home, p| home.issued(p.from);
-    SetStatus "issuer.set_status" (StatusOrder) -> StatusChange where Computer => |home, p| home.set_status(p.0);
-    /// `name` is the last part of the list's URL.
-    SignStatusList "issuer.status_list" { name: String, format: Format } -> String where Computer
-        => |home, p| home.status_list(&p.name, p.format);
-    /// Revocations in `published` that the home does not know of are taken over first.
-    SignStatusLists "issuer.status_lists" { format: Format, published: Vec<PublishedList> } -> Vec<StatusListRow> where Computer
-        => |home, p| home.all_status_lists(p.format, &p.published);
 }

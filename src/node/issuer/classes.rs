@@ -124,6 +124,7 @@ fn month() -> String {
     now().to_rfc3339_seconds().chars().take("2027-01".len()).collect()
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// Answers a student whose key the transport has checked. The caller commits.
     pub(crate) fn answer_enrolment(&mut self, student: &NodeId, request: &Enrol) -> Result<Progress, Error> {
@@ -188,6 +189,7 @@ impl OpenHome {
         Ok(Some(Stage::Open { certificate: id, name, email }))
     }
 
+    #[operation(name = CountOpenEnrolments, Computer)]
     pub(crate) fn open_enrolments(&self) -> Result<usize, Error> {
         Ok(self.store.get(records::OPEN_ENROLMENTS)?.unwrap_or(0))
     }
@@ -196,6 +198,7 @@ impl OpenHome {
         self.store.get(&CERTIFICATES.at(id))?.ok_or(StoreError::Entry("settings"))
     }
 
+    #[operation(name = ListEnrolledClasses, Computer)]
     pub(crate) fn enrolled_classes(&self) -> Result<Vec<EnrolledClass>, Error> {
         let mut students = BTreeMap::<Id, Vec<Student>>::new();
         for (key, record) in self.store.settings_under(STUDENTS)? {
@@ -230,6 +233,9 @@ impl OpenHome {
         Ok(classes)
     }
 
+    /// Records a result for those of these students who have none.
+    /// Output: The numbers of the new pickups.
+    #[operation(Computer, Capacity)]
     pub(crate) fn mark_results(&mut self, students: &[Id], passed: bool) -> Result<Vec<u64>, Error> {
         let result = if passed { CourseResult::Passed } else { CourseResult::Failed };
         let results = Vec::from_iter(students.iter().map(|&enrolment| NewResult { enrolment, result }));
@@ -238,6 +244,7 @@ impl OpenHome {
     }
 
     /// Results are deleted once their codes have expired.
+    #[operation(tuple, Computer, Capacity)]
     pub(crate) fn record_results(&mut self, results: &[NewResult]) -> Result<Vec<ResultReceipt>, Error> {
         let (time, mut known) = (self.trusted_time()?, BTreeMap::new());
         for (key, record) in self.store.settings_under(STUDENTS)? {

@@ -10,22 +10,25 @@ use knackmesh_protocol::{
 use crate::{
     api::{
         Code, Error, Exit,
-        issuer::pickup::{KeptCollection, ListCollections, SetCollection},
+        issuer::pickup::{KeptCollection, SetCollection},
         method::not_understood,
     },
     service::OpenHome,
     store::{StoreError, records},
 };
 
+#[knackmesh_macros::operations]
 impl OpenHome {
-    pub(crate) fn collections(&self, _: ListCollections) -> Result<Vec<KeptCollection>, Error> {
+    #[operation(name = ListCollections)]
+    pub(crate) fn collections(&self) -> Result<Vec<KeptCollection>, Error> {
         let Some(text) = self.store.get(records::COLLECTIONS)? else { return Ok(Vec::new()) };
         Ok(serde_json::from_str(&text).map_err(|_| StoreError::Entry("settings"))?)
     }
 
     /// Makes room by forgetting the oldest one that no longer waits.
+    #[operation]
     pub(crate) fn set_collection(&self, params: SetCollection) -> Result<(), Error> {
-        let mut all = self.collections(ListCollections {})?;
+        let mut all = self.collections()?;
         all.retain(|kept| kept.collection.id != params.id);
         if all.len() >= COLLECTIONS_MAX && params.kept.is_some() {
             let ended = all.iter().position(|kept| kept.code.is_none()).ok_or_else(|| {
@@ -39,9 +42,12 @@ impl OpenHome {
         Ok(self.store.put(records::COLLECTIONS, &serde_json::to_string(&all).map_err(not_understood)?)?)
     }
 
+    /// Records that a hub has taken the claim for a waiting code.
+    ///
     /// Nothing happens if the code was collected or forgotten meanwhile.
+    #[operation]
     pub(crate) fn note_collection_at_hub(&self, id: &str) -> Result<(), Error> {
-        let mut all = self.collections(ListCollections {})?;
+        let mut all = self.collections()?;
         for kept in all.iter_mut().filter(|kept| kept.collection.id == id && kept.code.is_some()) {
             kept.collection.at_hub = true;
         }
@@ -50,7 +56,7 @@ impl OpenHome {
 
     /// Has the collection of the credential `old` name its new version.
     pub(crate) fn move_collection(&self, old: Id, new: &Credential) -> Result<(), Error> {
-        let mut all = self.collections(ListCollections {})?;
+        let mut all = self.collections()?;
         for kept in all.iter_mut().filter(|kept| kept.collection.credential == Some(old.to_string())) {
             (kept.collection.credential, kept.collection.achievement) =
                 (Some(new.id().to_string()), new.name());

@@ -33,9 +33,13 @@ pub(crate) fn slots_setting(id: &str) -> records::Entry<Vec<Option<Id>>> {
     records::COPY_SLOTS.at(Id::of(id.as_bytes()))
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    /// Whether this home answers requests for copies that are addressed to its DID.
+    ///
     /// Whether the holders of its credentials may find this home's node by its DID. A person with a profile and no organisation
     /// stays hidden: whoever she had endorsed would learn which summary is hers.
+    #[operation(name = GetIssuesCopies)]
     pub(crate) fn issues_copies(&self) -> Result<bool, Error> {
         if self.store.issued.count()? == 0 {
             return Ok(false);

@@ -22,6 +22,7 @@ use crate::{
     },
 };
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// For the holder of a DID, whose control of it the transport has checked. The caller commits.
     pub(crate) fn forget_holder(&mut self, holder: &PublicKey, courses: &[PublicKey]) -> Result<(), Error> {
@@ -54,6 +55,7 @@ impl OpenHome {
         records.into_iter().try_for_each(|record| self.request_register_erasure(&record))
     }
 
+    #[operation(tuple, Computer, Internal)]
     pub(crate) fn find_in_register(&self, addresses: &[String]) -> Result<Option<RegisterMatch>, Error> {
         let records = self.pickups_to(addresses)?;
         let is_collected = records.iter().any(|record| record.collected.is_some());
@@ -103,11 +105,14 @@ impl OpenHome {
         Ok(self.store.has(&ERASURE_REQUESTS.at(number))?)
     }
 
+    /// The pickups whose people have asked for erasure, and about which the issuer has not decided.
+    #[operation(name = ListErasureRequests, Computer)]
     pub(crate) fn register_erasure_requests(&self) -> Result<Vec<u64>, Error> {
         let all = self.store.settings_under(ERASURE_REQUESTS)?.into_iter();
         Ok(all.filter(|(_, waits)| *waits).filter_map(|(number, _)| number.parse().ok()).collect())
     }
 
+    #[operation(Computer)]
     pub(crate) fn keep_register_entry(&self, number: u64) -> Result<(), Error> {
         if self.is_erasure_requested(number)? {
             self.store.put(&ERASURE_REQUESTS.at(number), &false)?;

@@ -18,8 +18,12 @@ use crate::{
     store::records,
 };
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    /// Signs a credential and seals it for an assessor. The output is the promise's text.
+    ///
     /// Issues a credential, and gives out nothing but the sealed promise of it.
+    #[operation(name = PromiseCredential, tuple, Computer)]
     pub(crate) fn promise(&mut self, order: &PromiseOrder) -> Result<String, Error> {
         if order.attest_by <= now() {
             return Err(Error::new(Exit::Usage, "that day has passed", "name a later one with --by"));
@@ -37,7 +41,10 @@ impl OpenHome {
         Ok(wire::hex(&promise.encode()))
     }
 
+    /// The output is the key that opens the promise, if it was earned.
+    ///
     /// Says, as the assessor, whether something promised was earned. What was said stands.
+    #[operation(name = AttestPromise, tuple, Computer)]
     pub(crate) fn attest(&mut self, order: &AttestOrder) -> Result<Option<String>, Error> {
         let hint = "ask its holder for the file again";
         let unreadable = || {

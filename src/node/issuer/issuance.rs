@@ -3,7 +3,7 @@
 //! A credential and its place in the status lists are durable before the credential leaves.
 
 mod endorsement;
-mod recertification;
+pub(crate) mod recertification;
 #[cfg(test)]
 mod tests;
 
@@ -89,7 +89,10 @@ pub(super) fn credential_title(name: &str) -> Option<&str> {
     Some(name.strip_prefix("credential:")?.trim().trim_matches('"'))
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    /// The output is the credential's text.
+    #[operation(name = IssueCredential, tuple, Computer)]
     pub(crate) fn issue(&mut self, order: &IssueOrder) -> Result<String, Error> {
         self.require_trusted_clock()?;
         let issued = self.issue_one(order, false)?;
@@ -97,6 +100,8 @@ impl OpenHome {
         Ok(issued.text)
     }
 
+    /// Checks each order, and issues nothing.
+    #[operation(Computer)]
     pub(crate) fn check_badges(
         &mut self,
         orders: &[IssueOrder],
@@ -115,6 +120,8 @@ impl OpenHome {
             .collect())
     }
 
+    /// Signs at most [`knackmesh_protocol::limits::ISSUE_AT_ONCE_MAX`], or with `dry` only checks them.
+    #[operation(name = IssueMany, Computer)]
     pub(crate) fn issue_each(
         &mut self,
         orders: &[IssueOrder],
@@ -338,6 +345,7 @@ impl OpenHome {
     }
 
     /// Signs any document. One that names another issuer is refused.
+    #[operation(name = SignDocument, tuple, Computer)]
     pub(crate) fn sign(&mut self, order: SignOrder) -> Result<String, Error> {
         self.sign_document(order, false)
     }
@@ -437,6 +445,7 @@ impl OpenHome {
     }
 
     /// Sets or removes the URL of status lists. The first lists exist from then on, so they can be published before anything is issued.
+    #[operation(Computer)]
     pub(crate) fn set_status_url(&mut self, url: Option<String>) -> Result<(), Error> {
         const KEY: &str = "issuer.status_url";
         let Some(url) = url else {

@@ -6,7 +6,7 @@ use crate::{
     api::{
         Error,
         issuer::{
-            mailing::{MailDelivery, MailState, QueueMails, SettlePickupMail},
+            mailing::{MailDelivery, MailState, QueueMails},
             pickup::ResendPickup,
         },
     },
@@ -23,16 +23,20 @@ use crate::{
 /// How long the queue pauses after the relay has put an e-mail off.
 const PAUSE_MS: u64 = 5 * 60 * 1000;
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    #[operation(name = GetRelay, Computer)]
     pub(crate) fn mail_relay(&self) -> Result<Option<MailSettings>, Error> {
         Ok(self.store.get(records::MAIL_RELAY)?.flatten())
     }
 
+    #[operation(name = SetRelay, Computer)]
     pub(crate) fn set_mail_relay(&self, relay: Option<MailSettings>) -> Result<(), Error> {
         self.store.put(records::MAIL_RELAY, &relay)?;
         Ok(self.store.mails().reschedule(now())?)
     }
 
+    #[operation(Computer)]
     pub(crate) fn queue_mails(
         &self,
         QueueMails { numbers, is_german: language, again }: QueueMails,
@@ -78,12 +82,16 @@ impl OpenHome {
             .map(drop)
     }
 
+    /// The pickup whose e-mail is due, and its language.
+    #[operation(Computer)]
     pub(crate) fn next_mail(&self) -> Result<Option<(u64, MailLanguage)>, Error> {
         self.queue_due_update()?;
         let Some(number) = self.store.mails().next(now())? else { return Ok(None) };
         Ok(self.store.mails().get(number)?.map(|mail| (number, mail.language)))
     }
 
+    /// When the first queued e-mail is due.
+    #[operation(name = GetMailDue, Computer, Internal)]
     pub(crate) fn next_mail_at(&self) -> Result<Option<Timestamp>, Error> {
         let update = self.store.pickups().next_update()?.map(|(_, due)| due);
         Ok(self.store.mails().next_at()?.into_iter().chain(update).min())
@@ -108,8 +116,11 @@ impl OpenHome {
         Ok(())
     }
 
+    /// Queues an e-mail to each holder whose certificate expires soon.
+    ///
     /// Warns those who got their certificate by e-mail, as early as holders of a renewed one are told. An e-mail
     /// within that period counts as the warning. The member roll has warnings of its own.
+    #[operation(Computer, Internal)]
     pub(crate) fn queue_expiry_mails(&self) -> Result<(), Error> {
         let mails = self.store.mails();
         let collected = PickupQuery { stage: Some(Stage::Collected), ..PickupQuery::default() };
@@ -156,9 +167,15 @@ impl OpenHome {
         Ok(())
     }
 
+    /// Moves an e-mail on, and says whether it was at `from`. Moving it back to the queue pauses the queue, unless it waits `alone`.
+    #[operation(Computer)]
     pub(crate) fn settle_pickup_mail(
         &self,
-        SettlePickupMail { number, from, to, problem, alone }: SettlePickupMail,
+        number: u64,
+        from: MailStage,
+        to: MailStage,
+        problem: Option<String>,
+        alone: Option<bool>,
     ) -> Result<bool, Error> {
         let mails = self.store.mails();
         let Some(mail) = mails.get(number)?.filter(|mail| mail.stage == from) else { return Ok(false) };

@@ -1,22 +1,22 @@
 //! Issuing credentials, and their status.
 
-mod addresses;
+pub(crate) mod addresses;
 pub mod api;
 mod authority;
-mod check_links;
-mod classes;
+pub(crate) mod check_links;
+pub(crate) mod classes;
 pub mod collections;
 pub(crate) mod copies;
-mod erasure;
+pub(crate) mod erasure;
 pub(crate) mod escrow;
 mod holders;
 pub(crate) mod issuance;
-mod mailing;
+pub(crate) mod mailing;
 pub(crate) mod node;
-mod notices;
-mod once;
-mod openid4vci;
+pub(crate) mod notices;
+pub(crate) mod once;
+pub(crate) mod openid4vci;
 pub(crate) mod pickups;
 pub(crate) mod register;
-mod roll;
-mod versions;
+pub(crate) mod roll;
+pub(crate) mod versions;

@@ -40,6 +40,7 @@ enum About {
     },
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// Tells the recipient of a pickup, if she knows of it.
     pub(super) fn notify_holder(&self, pickup: &PickupRecord, kind: NoticeKind) -> Result<(), Error> {
@@ -93,7 +94,10 @@ impl OpenHome {
         Ok(())
     }
 
+    /// Some of those that have not left, by key.
+    ///
     /// Deletes those that are too old, or no longer true.
+    #[operation(name = ListNotices, Computer, Internal)]
     pub(crate) fn due_notices(&self) -> Result<Vec<(String, Notice)>, Error> {
         let (time, mut due) = (self.trusted_time()?, Vec::new());
         for (key, queued) in self.store.settings_between(OUTBOX, "", "~", LISTED_MAX)? {
@@ -127,6 +131,8 @@ impl OpenHome {
         Ok(Some(notice).filter(|notice| is_true && !notice.address.is_empty()))
     }
 
+    /// Deletes one, unless one of another kind has replaced it.
+    #[operation(Computer, Internal)]
     pub(crate) fn settle_notice(&self, key: &str, kind: NoticeKind) -> Result<(), Error> {
         let setting = OUTBOX.at(key);
         if self.store.get(&setting)?.is_some_and(|queued| queued.kind == kind) {

@@ -3,19 +3,21 @@
 use knackmesh_protocol::{credential::open_badge::nonce_once, wire};
 
 use crate::{
-    api::{
-        Error,
-        issuer::once::{NamedCredential, SignOnce},
-    },
+    api::{Error, SignOrder, issuer::once::NamedCredential},
     service::OpenHome,
 };
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    /// One answer for each name, in order.
+    #[operation(Computer)]
     pub(crate) fn find_signed(&self, names: &[String]) -> Result<Vec<NamedCredential>, Error> {
         names.iter().map(|name| self.signed_as(name)).collect()
     }
 
-    pub(crate) fn sign_once(&mut self, SignOnce { name, mut order }: SignOnce) -> Result<String, Error> {
+    /// Signs the document with the name's `id`, unless that was done before, and returns the credential.
+    #[operation(Computer)]
+    pub(crate) fn sign_once(&mut self, name: String, mut order: SignOrder) -> Result<String, Error> {
         let NamedCredential { id, text } = self.signed_as(&name)?;
         order.document.insert("id".into(), id.into());
         text.map_or_else(|| self.sign_document(order, true), Ok)

@@ -16,7 +16,7 @@ use crate::{
     api::{
         Code, Error, Exit, Standing, StatusOrder,
         issuer::pickup::{refusal_of, wrong_address_code},
-        openid4vci::{CheckPin, Offered, WalletClaim, WalletLinks},
+        openid4vci::{Offered, WalletClaim, WalletLinks},
     },
     clock::now,
     openid::{
@@ -28,6 +28,7 @@ use crate::{
     wallet_settings::{STATUS_PATH, WalletSettings},
 };
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// `None` without a wallet server.
     pub(super) fn wallet_links(&self, record: &PickupRecord) -> Result<Option<WalletLinks>, Error> {
@@ -55,6 +56,7 @@ impl OpenHome {
         Ok(Pin { digits: (least + random_number()? % (9 * least)).to_string(), failures: 0 })
     }
 
+    #[operation(name = GetOffered, Computer)]
     pub(crate) fn offered(&self, id: &str) -> Result<Offered, Error> {
         let record = self.linked_pickup(id)?;
         let redelivery = match &record.collected {
@@ -81,6 +83,7 @@ impl OpenHome {
         })
     }
 
+    #[operation(Computer)]
     pub(crate) fn ask_for_address_code(&self, id: &str) -> Result<(), Error> {
         let record = self.collectable_pickup(id)?;
         if self.lacks_address_code(&record, id)? { self.queue_address_code(&record) } else { Ok(()) }
@@ -90,17 +93,19 @@ impl OpenHome {
         Ok(self.needs_address_proof(record)? && !self.address_code(record).is(link::address_code(id)))
     }
 
-    pub(crate) fn check_pin(&self, params: CheckPin) -> Result<Result<(), Error>, Error> {
-        let mut record = self.collectable_pickup(&params.id)?;
-        match params.pin.as_deref() {
+    /// A wrong code is the inner error, since the attempt has to be committed.
+    #[operation(Computer)]
+    pub(crate) fn check_pin(&self, id: String, pin: Option<String>) -> Result<Result<(), Error>, Error> {
+        let mut record = self.collectable_pickup(&id)?;
+        match pin.as_deref() {
             Some(given) if self.address_code(&record).is(given) => return Ok(Ok(())),
-            _ if !self.lacks_address_code(&record, &params.id)? => {}
+            _ if !self.lacks_address_code(&record, &id)? => {}
             Some(_) => return Err(wrong_address_code().with_code(Code::PIN_WRONG)),
             None => return Err(Error::new(Exit::Usage, "tx_code is missing", "give the e-mailed code")),
         }
         let wrong =
             |message: String| Error::new(Exit::Refused, message, "ask the issuer").with_code(Code::PIN_WRONG);
-        let pin = match (&mut record.pin, params.pin) {
+        let pin = match (&mut record.pin, pin) {
             (None, None) => return Ok(Ok(())),
             (Some(pin), Some(given)) if pin.digits == given => return Ok(Ok(())),
             (Some(pin), Some(_)) => pin,
@@ -123,6 +128,7 @@ impl OpenHome {
     }
 
     /// The credential always gets a status, which the wallet server publishes.
+    #[operation(Computer)]
     pub(crate) fn hand_over_to_wallet(&mut self, claim: WalletClaim) -> Result<String, Error> {
         let mut record = self.collectable_pickup(&claim.id)?;
         if self.lacks_address_code(&record, &claim.id)? {

@@ -21,8 +21,8 @@ use crate::{
     api::{
         Code, Error, Exit, IssueOrder, Registered, Standing, StatusOrder,
         issuer::pickup::{
-            Certificate, CheckPickups, Class, CreatePickups, GetPickups, ListClasses, Pickup, PickupFilter,
-            PickupPage, PickupRow, PickupState, Prepared, ResendPickup, RevokePickup, Verdict,
+            Certificate, Class, CreatePickups, GetPickups, Pickup, PickupFilter, PickupPage, PickupRow,
+            PickupState, Prepared, ResendPickup, Verdict,
         },
         share::{Employment, WorkEvidence},
     },
@@ -39,14 +39,18 @@ use crate::{
 const ROWS_MAX: u64 = 256;
 const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    /// Stores nothing. The flag of each result says whether the person has any pickup of this achievement.
+    #[operation(Computer)]
     pub(crate) fn check_pickups(
         &mut self,
-        params: CheckPickups,
+        certificates: Vec<Certificate>,
+        award_revoked: bool,
     ) -> Result<<CheckPickups as crate::api::method::Method>::Output, Error> {
-        check_count(&params.certificates)?;
+        check_count(&certificates)?;
         let check = |certificate| {
-            let (verdict, record, is_known) = self.judge_pickup(certificate, params.award_revoked)?;
+            let (verdict, record, is_known) = self.judge_pickup(certificate, award_revoked)?;
             Ok((
                 Prepared {
                     verdict,
@@ -60,9 +64,10 @@ impl OpenHome {
                 is_known,
             ))
         };
-        Ok(params.certificates.into_iter().map(check).collect())
+        Ok(certificates.into_iter().map(check).collect())
     }
 
+    #[operation(Computer, Capacity)]
     pub(crate) fn create_pickups(&mut self, params: CreatePickups) -> Result<Vec<Prepared>, Error> {
         self.require_trusted_clock()?;
         check_count(&params.certificates)?;
@@ -193,6 +198,7 @@ impl OpenHome {
         line("the issuer's name", &name)
     }
 
+    #[operation(Computer)]
     pub(crate) fn list_pickups(&self, filter: &PickupFilter) -> Result<PickupPage, Error> {
         let (stage, expired) = match filter.state {
             None => (None, None),
@@ -216,13 +222,15 @@ impl OpenHome {
         Ok(PickupPage { rows, total })
     }
 
-    pub(crate) fn pickup_classes(&self, params: ListClasses) -> Result<Vec<Class>, Error> {
+    #[operation(name = ListClasses, Computer)]
+    pub(crate) fn pickup_classes(&self, skip: u64, most: u64) -> Result<Vec<Class>, Error> {
         let class = |[newest, issued, collected, revoked]: [u64; 4]| {
             Ok(Class { newest: self.pickup_row(self.pickup_record(newest)?)?, issued, collected, revoked })
         };
-        self.store.pickups().classes(params.skip, params.most.min(ROWS_MAX))?.into_iter().map(class).collect()
+        self.store.pickups().classes(skip, most.min(ROWS_MAX))?.into_iter().map(class).collect()
     }
 
+    #[operation(Computer)]
     pub(crate) fn get_pickups(&self, params: GetPickups) -> Result<Vec<Pickup>, Error> {
         params
             .numbers
@@ -232,6 +240,7 @@ impl OpenHome {
     }
 
     /// Makes a new code, which voids the old one. A corrected address gets a new check link, since a stranger may have the old.
+    #[operation(Computer, Capacity)]
     pub(crate) fn resend_pickup(&mut self, params: ResendPickup) -> Result<Pickup, Error> {
         let mut record = self.pickup_record(params.number)?;
         if matches!(record.stage, Stage::Collected | Stage::Revoked) {
@@ -258,8 +267,8 @@ impl OpenHome {
     }
 
     /// Voids the code, and revokes the credential if one was issued with a status.
-    pub(crate) fn revoke_pickup(&mut self, params: RevokePickup) -> Result<PickupRow, Error> {
-        let RevokePickup { number, reason } = params;
+    #[operation(Computer)]
+    pub(crate) fn revoke_pickup(&mut self, number: u64, reason: Option<String>) -> Result<PickupRow, Error> {
         if reason.as_ref().is_some_and(|reason| reason.len() > STATUS_REASON_BYTES_MAX) {
             let message = format!("the reason is over {STATUS_REASON_BYTES_MAX} bytes");
             return Err(Error::new(Exit::Usage, message, "shorten it"));
@@ -288,10 +297,11 @@ impl OpenHome {
     }
 
     /// Revokes, then deletes what names the person. The status entries stay.
+    #[operation(Computer)]
     pub(crate) fn erase_pickup(&mut self, number: u64) -> Result<PickupRow, Error> {
         let stays_true = self.is_erasure_requested(number)?
             && self.pickup_mark(&self.pickup_record(number)?, &Purpose::Revocation)?.is_none();
-        self.revoke_pickup(RevokePickup { number, reason: None })?;
+        self.revoke_pickup(number, None)?;
         let mut record = self.pickup_record(number)?;
         // The QR code on her paper must not read "Revoked" only because she has asked for erasure.
         if stays_true {

@@ -31,7 +31,7 @@ use crate::{
     api::{
         Code, Error, Exit, IssuedPage, IssuedRow, PublishedList, Standing, StatusListRow, StatusOrder,
         StatusRow,
-        issuer::{copy_purpose, pickup::ListIssuedDirectly, report::StatusChange, token_purpose},
+        issuer::{copy_purpose, report::StatusChange, token_purpose},
     },
     clock::now,
     service::OpenHome,
@@ -46,7 +46,9 @@ use crate::{
 /// What a credential with a status can be: each has a list of its own.
 pub(crate) const PURPOSES: [Purpose; 2] = [Purpose::Revocation, Purpose::Suspension];
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    #[operation(name = ListIssued, Computer)]
     pub(crate) fn issued(&self, from: u64) -> Result<IssuedPage, Error> {
         let records = self.store.issued.records(from, ISSUED_ROWS_MAX)?;
         let full = records.len() == ISSUED_ROWS_MAX;
@@ -55,10 +57,18 @@ impl OpenHome {
         Ok(IssuedPage { rows, next })
     }
 
+    /// Credentials that were issued without a pickup, newest first. `next` is the `before` of the following page.
+    ///
     /// Reads no more of the register than the page needs.
-    pub(crate) fn issued_directly(&self, params: ListIssuedDirectly) -> Result<IssuedPage, Error> {
-        let (most, mut rows) = (params.most.clamp(1, ISSUED_ROWS_MAX), Vec::new());
-        let mut before = params.before.unwrap_or(u64::MAX);
+    #[operation(name = ListIssuedDirectly, Computer)]
+    pub(crate) fn issued_directly(
+        &self,
+        text: String,
+        before: Option<u64>,
+        most: usize,
+    ) -> Result<IssuedPage, Error> {
+        let (most, mut rows) = (most.clamp(1, ISSUED_ROWS_MAX), Vec::new());
+        let mut before = before.unwrap_or(u64::MAX);
         loop {
             let records = self.store.pickups().issued_directly(before, most as u64 + 1)?;
             if records.is_empty() {
@@ -70,7 +80,7 @@ impl OpenHome {
                     record.name.as_deref(),
                     record.subject.as_ref().map(Did::as_str),
                 ];
-                if record.registered.mentions(about, &params.text) {
+                if record.registered.mentions(about, &text) {
                     if rows.len() == most {
                         return Ok(IssuedPage { rows, next: Some(before) });
                     }
@@ -82,6 +92,7 @@ impl OpenHome {
     }
 
     /// Revokes, suspends or reinstates. What is revoked stays so.
+    #[operation(tuple, Computer)]
     pub(crate) fn set_status(&mut self, order: StatusOrder) -> Result<StatusChange, Error> {
         let issued = &self.store.issued;
         let Some(record) = issued.get(&order.id)? else {
@@ -148,11 +159,15 @@ impl OpenHome {
         Ok(self.store.record_event(EventKind::CertificateRevoked, data)?)
     }
 
+    /// The URL of an issued credential's revocation list.
+    #[operation(name = GetStatusUrl, Computer)]
     pub(crate) fn status_url_of(&self, id: &str) -> Result<Option<String>, Error> {
         let row = self.store.issued.get(id)?.map(|record| self.row(record)).transpose()?;
         Ok(row.and_then(|row| row.status.into_iter().next()).map(|status| status.list))
     }
 
+    /// `name` is the last part of the list's URL.
+    #[operation(name = SignStatusList, Computer)]
     pub(crate) fn status_list(&mut self, name: &str, format: Format) -> Result<String, Error> {
         for (number, page, purpose) in self.lists_of_every_kind(|_, _| true)? {
             if name_of(&purpose, number, &page) == name {
@@ -177,7 +192,10 @@ impl OpenHome {
         .with_code(Code::STATUS_LIST_UNKNOWN))
     }
 
+    /// Revocations in `published` that the home does not know of are taken over first.
+    ///
     /// Every bitstring list. What is published now is read before.
+    #[operation(name = SignStatusLists, Computer)]
     pub(crate) fn all_status_lists(
         &mut self,
         format: Format,
@@ -189,6 +207,8 @@ impl OpenHome {
         rows.collect()
     }
 
+    /// Apart from `SignStatusLists`, whose callers read every row as a bitstring list.
+    #[operation(name = ListTokenStatusLists, Computer)]
     pub(crate) fn token_status_lists(&mut self) -> Result<Vec<StatusListRow>, Error> {
         let tokens: BTreeSet<u32> = self.store.get(records::TOKEN_PAGES)?.unwrap_or_default();
         let copies: BTreeSet<u32> = self.store.get(records::COPY_PAGES)?.unwrap_or_default();
@@ -236,6 +256,8 @@ impl OpenHome {
         Ok(None)
     }
 
+    /// Records the URLs of exported status lists, and returns all that were ever exported.
+    #[operation(Computer)]
     pub(crate) fn exported_lists(&self, add: Vec<String>) -> Result<BTreeSet<String>, Error> {
         let mut urls: BTreeSet<String> = self.store.get(records::STATUS_EXPORTED)?.unwrap_or_default();
         if add.iter().any(|url| !urls.contains(url)) {

@@ -16,7 +16,7 @@ use crate::{
             pickup::{Certificate, ResendPickup},
             roll::{
                 Hold, MEMBERSHIP, Member, RollEntry, RollRecord, RollSummary, RollTarget, RollTerms,
-                WriteRoll, subject_label,
+                subject_label,
             },
         },
     },
@@ -36,7 +36,9 @@ const TERMS: Key<RollTerms> = records::ROLL_TERMS.of();
 const FROM_LIST: &str = "";
 const ON_REQUEST: &str = "#*";
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    #[operation(name = GetRollSummary, Computer)]
     pub(crate) fn roll_summary(&self) -> Result<RollSummary, Error> {
         let terms: Option<RollTerms> = self.store.get(TERMS)?;
         Ok(RollSummary {
@@ -46,14 +48,19 @@ impl OpenHome {
         })
     }
 
+    /// When entries lapse within the warning period, and how many.
+    #[operation(name = ListLapses, Computer)]
     pub(crate) fn roll_lapses(&self) -> Result<Vec<(Timestamp, u64)>, Error> {
         Ok(self.store.roll().lapses(now(), now().plus_ms(ROLL_WARNING_MS))?)
     }
 
+    #[operation(Computer)]
     pub(crate) fn find_in_roll(&self, email: &str) -> Result<Vec<RollRecord>, Error> {
         Ok(self.store.roll().of_address(email)?)
     }
 
+    /// Entries after an id, and where the next page begins. The last page adds the confirmations made on request.
+    #[operation(Computer)]
     pub(crate) fn list_roll(
         &self,
         subject: &str,
@@ -93,9 +100,14 @@ impl OpenHome {
         Ok(self.pickup_mark(pickup, &Purpose::Suspension)?.map(|_| Hold::Suspended))
     }
 
+    /// Signs nothing. It is refused unless the roll has this revision, which it raises by one.
+    #[operation(Computer, Capacity)]
     pub(crate) fn write_roll(
         &mut self,
-        WriteRoll { subject, revision, terms, members }: WriteRoll,
+        subject: String,
+        revision: u64,
+        terms: RollTerms,
+        members: Vec<(RollTarget, Member)>,
     ) -> Result<(), Error> {
         self.require_trusted_clock()?;
         if self.store.get(records::ROLL_REVISION)?.unwrap_or(0_u64) != revision {
@@ -132,7 +144,10 @@ impl OpenHome {
         Ok(self.store.put(records::ROLL_REVISION, &(revision + 1))?)
     }
 
+    /// Enters the confirmations that earlier releases made from lists.
+    ///
     /// Each keeps its end, which the roll enforces from now on. Of one person's confirmations, the newest is entered.
+    #[operation(Computer)]
     pub(crate) fn adopt_confirmations(&self) -> Result<(), Error> {
         let roll = self.store.roll();
         let methods =
@@ -152,6 +167,8 @@ impl OpenHome {
         Ok(())
     }
 
+    /// Brings some due pickups in line with their entries, and returns when the next is due.
+    #[operation(Computer)]
     pub(crate) fn reconcile_roll(&mut self) -> Result<Option<Timestamp>, Error> {
         let time = self.trusted_time()?;
         self.store.roll().recall_current(time)?;

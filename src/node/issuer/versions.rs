@@ -33,7 +33,9 @@ use crate::{
     },
 };
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    #[operation(Computer)]
     pub(crate) fn correct_name(&mut self, number: u64, name: &str) -> Result<(), Error> {
         let mut record = self.pickup_record(number)?;
         record.name = recipient(name, "")?.0;

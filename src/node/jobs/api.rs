@@ -30,7 +30,13 @@ pub use self::{
     postings::{JobRow, OwnPosting, PostedAdvert, PostingOptions},
     question::{AdvertAnswer, AdvertQuestion, Doubt, pay_text},
 };
-use crate::api::{Code, method::methods, rfc3339, schemas};
+use crate::api::{Code, rfc3339, schemas};
+
+crate::api::method::operations! {
+    jobs::applicants, jobs::applications, jobs::checklist, jobs::enrolments, jobs::holdings, jobs::hosting,
+    jobs::index::stored, jobs::node::applications, jobs::node::postings, jobs::node::postings::reposting,
+    jobs::postings, jobs::trends,
+}
 
 impl Code {
     /// A job title names no occupation.
@@ -139,13 +145,4 @@ impl NoticeRow {
     pub fn short_id(&self) -> String {
         self.id.to_string().chars().take(8).collect()
     }
-}
-
-methods! {
-    /// Each takes the place of what the home announced under its title.
-    Announce "postings.announce" { contents: Vec<Announced>, lease_ms: u64 } -> Posted where WithoutIndex
-        => |node, p| node.announce(p.contents, p.lease_ms);
-    /// `names` are titles or the beginnings of ids. `of_roles` limits titles to those of jobs, or of courses.
-    Unannounce "postings.unannounce" { names: Vec<String>, of_roles: Option<bool> } -> Vec<NoticeRow> where WithoutIndex
-        => |node, p| node.withdraw_notices(&p.names, p.of_roles);
 }

@@ -16,6 +16,7 @@ use crate::{
     store::Thread,
 };
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// The job that an application is for, or else the answer to it.
     fn job_of(&self, apply: &Apply) -> Result<Result<Job, Applied>, Error> {
@@ -117,7 +118,10 @@ impl OpenHome {
         Ok(Applied::Inquiry(Box::new(inquiry)))
     }
 
+    /// Asks for the applicants to a posting, or to all.
+    ///
     /// Those whose acceptance has arrived and is not erased, oldest first.
+    #[operation(name = ListApplicants, Computer)]
     pub(crate) fn applicants(&self, posting: Option<PublicKey>) -> Result<Vec<Applicant>, Error> {
         let mut applicants = Vec::new();
         for (inquiry, posting) in self.store.answers(posting.as_ref())? {

@@ -15,15 +15,14 @@ use knackmesh_protocol::{
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    api::publication::certified::title_among,
     api::{
         ClaimsOrder, Code, Error, Exit, ProofsOrder, ShowableRow,
-        inquiry::{delivery::Track, details::Acceptance},
+        inquiry::details::Acceptance,
         jobs::applications::{
-            ApplicationPreview, ApplicationRow, ApplicationState, QueueApplication, Sending,
-            SettleApplication, Vacancy, is_in_time,
+            ApplicationPreview, ApplicationRow, ApplicationState, Sending, SettleApplication, Vacancy,
+            is_in_time,
         },
-        publication::proofs::Issuers,
+        publication::{certified::title_among, proofs::Issuers},
     },
     clock::now,
     service::{
@@ -44,7 +43,10 @@ struct Unsent {
     complete: Option<Complete>,
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    /// Asks what an application would give. No certificate is marked as asked for.
+    #[operation(tuple)]
     pub(crate) async fn preview_application(
         &mut self,
         vacancy: Vacancy,
@@ -79,11 +81,14 @@ impl OpenHome {
         }
     }
 
+    /// Stores an application to be sent.
+    #[operation]
     pub(crate) async fn queue_application(
         &mut self,
-        order: QueueApplication,
+        vacancy: Vacancy,
+        mut reply: Acceptance,
+        seen: Option<Id>,
     ) -> Result<ApplicationRow, Error> {
-        let QueueApplication { vacancy, mut reply, seen } = order;
         reply.check()?;
         self.require_unbarred(&vacancy.by, vacancy.organisation.as_deref())?;
         self.check_room(&vacancy.posting)?;
@@ -164,11 +169,12 @@ impl OpenHome {
     }
 
     /// Newest first. One whose conversation was deleted from this home is left out.
+    #[operation(name = ListApplications)]
     pub(crate) fn applications(&self, only_waiting: bool) -> Result<Vec<ApplicationRow>, Error> {
         let mut rows = self.store.applications::<ApplicationRow>(only_waiting)?;
         let sent: Vec<u64> = rows.iter().filter_map(|row| row.inquiry).collect();
         if !sent.is_empty() {
-            let tracked = self.track(Track(sent))?;
+            let tracked = self.track(sent)?;
             rows.retain(|row| row.inquiry.is_none_or(|number| tracked.0.contains_key(&number)));
             for row in &mut rows {
                 row.status = row.inquiry.and_then(|number| tracked.of(number).details.status);
@@ -183,12 +189,15 @@ impl OpenHome {
     }
 
     /// What the owner put in the form of an application that still waits.
+    #[operation(name = GetWaitingReply)]
     pub(crate) fn waiting_reply(&self, posting: &PublicKey) -> Result<Option<Acceptance>, Error> {
         let Some((_, Unsent { mut reply, .. })) = self.unsent(posting)? else { return Ok(None) };
         self.load_cv(posting.as_bytes(), &mut reply.cv)?;
         Ok(Some(reply))
     }
 
+    /// Asks what to send for a waiting application, and where. One that has waited too long is given up.
+    #[operation(name = GetApplication, tuple)]
     pub(crate) fn application_to_send(&self, posting: &PublicKey) -> Result<Option<(NodeId, Apply)>, Error> {
         let Some((row, unsent)) = self.unsent(posting)? else { return Ok(None) };
         // The employer may have a complete one without her knowing, and write for as long as it keeps that.
@@ -207,6 +216,7 @@ impl OpenHome {
         Ok(None)
     }
 
+    #[operation(name = GetCompleteApplication, tuple)]
     pub(crate) fn complete_application(&self, posting: &PublicKey) -> Result<Option<Sending>, Error> {
         let Some((row, Unsent { complete: Some(complete), mut reply, .. })) = self.unsent(posting)? else {
             return Ok(None);
@@ -226,6 +236,8 @@ impl OpenHome {
         Ok(false)
     }
 
+    /// Records that a hub has taken a waiting application.
+    #[operation(tuple)]
     pub(crate) fn note_application_at_hub(&self, posting: &PublicKey) -> Result<(), Error> {
         if let Some((row, unsent)) = self.unsent(posting)?.filter(|(row, _)| !row.at_hub) {
             self.store.add_application(posting, &ApplicationRow { at_hub: true, ..row }, &unsent)?;
@@ -234,6 +246,7 @@ impl OpenHome {
     }
 
     /// Takes the employer's answer. Nothing happens if the application was cancelled or settled meanwhile.
+    #[operation]
     pub(crate) fn settle_application(&mut self, order: SettleApplication) -> Result<(), Error> {
         let found =
             self.unsent(&order.posting)?.filter(|(_, unsent)| unsent.apply.summary.id() == order.summary);
@@ -293,6 +306,8 @@ impl OpenHome {
         Ok(())
     }
 
+    /// Deletes an application that was not sent.
+    #[operation(tuple)]
     pub(crate) fn cancel_application(&self, posting: &PublicKey) -> Result<ApplicationRow, Error> {
         let found = self.store.application::<ApplicationRow, Unsent>(posting)?.map(|(row, _)| row);
         let Some(row) = found.filter(|row| row.state != ApplicationState::Sent) else {

@@ -13,11 +13,15 @@ use crate::{
 
 const SETTING: Key<Vec<Question>> = records::CHECKLIST.of();
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    /// The answered questions, oldest first.
+    #[operation(name = ListAnswered)]
     pub(crate) fn answered_questions(&self) -> Result<Vec<Question>, Error> {
         Ok(self.store.get(SETTING)?.unwrap_or_default())
     }
 
+    #[operation]
     pub(crate) fn save_answers(&self, answers: SaveAnswers) -> Result<(), Error> {
         let (SaveAnswers { yes, no, drops_claims }, claimed) = (answers, self.claimed()?);
         // A yes lowers no level, and a no leaves a claim at a lower level alone.

@@ -14,12 +14,17 @@ use crate::{
 /// Oldest first.
 const SETTING: Key<Vec<Enrolment>> = records::ENROLMENTS.of();
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    #[operation(name = ListEnrolments)]
     pub(crate) fn enrolments(&self) -> Result<Vec<Enrolment>, Error> {
         Ok(self.store.get(SETTING)?.unwrap_or_default())
     }
 
+    /// Checks and keeps a new enrolment, in place of one in the same course that has ended.
+    ///
     /// A second enrolment in a course that still waits for its result changes nothing.
+    #[operation(tuple)]
     pub(crate) fn add_enrolment(&self, mut new: Enrolment) -> Result<(), Error> {
         self.require_unbarred(&new.school, new.school_name.as_deref())?;
         (new.request.name, new.request.email) = recipient(&new.request.name, &new.request.email)?;

@@ -7,9 +7,13 @@ use knackmesh_protocol::{
 
 use crate::{api::Error, service::OpenHome};
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    /// Every claim, published or not, and the credentials that back none, each with the reason.
+    ///
     /// Every claim of the home. A skill may stand there twice: at the level that an issuer proved, and at a higher one that is
     /// the holder's word.
+    #[operation(name = ListHoldings)]
     pub(crate) async fn holdings(&mut self) -> Result<(Vec<Holding>, Vec<String>), Error> {
         let (mut own, badges) = (self.claimed()?, self.held_badges().await?);
         own.extend(badges.iter().map(|badge| (badge.claim.clone(), Level::MIN)));

@@ -23,7 +23,7 @@ use crate::{
         jobs::{
             hosting::{
                 BoardNeed, BoardState, HostingDuties, HostingDuty, HostingReceipt, HostingState, ListCursor,
-                NoteHosting, PostingAtHub, Version, WithdrawnPosting,
+                PostingAtHub, Version, WithdrawnPosting,
             },
             postings::Listing,
         },
@@ -74,8 +74,10 @@ impl OwnNotice {
     }
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// The open postings, each with how it stands at its hub.
+    #[operation(name = ListOwnPostings, tuple)]
     pub(crate) fn own_postings(&self) -> Result<Vec<Listing>, Error> {
         let (Own { notices: own, is_suspended, .. }, at) = (self.own_notices()?, now());
         let (used, joined) = (self.used_hubs()?, self.joined_hubs()?);
@@ -109,6 +111,7 @@ impl OpenHome {
         Ok(own.iter().filter(|own| own.is_open(at)).map(listing).collect())
     }
 
+    #[operation(name = ListHostingDuties)]
     pub(crate) fn hosting_duties(&self) -> Result<HostingDuties, Error> {
         let (mut own, at) = (self.own_notices()?, now());
         let duty = |own: &OwnNotice| {
@@ -126,6 +129,8 @@ impl OpenHome {
         Ok(HostingDuties { has_posted: own.next > 0, open, withdrawn: own.withdrawn })
     }
 
+    /// A hosting for each of these postings that is open.
+    #[operation(Computer)]
     pub(crate) fn sign_hostings(
         &self,
         postings: &[PublicKey],
@@ -142,13 +147,16 @@ impl OpenHome {
         Ok(signed)
     }
 
+    /// The order that ends a hosting. `None` if the hub should have the posting.
+    ///
     /// A posting that has only moved to another hub gets no tombstone, nor does one that this home never knew.
+    #[operation(Computer)]
     pub(crate) fn sign_unhosting(
         &self,
         hub: &NodeId,
-        hosted: Version,
+        version: Version,
     ) -> Result<Option<Cbor<Action>>, Error> {
-        let (own, at, posting) = (self.own_notices()?, now(), hosted.posting);
+        let (own, at, posting) = (self.own_notices()?, now(), version.posting);
         let time = self.trusted_time()?;
         let open = own.notices.iter().find(|own| own.key() == posting && own.is_open(time.get()));
         let tombstone = match open.filter(|_| !own.is_suspended) {
@@ -160,14 +168,19 @@ impl OpenHome {
                     .rev()
                     .flat_map(|number| roots.clone().map(move |root| root.of_notice(number)));
                 let tombstone =
-                    Tombstone::up_to(posting, hosted.last.max(at.unix_ms()), at.plus_ms(LEASE_MAX_MS), at);
+                    Tombstone::up_to(posting, version.last.max(at.unix_ms()), at.plus_ms(LEASE_MAX_MS), at);
                 keys.find(|key| key.public() == posting).map(|key| Signed::sign(tombstone, &key))
             }
         };
         Ok(Some(Cbor(Action::Unhost { posting, tombstone })))
     }
 
-    pub(crate) fn note_hosting(&self, NoteHosting { receipts, withdrawn }: NoteHosting) -> Result<(), Error> {
+    #[operation(Computer)]
+    pub(crate) fn note_hosting(
+        &self,
+        receipts: Vec<HostingReceipt>,
+        withdrawn: Vec<PublicKey>,
+    ) -> Result<(), Error> {
         let (mut own, at) = (self.own_notices()?, now());
         let time = self.trusted_time()?;
         let mut has_changed = own.withdrawn.extract_if(.., |one| time.has_reached(one.ends)).count() > 0;
@@ -194,6 +207,7 @@ impl OpenHome {
         Ok(())
     }
 
+    #[operation(Computer)]
     pub(crate) fn set_on_board(&self, posting: PublicKey, is_on: bool) -> Result<(), Error> {
         let mut own = self.own_notices()?;
         let Some(open) = own.notices.iter_mut().find(|own| own.key() == posting && own.is_open(now())) else {
@@ -226,6 +240,7 @@ impl OpenHome {
     }
 
     /// The latest comes last.
+    #[operation]
     pub(crate) fn list_cursors(&self) -> Result<Vec<ListCursor>, Error> {
         if is_browser() {
             return Ok(self.cursors.clone());

@@ -3,7 +3,7 @@
 //! It is derived data in memory. A node brings it up to date before each query; a home without a node builds it from the store.
 
 mod queries;
-mod stored;
+pub(crate) mod stored;
 #[cfg(test)]
 mod tests;
 

@@ -2,12 +2,12 @@
 
 pub mod api;
 pub mod applicants;
-mod applications;
-mod checklist;
-mod enrolments;
+pub(crate) mod applications;
+pub(crate) mod checklist;
+pub(crate) mod enrolments;
 pub(crate) mod holdings;
-mod hosting;
+pub(crate) mod hosting;
 pub(crate) mod index;
 pub(crate) mod node;
 pub(crate) mod postings;
-mod trends;
+pub(crate) mod trends;

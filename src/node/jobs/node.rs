@@ -1,5 +1,5 @@
 //! What a running node does about postings and applications.
 
-mod applications;
+pub(crate) mod applications;
 pub(crate) mod postings;
 pub(crate) mod trends;

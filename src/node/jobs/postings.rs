@@ -191,6 +191,7 @@ fn make_room(details: &mut Details, page: &str) {
     }
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// A job or course with its details in its page. A job of an organisation with a contact takes applications.
     pub(crate) fn with_details(
@@ -266,6 +267,8 @@ impl OpenHome {
         }
     }
 
+    /// Asks for the text of an own posting, or one that was fetched, by its digest.
+    #[operation(name = GetStoredAdvert, tuple)]
     pub(crate) fn stored_advert(&self, digest: Id) -> Result<Option<String>, StoreError> {
         match self.store.own_advert(digest, now())? {
             Some(text) => Ok(Some(text)),
@@ -283,6 +286,12 @@ impl OpenHome {
 
     pub(crate) fn notice_key(&self, number: u32) -> SecretKey {
         self.identity.root.of_notice(number)
+    }
+
+    /// Keeps a text that was fetched and checked against its digest.
+    #[operation]
+    fn store_advert(&mut self, digest: Id, text: String) -> Result<(), Error> {
+        Ok(self.store.add_fetched_advert(digest, &text)?)
     }
 }
 

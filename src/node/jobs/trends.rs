@@ -46,6 +46,7 @@ impl Tags {
     }
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// Counts the jobs with these keys in the current week, unless they were counted before. The date that a posting states
     /// is ignored, so that nobody can add to a past week.
@@ -79,7 +80,7 @@ impl OpenHome {
         self.count_postings(Origin::Network, &postings, today).map(drop)
     }
 
-    pub(crate) fn count_imported(
+    pub(crate) fn count_imported_on(
         &self,
         jobs: Vec<DatedJob>,
         today: Availability,
@@ -97,6 +98,8 @@ impl OpenHome {
         self.count_postings(Origin::Files, &jobs.into_iter().map(posting).collect::<Vec<_>>(), today)
     }
 
+    /// Deletes the counts of all imported postings.
+    #[operation(Computer)]
     pub(crate) fn forget_imported(&self) -> Result<(), StoreError> {
         self.store.weekly_counts(Origin::Files).delete_before(u32::MAX)
     }
@@ -228,6 +231,17 @@ impl OpenHome {
 
     fn tags(&self) -> Tags {
         Tags(blake3::derive_key("knackmesh/1 trend tags", &self.first_root().seed()))
+    }
+
+    /// Adds postings from files to the weekly counts.
+    #[operation(Computer)]
+    fn count_imported(&mut self, jobs: Vec<DatedJob>) -> Result<Vec<Counted>, Error> {
+        self.count_imported_on(jobs, crate::clock::today())
+    }
+
+    #[operation(Computer)]
+    fn get_trends(&mut self, params: GetTrends) -> Result<TrendReport, Error> {
+        self.trends(&params, crate::clock::today())
     }
 }
 

@@ -1,14 +1,13 @@
 //! Replacing an organisation's key: how far its home has come, and who has had the keys.
 
-use knackmesh_protocol::{
-    hub::succession::Succession,
-    id::{Id, NodeId},
-    key::PublicKey,
-    time::Timestamp,
-};
+use knackmesh_protocol::{key::PublicKey, time::Timestamp};
 use serde::{Deserialize, Serialize};
 
-use crate::api::{Code, method::methods};
+use crate::api::Code;
+
+crate::api::method::operations! {
+    key_replacement,
+}
 
 impl Code {
     /// The code for a key's replacement is missing, damaged or for another hub, or the organisation is hosted and needs none.
@@ -66,24 +65,9 @@ pub struct Download {
     pub root: PublicKey,
 }
 
-methods! {
-    GetReplacement "keys.replacement" {} -> Replacement where Computer => |home, _| home.replacement();
-    /// Brings the store up to date with keys that were replaced while the home was closed.
-    AdoptKeys "keys.adopt" {} -> () where Computer, WithoutIndex => |node, _| node.adopt_keys();
-    NoteAnnounced "keys.announced" {} -> () where Computer => |home, _| home.note_replacement_announced();
-    ConfirmReview "keys.confirm_review" {} -> () where Computer => |home, _| home.confirm_review();
-    /// Signs some entries of a reviewed register again, and says whether more wait.
-    SignAgain "keys.sign_again" { most: u64 } -> bool where Computer => |home, p| home.sign_again(p.most);
-    GetConversationRoot "keys.of_conversation" { inquiry: Id } -> PublicKey where Computer
-        => |home, p| home.conversation_root(p.inquiry).map(|root| root.public());
-    RecordDownload "keys.record_download" { account: u64 } -> () where Computer, Internal
-        => |home, p| home.record_download(p.account);
-    /// The latest first.
-    ListDownloads "keys.downloads" {} -> Vec<Download> where Computer => |home, _| home.downloads();
-
-    ListApprovedKeys "hosting.successions" {} -> Vec<Succession> where Computer => |home, _| home.approved_keys();
-    SetKeyRequest "hosting.request_key" { id: String, request: Option<KeyRequest> } -> () where Computer
-        => |home, p| home.set_key_request(&p.id, p.request);
-    SetHostedNode "hosting.set_node" { id: String, node: NodeId } -> () where Computer, Internal
-        => |node, p| node.change_register(|home| home.set_hosted_node(&p.id, p.node));
-}
+pub use crate::{
+    hub::node::workspaces::SetHostedNode,
+    issuer::issuance::recertification::SignAgain,
+    jobs::node::postings::reposting::AdoptKeys,
+    workspace::hosting::{ListApprovedKeys, SetKeyRequest},
+};

@@ -26,6 +26,7 @@ use crate::{
 pub(super) const REPLACEMENT: Key<Replacement> = records::KEY_REPLACEMENT.of();
 const DOWNLOADS: Prefix<Download> = records::BACKUP_DOWNLOADS.of();
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// Credentials' ids and copies' status indices derive from it, so that a replacement changes neither.
     pub(crate) fn first_root(&self) -> &SecretKey {
@@ -57,6 +58,7 @@ impl OpenHome {
         std::iter::once(&self.identity.node).chain(self.former.iter().map(|keys| &keys.node))
     }
 
+    #[operation(name = GetReplacement, Computer)]
     pub(crate) fn replacement(&self) -> Result<Replacement, StoreError> {
         Ok(self.store.get(REPLACEMENT)?.unwrap_or_default())
     }
@@ -126,10 +128,12 @@ impl OpenHome {
         Ok(())
     }
 
+    #[operation(name = NoteAnnounced, Computer, socket = "note_replacement_announced")]
     pub(crate) fn note_replacement_announced(&self) -> Result<(), StoreError> {
         self.store.put(REPLACEMENT, &Replacement { is_announced: true, ..self.replacement()? })
     }
 
+    #[operation(Computer)]
     pub(crate) fn confirm_review(&self) -> Result<(), Error> {
         let state = self.replacement()?;
         if state.generation == 0 {
@@ -149,13 +153,21 @@ impl OpenHome {
         Ok(self.store.put(REPLACEMENT, &Replacement { is_reviewed: true, ..state })?)
     }
 
+    #[operation(Computer, Internal)]
     pub(crate) fn record_download(&self, account: u64) -> Result<(), StoreError> {
         let download = Download { at: now(), account, root: self.identity.root.public() };
         self.store.expedite();
         self.store.put(&DOWNLOADS.at(format!("{:016x}-{account}", download.at.unix_ms())), &download)
     }
 
+    /// The latest first.
+    #[operation(name = ListDownloads, Computer)]
     pub(crate) fn downloads(&self) -> Result<Vec<Download>, StoreError> {
         Ok(self.store.settings_under(DOWNLOADS)?.into_iter().map(|(_, download)| download).collect())
+    }
+
+    #[operation(Computer)]
+    fn get_conversation_root(&mut self, inquiry: Id) -> Result<PublicKey, Error> {
+        self.conversation_root(inquiry).map(|root| root.public())
     }
 }

@@ -17,7 +17,10 @@ use crate::{
     system::is_browser,
 };
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    /// The ends that the home's own records state, however distant.
+    #[operation(name = ListEndings)]
     pub(crate) fn own_endings(&self) -> Result<Vec<Ending>, Error> {
         let mut all = self.status_endings()?;
         for one in self.store.shares().portfolios(now())? {
@@ -59,6 +62,8 @@ impl OpenHome {
         Ok(self.store.get(records::LINKAGE)?)
     }
 
+    /// Records the domain that has the home's verification file, and the file's expiry.
+    #[operation(Computer, Internal)]
     pub(crate) fn set_linkage(&self, found: Option<(String, Timestamp)>) -> Result<(), Error> {
         if found != self.linkage()? {
             found.map_or_else(
@@ -69,10 +74,13 @@ impl OpenHome {
         Ok(())
     }
 
+    /// The digests of the warnings that were sent about what has not ended yet.
+    #[operation(name = GetWarned, Computer, Internal)]
     pub(crate) fn warned(&self) -> Result<BTreeSet<Id>, Error> {
         Ok(self.store.get(records::WARNED)?.unwrap_or_default())
     }
 
+    #[operation(Computer, Internal)]
     pub(crate) fn set_warned(&self, digests: &BTreeSet<Id>) -> Result<(), Error> {
         Ok(self.store.set_muted(records::WARNED, digests)?)
     }

@@ -4,7 +4,11 @@ use knackmesh_protocol::{credential::Format, query::Query, time::Timestamp};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
-use crate::api::{Code, Error, Exit, PresentationReport, SkillRow, method::methods, rfc3339};
+use crate::api::{Code, Error, Exit, PresentationReport, SkillRow, rfc3339};
+
+crate::api::method::operations! {
+    openid4vp,
+}
 
 impl Code {
     /// The presentation request is unknown, has expired, or was answered.
@@ -169,17 +173,4 @@ pub struct SharedRow {
     pub presentation: String,
 }
 
-methods! {
-    GetVerifierName "get_verifier_name" {} -> VerifierName where Computer => |home, _| home.verifier_name();
-    AddAsk "add_ask" { ask: Ask } -> () where Computer => |home, p| home.add_ask(p.ask);
-    GetAsk "get_ask" { id: String } -> Option<Ask> where Computer => |home, p| home.kept_ask(&p.id);
-    /// Only the first outcome counts.
-    SettleAsk "settle_ask" { id: String, outcome: Outcome, viewer: Option<Viewer> } -> () where Computer
-        => |home, p| home.settle_ask(p);
-    NoteRefusedResponse "note_refused_response" { id: String, reason: String } -> () where Computer
-        => |home, p| home.note_refused_response(p);
-    ForgetAsk "forget_ask" { id: String } -> () where Computer => |home, p| home.forget_ask(&p.id);
-    SignRequestObject "sign_request_object" { claims: Value } -> String where Computer
-        => |home, p| home.sign_request_object(&p.claims);
-    Share "share_credentials" { order: ShareOrder } -> Shared where Computer => |home, p| home.share(p.order).await;
-}
+pub use crate::wallet::openid::Share;

@@ -12,19 +12,24 @@ use knackmesh_protocol::{
 };
 use serde_json::Value;
 
-use crate::service::OpenHome;
+use crate::{
+    api::openid4vp::{Outcome, Viewer},
+    service::OpenHome,
+};
 use crate::{
     api::{
         Error, Exit,
         method::not_understood,
-        openid4vp::{Ask, NoteRefusedResponse, SettleAsk, VerifierName, closed},
+        openid4vp::{Ask, VerifierName, closed},
     },
     clock::now,
     openid::REQUEST_TYPE,
     store::{StoreError, records},
 };
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    #[operation(name = GetVerifierName, Computer)]
     pub(crate) fn verifier_name(&self) -> Result<VerifierName, Error> {
         let name =
             self.organisation_profile()?.map(|profile| profile.name).or(self.home.config()?.issuer.name);
@@ -34,6 +39,7 @@ impl OpenHome {
         })
     }
 
+    #[operation(Computer)]
     pub(crate) fn sign_request_object(&self, claims: &Value) -> Result<String, Error> {
         let signer = self.request_signer()?;
         let (typ, kid) = (Some(REQUEST_TYPE.to_owned()), Some(signer.method().to_owned()));
@@ -45,6 +51,7 @@ impl OpenHome {
         self.signer(&self.home.config()?.issuer, None, Algorithm::Es256)
     }
 
+    #[operation(Computer)]
     pub(crate) fn add_ask(&self, ask: Ask) -> Result<(), Error> {
         self.change_asks(|all| {
             if all.len() >= WALLET_ASKS_MAX {
@@ -59,29 +66,38 @@ impl OpenHome {
         })
     }
 
+    #[operation(name = GetAsk, Computer)]
     pub(crate) fn kept_ask(&self, id: &str) -> Result<Option<Ask>, Error> {
         Ok(self.asks()?.into_iter().find(|ask| ask.id == id && now() < kept_until(ask)))
     }
 
-    pub(crate) fn settle_ask(&self, params: SettleAsk) -> Result<(), Error> {
+    /// Only the first outcome counts.
+    #[operation(Computer)]
+    pub(crate) fn settle_ask(
+        &self,
+        id: String,
+        outcome: Outcome,
+        viewer: Option<Viewer>,
+    ) -> Result<(), Error> {
         self.change_asks(|all| {
-            let ask = all.iter_mut().find(|ask| ask.id == params.id).ok_or_else(|| closed("is unknown"))?;
+            let ask = all.iter_mut().find(|ask| ask.id == id).ok_or_else(|| closed("is unknown"))?;
             ask.check_open(now())?;
-            (ask.outcome, ask.viewer, ask.encryption, ask.refused) =
-                (Some(params.outcome), params.viewer, None, None);
+            (ask.outcome, ask.viewer, ask.encryption, ask.refused) = (Some(outcome), viewer, None, None);
             Ok(())
         })
     }
 
-    pub(crate) fn note_refused_response(&self, params: NoteRefusedResponse) -> Result<(), Error> {
+    #[operation(Computer)]
+    pub(crate) fn note_refused_response(&self, id: String, reason: String) -> Result<(), Error> {
         self.change_asks(|all| {
-            if let Some(ask) = all.iter_mut().find(|ask| ask.id == params.id && ask.outcome.is_none()) {
-                ask.refused = Some(params.reason);
+            if let Some(ask) = all.iter_mut().find(|ask| ask.id == id && ask.outcome.is_none()) {
+                ask.refused = Some(reason);
             }
             Ok(())
         })
     }
 
+    #[operation(Computer)]
     pub(crate) fn forget_ask(&self, id: &str) -> Result<(), Error> {
         self.change_asks(|all| {
             all.retain(|ask| ask.id != id);

@@ -10,7 +10,11 @@ use knackmesh_protocol::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{Code, Error, Exit, method::methods, search::candidate::Distance};
+use crate::api::{Code, Error, Exit, search::candidate::Distance};
+
+crate::api::method::operations! {
+    place,
+}
 
 /// Towns, countries or languages that an error offers.
 const CHOICES: usize = 8;
@@ -190,9 +194,4 @@ fn one<T>(
             Err(Error::new(Exit::Usage, message, hint).with_code(Code::PLACE_UNKNOWN))
         }
     }
-}
-
-methods! {
-    GetPlace "place.get" () -> Place => |home, p| home.get_place(p);
-    SetPlace "place.set" (Place) -> Place => |home, p| home.set_place(p.0);
 }

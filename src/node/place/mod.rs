@@ -6,10 +6,7 @@ use knackmesh_protocol::place::Within;
 
 use crate::service::OpenHome;
 use crate::{
-    api::{
-        Error, Exit,
-        place::{GetPlace, Place},
-    },
+    api::{Error, Exit, place::Place},
     store::{
         StoreError,
         records::{self, Key},
@@ -18,15 +15,18 @@ use crate::{
 
 const SETTING: Key<Place> = records::PLACE.of();
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     pub(crate) fn place(&self) -> Result<Place, StoreError> {
         Ok(self.store.get(SETTING)?.unwrap_or_default())
     }
 
-    pub(super) fn get_place(&self, _: GetPlace) -> Result<Place, StoreError> {
+    #[operation(tuple)]
+    pub(super) fn get_place(&self) -> Result<Place, StoreError> {
         self.place()
     }
 
+    #[operation(tuple)]
     pub(crate) fn set_place(&self, place: Place) -> Result<Place, Error> {
         if place.travel_km.is_some_and(|km| km > Within::KM_MAX) {
             let message = format!("a travel distance is at most {} km", Within::KM_MAX);

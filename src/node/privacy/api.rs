@@ -2,7 +2,6 @@
 
 use knackmesh_protocol::{
     forget::Forget,
-    hub::{HubAddress, request::HostedIssuer},
     id::NodeId,
     key::{Did, PublicKey},
     skill::SkillId,
@@ -12,12 +11,13 @@ use knackmesh_protocol::{
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-use serde_json::{Map, Value};
+use serde_json::Value;
 
-use crate::api::{
-    Code, Error, Exit, JoinedReport, hub::search::HubAnswers, inquiry::details::Acceptance, method::methods,
-    publication::proofs::Source, rfc3339, schemas,
-};
+use crate::api::{Code, Error, Exit, publication::proofs::Source, rfc3339, schemas};
+
+crate::api::method::operations! {
+    privacy, privacy::custodians,
+}
 
 impl Code {
     /// A discreet profile attaches no proofs, and presents nothing automatically.
@@ -363,41 +363,11 @@ pub struct CandidateRecord {
     pub exports: Vec<Value>,
 }
 
-methods! {
-    /// Without the facts, which depend on a draft.
-    GetExposure "privacy.exposure" {} -> Exposure => |home, _| home.exposure();
-    SetDiscreet "privacy.set_discreet" { is_on: bool } -> () => |home, p| home.set_discreet(p.is_on);
-    /// The summaries that match a query, in the own index and among what hubs found, and whether there may be more.
-    FindSimilar "privacy.find_similar" { query: String, hubs: Option<HubAnswers> } -> (Vec<(PublicKey, Content)>, bool)
-        => |node, p| node.find_similar(p);
-    ListRecipients "privacy.recipients" {} -> Vec<Recipient> => |home, _| home.recipients();
-    /// Whether other nodes may hold a summary of this pseudonym that has not expired.
-    MayBeListed "privacy.may_be_listed" {} -> bool => |home, _| home.may_be_listed();
-    ListJoinedSurveys "privacy.joined_surveys" {} -> Vec<JoinedReport> => |home, _| home.survey_consents();
-    GetPreferences "privacy.preferences" {} -> Map<String, Value> => |home, _| home.store.preferences();
-    GetWaitingReply "privacy.waiting_reply" { posting: PublicKey } -> Option<Acceptance>
-        => |home, p| home.waiting_reply(&p.posting);
-    /// With the issuers that her hubs have named.
-    ListCustodians "privacy.custodians" { hosted: Vec<(HubAddress, HostedIssuer)> } -> Vec<Custodian>
-        => |home, p| home.custodians(p.hosted);
-    /// At a hub: the members and addresses that a workspace has yet to look for, after its `answers`.
-    SettleLookups "privacy.settle_lookups" { id: String, answers: Vec<(PublicKey, Option<RegisterMatch>)> }
-        -> Vec<(PublicKey, Vec<String>)> where Computer, Internal => |home, p| home.settle_lookups(&p.id, p.answers);
-    FindInRegister "privacy.find_in_register" (Vec<String>) -> Option<RegisterMatch> where Computer, Internal
-        => |home, p| home.find_in_register(&p.0);
-    /// The pickups whose people have asked for erasure, and about which the issuer has not decided.
-    ListErasureRequests "privacy.erasure_requests" {} -> Vec<u64> where Computer => |home, _| home.register_erasure_requests();
-    KeepRegisterEntry "privacy.keep_register_entry" { number: u64 } -> () where Computer => |home, p| home.keep_register_entry(p.number);
-    /// At a hub: whom a workspace has yet to erase, after those that are `done`.
-    SettleErasedMembers "privacy.settle_erased_members" { id: String, done: Vec<PublicKey> } -> Vec<ErasedMember>
-        where Computer, Internal => |home, p| home.settle_erased_members(&p.id, &p.done);
-    EraseMember "privacy.erase_member" (ErasedMember) -> () where Computer, Internal => |home, p| home.erase_member(&p.0);
-    /// The pseudonyms of which searches have left something.
-    ListFoundViews "privacy.found_views" {} -> Vec<PublicKey> where Computer, Internal => |home, _| home.found_views();
-    /// At a hub: those of them that are withdrawn, with their ceilings.
-    FindWithdrawn "privacy.find_withdrawn" (Vec<PublicKey>) -> Vec<(PublicKey, u64)> where Computer, Internal
-        => |node, p| Ok(node.find_withdrawn(&p.0));
-    ForgetWithdrawn "privacy.forget_withdrawn" (Vec<(PublicKey, u64)>) -> () where Computer, Internal
-        => |home, p| home.forget_withdrawn_at_hub(p.0);
-    FindCandidate "privacy.find_candidate" { who: String } -> CandidateRecord where Computer => |home, p| home.find_candidate(&p.who);
-}
+pub use crate::{
+    hub::node::{erasure::FindWithdrawn, searching::FindSimilar},
+    inquiry::erasure::{EraseMember, ForgetWithdrawn, ListFoundViews},
+    issuer::erasure::{FindInRegister, KeepRegisterEntry, ListErasureRequests},
+    jobs::applications::GetWaitingReply,
+    publication::exposure::{GetExposure, MayBeListed, SetDiscreet},
+    workspace::erased_members::{SettleErasedMembers, SettleLookups},
+};

@@ -75,7 +75,10 @@ impl Custodians {
     }
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    /// With the issuers that her hubs have named.
+    #[operation(name = ListCustodians)]
     pub(crate) fn custodians(
         &self,
         hosted: Vec<(HubAddress, HostedIssuer)>,

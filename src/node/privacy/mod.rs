@@ -1,7 +1,7 @@
 //! Who holds the owner's data, and what this home holds on a candidate.
 
 pub mod api;
-mod custodians;
+pub(crate) mod custodians;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,6 +11,7 @@ use knackmesh_protocol::{
     text::shown,
 };
 use serde_json::json;
+use serde_json::{Map, Value};
 
 use super::share::READERS;
 use crate::service::OpenHome;
@@ -28,8 +29,10 @@ fn key_of(did: &str) -> Option<PublicKey> {
     did.parse::<Did>().ok()?.public_key()
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// All who have neither confirmed a deletion nor reached the end of their retention period.
+    #[operation(name = ListRecipients)]
     pub(crate) fn recipients(&self) -> Result<Vec<Recipient>, Error> {
         let (names, surveys) = (self.store.inquiries.stated_names()?, self.store.joined_surveys()?);
         let is_counted_by = |did: &str| {
@@ -61,6 +64,7 @@ impl OpenHome {
         Ok(all.into_values().collect())
     }
 
+    #[operation(name = ListJoinedSurveys)]
     pub(crate) fn survey_consents(&self) -> Result<Vec<JoinedReport>, Error> {
         let joined = self.store.joined_surveys()?;
         Ok(joined
@@ -70,6 +74,7 @@ impl OpenHome {
     }
 
     /// `who` is the number of an inquiry, a candidate number, a pseudonym or a DID. It looks wherever an erasure request would.
+    #[operation(Computer)]
     pub(crate) fn find_candidate(&self, who: &str) -> Result<CandidateRecord, Error> {
         let unknown = || {
             let message = format!(
@@ -157,5 +162,10 @@ impl OpenHome {
         let held =
             record.inquiries.len() + record.shortlist.len() + record.results.len() + record.matches.len();
         if held == 0 { Err(unknown()) } else { Ok(record) }
+    }
+
+    #[operation]
+    fn get_preferences(&mut self) -> Result<Map<String, Value>, Error> {
+        Ok(self.store.preferences()?)
     }
 }

@@ -4,8 +4,12 @@ use knackmesh_protocol::{id::Id, time::Timestamp};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{Code, Error, method::methods, rfc3339, schemas};
+use crate::api::{Code, Error, rfc3339, schemas};
 use crate::store::KeptCredential;
+
+crate::api::method::operations! {
+    profiles,
+}
 
 impl Code {
     /// No profile has this name.
@@ -85,15 +89,4 @@ pub struct Handover {
     pub id: Id,
     pub kept: KeptCredential,
     pub log_proof: Option<String>,
-}
-
-methods! {
-    /// Copies settings into a profile that nobody has open.
-    SeedProfile "profiles.seed" { name: String, with_claims: bool } -> () => |home, p| home.seed_profile(&p.name, p.with_claims);
-    GetHandover "profiles.get_credential" { id: String } -> Handover => |home, p| home.handover(&p.id);
-    TakeHandover "profiles.take_credential" { handover: Handover } -> () => |home, p| home.take_handover(p.handover);
-    GetProfileNumbers "profiles.numbers" {} -> Option<crate::store::ProfileNumbers> => |home, _| home.profile_numbers().map(Some);
-    /// The numbers below `next` are used. With `has_searched`, no lost profile is left to find.
-    NoteProfiles "profiles.note" { next: u32, has_searched: bool } -> () => |home, p| home.note_profiles(p.next, p.has_searched);
-    GetNeededUntil "profiles.needed_until" {} -> Option<Timestamp> => |home, _| home.needed_until();
 }

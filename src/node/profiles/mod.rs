@@ -34,7 +34,10 @@ const CLAIMS: [&str; 9] = [
     records::CHECKLIST.name(),
 ];
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    /// Copies settings into a profile that nobody has open.
+    #[operation]
     pub(crate) fn seed_profile(&self, name: &str, with_claims: bool) -> Result<(), Error> {
         let new = self.home.profile_named(name).filter(|new| new.profile_file().is_incomplete);
         let new = Store::open(&new.ok_or_else(|| not_found(name))?)?;
@@ -50,6 +53,8 @@ impl OpenHome {
         Ok(self.store.get(PROFILE_NUMBERS)?.unwrap_or_default())
     }
 
+    /// The numbers below `next` are used. With `has_searched`, no lost profile is left to find.
+    #[operation]
     pub(crate) fn note_profiles(&self, next: u32, has_searched: bool) -> Result<(), Error> {
         let known = self.profile_numbers()?;
         let numbers = ProfileNumbers {
@@ -59,6 +64,7 @@ impl OpenHome {
         Ok(self.store.put(PROFILE_NUMBERS, &numbers)?)
     }
 
+    #[operation(name = GetHandover)]
     pub(crate) fn handover(&self, id: &str) -> Result<Handover, Error> {
         let (id, kept) = self.named(id)?;
         if kept.copy.is_some() {
@@ -68,7 +74,9 @@ impl OpenHome {
         Ok(Handover { log_proof: self.store.log.proof(&id)?, id, kept })
     }
 
-    pub(crate) fn take_handover(&self, Handover { id, kept, log_proof }: Handover) -> Result<(), Error> {
+    #[operation]
+    pub(crate) fn take_handover(&self, handover: Handover) -> Result<(), Error> {
+        let Handover { id, kept, log_proof } = handover;
         self.store.put_credential(&id, &kept)?;
         if let Ok(credential) = Credential::parse(&kept.text) {
             self.store.inquiries.remember_issuer(&credential)?;
@@ -77,6 +85,7 @@ impl OpenHome {
     }
 
     /// When the last lease, open inquiry and retention period end.
+    #[operation(name = GetNeededUntil)]
     pub(crate) fn needed_until(&self) -> Result<Option<Timestamp>, Error> {
         let mut ends = vec![self.store.published()?.greatest_expiry];
         for (_, thread) in self.store.inquiries.all(false)? {
@@ -96,6 +105,11 @@ impl OpenHome {
             return Err(Error::new(Exit::Refused, message, hint).with_code(Code::PROFILE_REPLACED));
         }
         if self.home.is_profile() && self.used_hubs()?.is_empty() { Err(needs_hub()) } else { Ok(()) }
+    }
+
+    #[operation]
+    fn get_profile_numbers(&mut self) -> Result<Option<crate::store::ProfileNumbers>, Error> {
+        self.profile_numbers().map(Some)
     }
 }
 

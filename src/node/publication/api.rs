@@ -7,15 +7,16 @@ pub mod proofs;
 pub mod report;
 pub mod state;
 
-use knackmesh_protocol::consent::Present;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{
-    Code,
-    method::methods,
-    publication::report::{PublishReport, WithdrawReport},
-};
+use crate::api::Code;
 pub use crate::store::{NETWORK, Shared};
+
+crate::api::method::operations! {
+    publication::certified, publication::consent, publication::consent_record, publication::draft,
+    publication::exposure, publication::node, publication::offers, publication::proofs, publication::renewal,
+    publication::state, publication::words,
+}
 
 impl Code {
     /// The number or DID names no entry in the record of consent.
@@ -42,9 +43,4 @@ pub struct ClaimsOrder {
     pub leave_out: Vec<String>,
 }
 
-methods! {
-    /// Without `present`, the policy is that of the last publication.
-    PublishSummary "publication.publish" { lease_ms: u64, present: Option<Present>, proofs: ProofsOrder, claims: ClaimsOrder }
-        -> PublishReport => |node, p, sender| Box::pin(node.publish_summary(p, sender)).await;
-    WithdrawSummary "publication.withdraw" {} -> WithdrawReport => |node, _, sender| node.withdraw_summary(sender);
-}
+pub use crate::runtime::requests::{PublishSummary, WithdrawSummary};

@@ -18,7 +18,10 @@ use crate::{
     store::records,
 };
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    /// Asks for the titles of the owner's credentials that these claims name.
+    #[operation(name = GetTitles, tuple)]
     pub(crate) async fn titles(
         &mut self,
         mut names: BTreeSet<SkillId>,
@@ -36,10 +39,14 @@ impl OpenHome {
         Ok(titles)
     }
 
+    /// Asks for the skills whose self-declared level the owner prefers. It verifies nothing.
+    #[operation(name = GetOwnLevels, tuple)]
     pub(crate) fn own_levels(&self) -> Result<BTreeSet<SkillId>, Error> {
         Ok(self.store.get(records::OWN_LEVELS)?.unwrap_or_default())
     }
 
+    /// Asks for every [`LevelChoice`].
+    #[operation(name = GetLevelChoices, tuple)]
     pub(crate) async fn level_choices(&mut self) -> Result<Vec<LevelChoice>, Error> {
         let (declared, own) = (self.claimed()?, self.own_levels()?);
         let mut best = BTreeMap::new();
@@ -61,6 +68,7 @@ impl OpenHome {
         Ok(choices.filter(|choice| choice.certified < choice.declared).collect())
     }
 
+    #[operation]
     pub(crate) fn choose_level(&self, choice: &ChooseLevel) -> Result<(), Error> {
         let (declared, mut own) = (self.claimed()?, self.own_levels()?);
         let skill = self.own_claim(&choice.skill, |id| declared.contains_key(id))?;

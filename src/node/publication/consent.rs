@@ -27,7 +27,7 @@ use super::consent_record::record;
 use crate::{
     api::{
         Code, ConsentRow, ConsentState, DeletionRow, DeletionsReport, Error, Exit,
-        inquiry::delivery::GetRecordGap, publication::report::ErasureReport,
+        publication::report::ErasureReport,
     },
     clock::now,
     service::{OpenHome, inquiry::delivery::TIMED_OUT},
@@ -53,6 +53,7 @@ pub(crate) struct Given {
     pub recipient: Option<Recipient>,
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// Keeps what the peer did for the holder, with the entry that it rests on.
     pub(crate) fn keep_change(&mut self, change: &Change) -> Result<(), StoreError> {
@@ -208,12 +209,16 @@ impl OpenHome {
         self.store.flush()
     }
 
+    /// Newest first. With `shown`, only what was shown to somebody by name.
+    #[operation(name = ListConsents)]
     pub(crate) fn consents(&self, most: usize, shown: bool) -> Result<Vec<ConsentRow>, Error> {
         let mut rows = self.consent_rows()?;
         rows.retain(|(row, _)| !shown || (row.to != NETWORK && row.act != Act::Withdrawn));
         Ok(rows.into_iter().map(|(row, _)| row).take(most.min(DISCLOSED_ROWS_MAX)).collect())
     }
 
+    /// One entry, with its signed record.
+    #[operation(name = GetConsent)]
     pub(crate) fn consent(&self, number: u64) -> Result<ConsentRow, Error> {
         let found = self.consent_rows()?.into_iter().find(|(row, _)| row.number == number);
         let (row, consent) = found.ok_or_else(|| missing(&number.to_string()))?;
@@ -278,7 +283,10 @@ impl OpenHome {
         Ok(all)
     }
 
+    /// Ends the consent to what was shown. `from` is an entry's number or a DID; without it, every recipient is meant.
+    ///
     /// Ends the consent to what was presented, and asks those who have it to delete it.
+    #[operation(name = RequestErasure)]
     pub(crate) fn recall_shown(&mut self, from: Option<&str>) -> Result<ErasureReport, Error> {
         let is_meant =
             |row: &ConsentRow| from.is_none_or(|from| row.to == from || row.number.to_string() == from);
@@ -338,13 +346,15 @@ impl OpenHome {
         match from {
             Some(from) if asked.is_empty() && not_reached.is_empty() => Err(missing(from)),
             _ => {
-                let unrecorded_since = self.record_gap(GetRecordGap)?.filter(|_| from.is_none());
+                let unrecorded_since = self.record_gap()?.filter(|_| from.is_none());
                 Ok(ErasureReport { asked, not_reached, unrecorded_since })
             }
         }
     }
 
-    pub(crate) fn record_gap(&self, _: GetRecordGap) -> Result<Option<Timestamp>, StoreError> {
+    /// Asks for the date of the backup that this home was restored from, while recipients unknown to it may hold data.
+    #[operation(name = GetRecordGap, tuple)]
+    pub(crate) fn record_gap(&self) -> Result<Option<Timestamp>, StoreError> {
         let restored = self.store.restored()?;
         Ok(restored
             .filter(|restored| now() < kept_until(restored.at, RETENTION_DAYS_MAX))
@@ -384,6 +394,7 @@ impl OpenHome {
         self.post(&Parcel { to: node.clone(), request, inquiry, until })
     }
 
+    #[operation(name = ListDeletions)]
     pub(crate) fn deletions(&self) -> Result<DeletionsReport, StoreError> {
         let mut rows = Vec::from_iter(self.unrecorded_deletion()?);
         let hubs: BTreeSet<NodeId> = self.memberships()?.into_iter().map(|one| one.hub.node).collect();

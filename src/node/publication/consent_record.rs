@@ -18,7 +18,10 @@ use crate::{
 /// Records in one reply on the control socket.
 const PAGE: usize = 256;
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    /// A page of signed consent records, newest first; empty after the last one.
+    #[operation]
     pub(crate) fn consent_records(&self, skip: usize) -> Result<Vec<String>, StoreError> {
         let newest = self.store.consents.newest(None, skip.saturating_add(PAGE))?;
         Ok(newest.into_iter().skip(skip).map(|(_, consent)| consent.record).collect())

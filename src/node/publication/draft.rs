@@ -101,6 +101,7 @@ pub(crate) struct Draft {
     pub over_limit: Vec<SkillId>,
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// The verifier that this home is now.
     pub(crate) fn verifier(&self) -> Verifier<'_> {
@@ -381,6 +382,8 @@ impl OpenHome {
         Ok((Draft { content, all, openings, left_out, unusable, attached, over_limit }, chosen))
     }
 
+    /// The claims for which the draft has no room.
+    #[operation(name = ListOverLimit)]
     pub(crate) async fn claims_over_limit(&mut self) -> Result<Vec<SkillId>, Error> {
         match self.draft(ProofsOrder::default(), &ClaimsOrder::default(), &Issuers::Proposed).await {
             Err(error) if error.exit == Exit::NoConsent => Ok(Vec::new()),
@@ -388,6 +391,7 @@ impl OpenHome {
         }
     }
 
+    #[operation(name = PreviewProofs)]
     pub(crate) async fn offered_preview(
         &mut self,
         present: Option<Present>,
@@ -421,6 +425,8 @@ impl OpenHome {
         self.corrected_query()?.ok_or_else(none)
     }
 
+    /// Why a result of the last query has its rank.
+    #[operation(name = ExplainRank, Computer)]
     pub(crate) fn why(&self, rank: usize) -> Result<WhyReport, Error> {
         let report = self.queried()?;
         let found = report.results.len();
@@ -446,6 +452,7 @@ impl OpenHome {
         Ok(claims)
     }
 
+    #[operation(name = ChangeProfile, tuple)]
     pub(crate) fn profile(&self, order: &ProfileOrder) -> Result<ProfileReport, Error> {
         let mut profile = self.kept_profile()?;
         let mut changed = false;

@@ -7,15 +7,19 @@ use crate::{
     store::{NETWORK, StoreError, records},
 };
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     pub(crate) fn is_discreet(&self) -> Result<bool, StoreError> {
         Ok(self.store.get(records::DISCREET)?.unwrap_or_default())
     }
 
+    #[operation]
     pub(crate) fn set_discreet(&self, is_on: bool) -> Result<(), StoreError> {
         self.store.put(records::DISCREET, &is_on)
     }
 
+    /// Without the facts, which depend on a draft.
+    #[operation(name = GetExposure)]
     pub(crate) fn exposure(&self) -> Result<Exposure, Error> {
         let was_published = self.store.consents.last(NETWORK)?.is_some();
         let publication = self.store.published()?.publication;
@@ -43,6 +47,8 @@ impl OpenHome {
         Ok(discreet && !self.store.get(records::WAS_DISCREET)?.unwrap_or(!published_openly))
     }
 
+    /// Whether other nodes may hold a summary of this pseudonym that has not expired.
+    #[operation]
     pub(crate) fn may_be_listed(&self) -> Result<bool, Error> {
         let is_shared = self.store.get(records::SHARED_UNTIL)?.is_none_or(|until| now() < until);
         Ok(now() < self.stored_series()?.until

@@ -1,15 +1,15 @@
 //! Drafting a summary, and the record of consent.
 
 pub mod api;
-mod certified;
+pub(crate) mod certified;
 pub(crate) mod consent;
 pub(crate) mod consent_record;
 pub(crate) mod draft;
 pub(crate) mod exposure;
 pub(crate) mod node;
-mod offers;
+pub(crate) mod offers;
 pub(crate) mod proofs;
-mod renewal;
+pub(crate) mod renewal;
 pub(crate) mod revision;
 pub(crate) mod state;
 mod unrecorded;

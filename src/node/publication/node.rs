@@ -3,6 +3,7 @@
 use crate::node::Node;
 use crate::{api::Error, store::records::SHARED_UNTIL};
 
+#[knackmesh_macros::operations]
 impl Node {
     /// Whether the owner publishes through hubs. If that cannot be read, no summary that names this node is risked.
     pub(crate) fn uses_hubs(&self) -> bool {
@@ -20,5 +21,11 @@ impl Node {
                 tracing::warn!(%error, "the publication's delivery was not recorded");
             }
         }
+    }
+
+    /// Asks every connected node too, since a restored home may not know all recipients.
+    #[operation(WithoutIndex)]
+    fn request_unrecorded_erasure(&mut self) -> Result<(), Error> {
+        self.own.request_erasure_of_unrecorded(self.peer.peers())
     }
 }

@@ -29,6 +29,7 @@ struct Backer {
     copies: Vec<Attachable>,
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     pub(crate) fn published_issuers(&self) -> Result<BTreeSet<Did>, StoreError> {
         Ok(self.store.get(records::PROOF_ISSUERS)?.unwrap_or_default())
@@ -69,7 +70,10 @@ impl OpenHome {
         Ok(self.attach_copies(content, &backers, &named).0)
     }
 
+    /// Says whose copies the next publications have.
+    ///
     /// An issuer that is not named is declined if it was offered. One without copies stays undecided.
+    #[operation]
     pub(crate) fn choose_issuers(&self, named: &[String]) -> Result<(), Error> {
         let (fetched, mut decisions) = (self.fetched_copies()?, self.decisions()?);
         let originals: Vec<Credential> = self.own()?.into_iter().map(|(_, original)| original).collect();
@@ -89,6 +93,8 @@ impl OpenHome {
         Ok(self.store.put(records::PROOF_DECISIONS, &decisions)?)
     }
 
+    /// Chooses one more issuer, and leaves the decisions on the others as they are.
+    #[operation(tuple)]
     pub(crate) fn add_issuer(&self, issuer: Did) -> Result<(), Error> {
         if self.is_discreet()? {
             return Err(super::exposure::not_discreet("attaches no proofs, which name their issuers"));

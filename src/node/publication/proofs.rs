@@ -39,8 +39,10 @@ pub(crate) struct Attached {
     pub offers: Vec<ProofOffer>,
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// New keys, by their DIDs. What was given out is never given out again.
+    #[operation(name = CreateSingleUseKeys)]
     pub(crate) fn single_use_keys(&mut self, count: u32) -> Result<Vec<Did>, Error> {
         let before = self.single_use_count()?;
         let after = before.saturating_add(count);

@@ -32,7 +32,9 @@ struct Period {
     length_ms: u64,
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    #[operation(name = GetRenewal)]
     pub(crate) fn renewal(&self) -> Result<Renewal, Error> {
         let (state, chosen) = (self.stored_series()?, self.store.get(PERIOD)?);
         // Earlier releases recorded no choice.
@@ -62,6 +64,7 @@ impl OpenHome {
             && self.has_approved()?)
     }
 
+    #[operation]
     pub(crate) fn renew_at_every_visit(&self, is_on: bool) -> Result<(), StoreError> {
         self.store.put(records::AT_EVERY_VISIT, &is_on)
     }
@@ -90,7 +93,10 @@ impl OpenHome {
         if is_browser() { self.store.put(records::KEEPS_MAILBOX, &true) } else { Ok(()) }
     }
 
+    /// Until when an employer may keep anything that the owner has answered.
+    ///
     /// Until when hubs are asked to keep the mailbox. It changes at most daily.
+    #[operation(name = GetLastRetention)]
     pub(crate) fn mailbox_needed_until(&self) -> Result<Option<Timestamp>, StoreError> {
         match self.store.get(records::KEEPS_MAILBOX)? {
             Some(true) => {

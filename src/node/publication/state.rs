@@ -10,13 +10,14 @@ use knackmesh_protocol::{
 use crate::{
     api::{
         Error,
-        publication::state::{GetPublication, Obstacle, PublicationState},
+        publication::state::{Obstacle, PublicationState},
     },
     clock::now,
     service::OpenHome,
     store::{Act, NETWORK, records},
 };
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// Records, before a first publication, that no other node has a copy.
     pub(crate) fn note_unshared(&self) -> Result<(), Error> {
@@ -26,7 +27,9 @@ impl OpenHome {
         Ok(())
     }
 
-    pub(crate) fn publication_state(&self, _: GetPublication) -> Result<PublicationState, Error> {
+    /// Asks for the [`PublicationState`].
+    #[operation(name = GetPublication, tuple)]
+    pub(crate) fn publication_state(&self) -> Result<PublicationState, Error> {
         let (now, publication) = (now(), self.store.published()?.publication);
         let current =
             publication.as_ref().map(|p| p.summary.body()).filter(|summary| summary.expires() > now);

@@ -13,7 +13,7 @@ use knackmesh_protocol::{
 };
 
 use crate::{
-    api::{DeletionRow, Error, inquiry::delivery::GetRecordGap},
+    api::{DeletionRow, Error},
     clock::now,
     service::OpenHome,
     store::{Act, Deletion, Recipient, StoreError, records},
@@ -25,7 +25,7 @@ impl OpenHome {
         &mut self,
         connected: &BTreeSet<NodeId>,
     ) -> Result<(), Error> {
-        if self.record_gap(GetRecordGap)?.is_none() {
+        if self.record_gap()?.is_none() {
             return Ok(());
         }
         let mut hubs: BTreeSet<NodeId> = self.memberships()?.into_iter().map(|one| one.hub.node).collect();
@@ -85,10 +85,6 @@ impl OpenHome {
     }
 
     fn unrecorded_asked(&self) -> Result<Option<Timestamp>, StoreError> {
-        if self.record_gap(GetRecordGap)?.is_none() {
-            Ok(None)
-        } else {
-            self.store.get(records::UNRECORDED_ERASURE)
-        }
+        if self.record_gap()?.is_none() { Ok(None) } else { self.store.get(records::UNRECORDED_ERASURE) }
     }
 }

@@ -19,29 +19,38 @@ use crate::{
 
 const DECLINED: Key<Declined> = records::PROFILE_DECLINED.of();
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    #[operation(name = GetDeclined)]
     pub(crate) fn declined_entries(&self) -> Result<Declined, StoreError> {
         Ok(self.store.get(DECLINED)?.unwrap_or_default())
     }
 
+    #[operation(name = SetDeclined)]
     pub(crate) fn set_declined_entries(&self, declined: &Declined) -> Result<(), StoreError> {
         self.store.put(DECLINED, declined)
     }
 
+    #[operation]
     pub(crate) fn set_introduction(&self, introduction: &Introduction) -> Result<(), StoreError> {
         self.store.put(records::INTRODUCTION, introduction)
     }
 
+    /// The own words.
+    #[operation(name = GetOwnWords)]
     pub(crate) fn own_words(&self) -> Result<OwnWords, StoreError> {
         Ok(self.store.get(records::OWN_WORDS)?.unwrap_or_default())
     }
 
+    /// Replaces them.
+    #[operation]
     pub(crate) fn set_own_words(&self, words: OwnWords) -> Result<OwnWords, StoreError> {
         self.store.put(records::OWN_WORDS, &words)?;
         self.store.flush()?;
         Ok(words)
     }
 
+    #[operation(name = GetIntroduction)]
     pub(crate) fn introduction(&self) -> Result<Introduction, StoreError> {
         Ok(self.store.get(records::INTRODUCTION)?.unwrap_or_default())
     }

@@ -21,6 +21,7 @@ use crate::{
 const DESCRIPTORS_NEEDED: u64 =
     descriptors::NEEDED + SERVER_CONNECTIONS_INBOUND_MAX as u64 + SERVER_CONNECTIONS_PENDING_MAX as u64;
 
+#[knackmesh_macros::operations]
 impl Node {
     /// Sets what the peer replicates. A hub has no budget.
     pub(crate) fn set_replication(&mut self, config: &Config) -> Result<(), NodeError> {
@@ -64,6 +65,7 @@ impl Node {
     }
 
     /// What the node and the home's web servers refused for lack of capacity, apart from a hub's denials.
+    #[operation(name = GetTurnedAway, Computer)]
     pub(crate) async fn turned_away(&self) -> TurnedAway {
         let mut counts = TurnedAway::default();
         if let Some(snapshot) = self.looked_at().await {

@@ -9,7 +9,8 @@ use knackmesh_protocol::{
     request::{Kind, Request},
 };
 
-use super::{Node, NodeError, methods::Sender};
+use super::{Node, NodeError};
+use crate::api::method::Sender;
 use crate::hub::node::server::Requester;
 use crate::{
     api::{Code, Error, Exit, admin::SendRequest, carried::Bytes},
@@ -44,8 +45,10 @@ impl Asking {
     }
 }
 
+#[knackmesh_macros::operations]
 impl Node {
     /// Sends a client's request to another node.
+    #[operation]
     pub(crate) async fn send_request(
         &mut self,
         params: SendRequest,

@@ -9,11 +9,11 @@ pub(crate) mod durability;
 pub(crate) mod error;
 pub(crate) mod events;
 pub(crate) mod joining;
-pub(crate) mod methods;
 pub(crate) mod nominations;
 pub(crate) mod obtaining;
 pub(crate) mod open_home;
 pub(crate) mod opened;
+pub(crate) mod operations;
 pub(crate) mod outbox;
 pub(crate) mod recovery;
 pub(crate) mod requests;
@@ -244,7 +244,7 @@ impl Node {
 
     pub(crate) async fn answer(&mut self, call: Call) -> Result<Erased, Error> {
         let (sender, mut receiver) = oneshot::channel();
-        methods::invoke(self, call, sender).await?;
+        operations::invoke(self, call, sender).await?;
         loop {
             self.settle().await?;
             if let Ok(answer) = receiver.try_recv() {
@@ -420,7 +420,7 @@ impl Node {
                         break Ok(());
                     }
                     Pending::Call(call, sender) => {
-                        if let Err(e) = methods::invoke(&mut self, call, sender).await {
+                        if let Err(e) = operations::invoke(&mut self, call, sender).await {
                             break Err(e);
                         }
                     }

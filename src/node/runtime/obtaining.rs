@@ -21,7 +21,8 @@ use tokio::{
 };
 use tracing::{debug, warn};
 
-use super::{Node, NodeError, methods::Sender, requests::Wait};
+use super::{Node, NodeError, requests::Wait};
+use crate::api::method::Sender;
 use crate::{
     api::{Error, Exit, FetchedRow, ReasonRow, search::listing::Entry},
     clock::now,
@@ -104,6 +105,7 @@ fn drawn(most: u64) -> u64 {
     crate::system::random::u64().unwrap_or(0) % most.saturating_add(1)
 }
 
+#[knackmesh_macros::operations]
 impl Node {
     /// Has what a search lacks obtained. It comes back whatever happens.
     pub(crate) fn obtain(&mut self, search: CommandId, needs: Vec<Need>) {
@@ -199,6 +201,9 @@ impl Node {
             .with_served_lists(home.host().map(|hub| hub.served_lists())))
     }
 
+    /// Fetches the status lists of a saved job's matches, or else of what was presented in conversations, into the cache.
+    /// Returns whether any was due.
+    #[operation(Computer)]
     pub(crate) async fn refresh_proofs(
         &mut self,
         job: Option<u64>,
@@ -208,6 +213,8 @@ impl Node {
         self.fetch_safe_needs(due, sender).await
     }
 
+    /// Fetches the status lists that are due for these entries into the cache.
+    #[operation(Computer, WithoutIndex)]
     pub(crate) async fn refresh_results(
         &mut self,
         entries: &[Entry],
@@ -216,6 +223,8 @@ impl Node {
         self.fetch_safe_needs(Ok(credentials_of(entries)), sender).await
     }
 
+    /// The same for the shortlist.
+    #[operation(Computer, WithoutIndex)]
     pub(crate) async fn refresh_shortlist(&mut self, sender: Sender<bool>) -> Result<(), NodeError> {
         let due = self
             .own
@@ -223,6 +232,8 @@ impl Node {
         self.fetch_safe_needs(due, sender).await
     }
 
+    /// Fetches the status lists of what was presented for the owner's contracts into the cache.
+    #[operation(Computer, WithoutIndex)]
     pub(crate) async fn refresh_seats(&mut self, sender: Sender<bool>) -> Result<(), NodeError> {
         let due = self.own.seat_credentials();
         self.fetch_safe_needs(due, sender).await

@@ -2,9 +2,8 @@
 //!
 //! What is done here reaches neither the network nor the index: there is no field that leads there.
 
-mod clock;
+pub(crate) mod clock;
 pub(crate) mod knowledge;
-mod methods;
 
 use std::{
     collections::{BTreeMap, BTreeSet},

@@ -1,6 +1,6 @@
 //! A home that is opened for requests while no node runs.
 
-use super::{Node, NodeError, methods, recovery::Extent};
+use super::{Node, NodeError, operations, recovery::Extent};
 use crate::{
     api::{
         Error, Exit,
@@ -60,7 +60,7 @@ impl Opened {
             return home.invoke(call).await;
         }
         if let State::Home(home) = &self.state
-            && let Some(query) = methods::query_of_postings(&call)
+            && let Some(query) = operations::query_of_postings(&call)
         {
             let answer = query(PostingSource::Store(home, &mut self.postings), &call.params);
             // A store that could not be read needs a repair, which is the node's work.

@@ -1,6 +1,7 @@
 //! The methods that wait for the peer or the network: publishing, withdrawing, searching and looking up.
 
 use knackmesh_protocol::{
+    consent::Present,
     credential::cv::{self, CvFormat},
     inquiry::Undertaking,
     key::Did,
@@ -14,21 +15,19 @@ use knackmesh_protocol::{
     vocabulary::Vocabulary,
 };
 
-use super::{Node, NodeError, methods::Sender};
+use super::{Node, NodeError};
+use crate::api::{
+    method::Sender,
+    publication::{ClaimsOrder, ProofsOrder},
+};
 use crate::{
     api::{
         Error, Exit, FetchedRow, IndexRow, PlacementRow, ProtocolsRow, QueryOrder, RecordReport,
         StatusReport,
         hub::search::{HubAnswers, HubSearch},
         jobs::Advert,
-        publication::{
-            PublishSummary,
-            report::{PublishReport, WithdrawReport},
-        },
-        search::{
-            candidate::{RunSearch, SearchReport},
-            listing::{ListLeads, ListResults},
-        },
+        publication::report::{PublishReport, WithdrawReport},
+        search::candidate::SearchReport,
         wallet::words::ReviewCv,
     },
     clock::now,
@@ -107,17 +106,24 @@ pub(crate) struct Lookup {
     view: Did,
 }
 
+#[knackmesh_macros::operations]
 impl Node {
+    /// Joins a network by these addresses, until the node ends.
+    #[operation]
     pub(crate) async fn join_network(&mut self, addresses: Vec<String>) -> Result<(), Error> {
         Ok(self.send(network::Command::Join { addresses }).await?)
     }
 
+    /// Without `present`, the policy is that of the last publication.
+    #[operation]
     pub(crate) async fn publish_summary(
         &mut self,
-        asked: PublishSummary,
+        lease_ms: u64,
+        present: Option<Present>,
+        proofs: ProofsOrder,
+        claims: ClaimsOrder,
         sender: Sender<PublishReport>,
     ) -> Result<(), NodeError> {
-        let PublishSummary { lease_ms, present, proofs, claims } = asked;
         self.own.enforce_retention();
         let answer = if self.uses_hubs() {
             self.publish_series(lease_ms, present, proofs, &claims).await
@@ -149,6 +155,7 @@ impl Node {
     }
 
     /// It commits nothing itself: a full disk must not keep anybody listed.
+    #[operation]
     pub(crate) fn withdraw_summary(&mut self, sender: Sender<WithdrawReport>) -> Result<(), NodeError> {
         self.own.enforce_retention();
         self.end_pause();
@@ -160,6 +167,8 @@ impl Node {
         Ok(())
     }
 
+    /// A view's newest record in the distributed hash table.
+    #[operation(WithoutIndex)]
     pub(crate) async fn look_up_record(
         &mut self,
         view: Did,
@@ -195,25 +204,35 @@ impl Node {
         self.own.hub_clock().ok().flatten().or_else(|| self.peer.clock_difference())
     }
 
+    /// Runs a query, which becomes the last query.
+    #[operation(Computer)]
     pub(crate) fn run_search(
         &mut self,
-        RunSearch { order, hubs }: RunSearch,
+        order: QueryOrder,
+        hubs: Option<HubAnswers>,
         sender: Sender<SearchReport>,
     ) -> Result<(), NodeError> {
         self.search_for(order, hubs, Searcher::Candidates(sender))
     }
 
+    /// Runs a query, which becomes the last query. With an advert, those who match it come first.
+    #[operation(Computer)]
     pub(crate) fn list_results(
         &mut self,
-        ListResults { order, hubs, advert }: ListResults,
+        order: QueryOrder,
+        hubs: Option<HubAnswers>,
+        advert: Option<Advert>,
         sender: Sender<crate::api::search::listing::Listing>,
     ) -> Result<(), NodeError> {
         self.search_for(order, hubs, Searcher::Listing(sender, advert.map(Box::new)))
     }
 
+    /// The pseudonyms that a query finds now, and whether some may be missing. No holder is asked, and the last query stays.
+    #[operation(Computer)]
     pub(crate) fn list_leads(
         &mut self,
-        ListLeads { order, hubs }: ListLeads,
+        order: QueryOrder,
+        hubs: Option<HubAnswers>,
         sender: Sender<(Vec<String>, bool)>,
     ) -> Result<(), NodeError> {
         match self.specification(&order) {
@@ -382,6 +401,7 @@ impl Node {
         Ok(())
     }
 
+    #[operation(name = GetStatus, WithoutIndex)]
     pub(crate) async fn status(&mut self) -> Result<StatusReport, Error> {
         self.own.enforce_retention();
         let snapshot = match &self.network {
@@ -447,6 +467,7 @@ impl Node {
     }
 
     /// Reading takes long enough to hold up other requests.
+    #[operation(Computer, WithoutIndex)]
     pub(crate) fn review_cv(
         &self,
         asked: ReviewCv,

@@ -10,7 +10,7 @@ use std::{
     collections::BTreeMap,
     io,
     path::Path,
-    sync::{LazyLock, Mutex, PoisonError},
+    sync::{Mutex, PoisonError},
     time::Duration,
 };
 
@@ -28,7 +28,7 @@ use crate::{
         Code, Error, Exit,
         admin::{GetStatus, Stop},
         hub::exchange::Signals,
-        method::{Call, Erased, ErasedSender, Method, decode, encode, for_each_method, not_understood},
+        method::{Call, Erased, ErasedSender, Method, decode, encode, not_understood},
     },
     home::Home,
     shared_index::SharedIndex,
@@ -81,30 +81,15 @@ struct NamedCall {
 
 /// How a method's parameters and output are written on the socket.
 #[derive(Clone, Copy)]
-struct Codec {
+pub(super) struct Codec {
     encode_params: fn(&Erased) -> Result<Value, Error>,
     decode_call: fn(Value) -> Result<Call, Error>,
     encode_output: fn(&Erased) -> Result<Value, Error>,
     decode_output: fn(Value) -> Result<Erased, Error>,
 }
 
-/// By the method's name. The phone app reaches its nodes in memory, and so has none of this code.
-static CODECS: LazyLock<BTreeMap<&str, Codec>> = LazyLock::new(|| {
-    let mut all = BTreeMap::new();
-    macro_rules! declare {
-        ($on:ident $name:ident $($handler:tt)*) => {
-            let earlier = all.insert(table::$name::NAME, Codec::of::<table::$name>());
-            debug_assert!(earlier.is_none(), "two methods are named {}", table::$name::NAME);
-        };
-    }
-    if const { !IS_BROWSER_BUILD } {
-        for_each_method!(declare);
-    }
-    all
-});
-
 impl Codec {
-    fn of<M: Method>() -> Codec {
+    pub(super) fn of<M: Method>() -> Codec {
         fn encode_as<T: Any + Serialize>(value: &Erased) -> Result<Value, Error> {
             encode(value.get::<T>()?)
         }
@@ -120,7 +105,7 @@ impl Codec {
     }
 
     fn named(name: &str) -> Result<Codec, Error> {
-        CODECS.get(name).copied().ok_or_else(|| not_understood(name))
+        super::operations::codec(name).ok_or_else(|| not_understood(name))
     }
 }
 

@@ -12,12 +12,15 @@ pub mod shortlist;
 
 use knackmesh_protocol::{
     inquiry::{OrText, Purpose},
-    key::Did,
     time::Timestamp,
 };
 use serde::{Deserialize, Serialize};
 
-use crate::api::{Code, ScoreFile, method::methods, rfc3339, search::explanation::WhyReport};
+use crate::api::{Code, rfc3339};
+
+crate::api::method::operations! {
+    search::feedback, search::last_query, search::listing, search::node, search::proofs, search::shortlist,
+}
 
 impl Code {
     /// The shortlist has no such number.
@@ -62,11 +65,4 @@ pub struct RecordReport {
     pub content: Option<knackmesh_protocol::summary::Content>,
 }
 
-methods! {
-    /// Why a result of the last query has its rank.
-    ExplainRank "search.why" { rank: usize } -> WhyReport where Computer => |home, p| home.why(p.rank);
-    GetScoreFile "search.score" { rank: usize } -> ScoreFile where Computer => |home, p| home.score_file(p.rank);
-    /// A view's newest record in the distributed hash table.
-    LookUpRecord "search.look_up" { view: Did } -> RecordReport where WithoutIndex
-        => |node, p, sender| node.look_up_record(p.view, sender).await;
-}
+pub use crate::{publication::draft::ExplainRank, runtime::requests::LookUpRecord};

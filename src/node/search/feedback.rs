@@ -23,6 +23,7 @@ const SETTING: Key<Vec<Vec<(usize, Thumb)>>> = records::FEEDBACK.of();
 /// Changes that can be undone one by one. Earlier ones are merged.
 const STEPS: usize = 100;
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     pub(crate) fn forget_feedback(&self) -> Result<(), StoreError> {
         self.store.put(SETTING, &Vec::new())
@@ -34,6 +35,8 @@ impl OpenHome {
         Ok(steps.into_iter().flatten().rfind(|(of, _)| *of == rank).map(|(_, thumb)| thumb))
     }
 
+    /// Changes the feedback, and re-sorts the last query's results.
+    #[operation(Computer)]
     pub(crate) fn give_feedback(&self, feedback: &Feedback) -> Result<FeedbackReport, Error> {
         let results = self.queried()?.results;
         let mut steps: Vec<Vec<(usize, Thumb)>> = self.store.get(SETTING)?.unwrap_or_default();

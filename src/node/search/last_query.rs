@@ -105,6 +105,7 @@ fn named(name: &str, value: &impl Serialize) -> (String, Vec<u8>) {
     (name.to_owned(), wire::encode(value))
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     fn query_value<T: DeserializeOwned>(&self, name: &str) -> Result<Option<T>, StoreError> {
         Ok(self.store.query_values(name)?.first().and_then(|(_, bytes)| wire::decode_kept(bytes).ok()))
@@ -141,6 +142,8 @@ impl OpenHome {
         }
     }
 
+    /// Has the results of the last query judged by this advert from now on.
+    #[operation(Computer)]
     pub(crate) fn remember_advert(&self, advert: &Advert) -> Result<(), StoreError> {
         let value = named(ADVERT, &serde_json::to_string(advert).unwrap_or_default());
         self.store.replace_query_values(ADVERT, vec![value])

@@ -23,7 +23,7 @@ use crate::{
         jobs::Advert,
         search::{
             candidate::{Candidate, SearchReport},
-            listing::{Entry, ExplainResults, Listing},
+            listing::{Entry, Listing},
             report::presentation,
         },
     },
@@ -61,6 +61,7 @@ impl Unexplained {
     }
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// The date of the oldest status behind the results of a running search, unless all are of just now.
     pub(crate) fn status_date(&self, outcome: &Outcome) -> Option<knackmesh_protocol::time::Timestamp> {
@@ -167,10 +168,12 @@ impl OpenHome {
         ranked.iter().map(group).collect()
     }
 
-    /// Explains entries by what their credentials prove now.
+    /// Explains entries of a listing, without their score statements.
+    #[operation(name = ExplainResults, Computer)]
     pub(crate) fn explain_entries(
         &self,
-        ExplainResults { scoring, entries }: ExplainResults,
+        scoring: Bytes,
+        entries: Vec<Entry>,
     ) -> Result<Vec<Candidate>, Error> {
         let mut all = decoded(&entries);
         let mut reader =

@@ -1,8 +1,8 @@
 //! The searcher's last query, shortlist and feedback.
 
 pub mod api;
-mod feedback;
-mod last_query;
+pub(crate) mod feedback;
+pub(crate) mod last_query;
 pub(crate) mod listing;
 pub(crate) mod node;
 pub(crate) mod proofs;

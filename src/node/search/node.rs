@@ -13,6 +13,7 @@ use crate::{
     store::Listed,
 };
 
+#[knackmesh_macros::operations]
 impl Node {
     /// Changes the shortlist, and lists it. Whether what somebody published still stands, the network's items tell.
     pub(crate) fn shortlist_after(
@@ -32,6 +33,7 @@ impl Node {
         self.own.store.shortlist.all(now())?.into_iter().map(row).collect()
     }
 
+    #[operation(name = ListPresence, Computer)]
     pub(crate) async fn presence(&mut self, asked: ListPresence) -> Result<Vec<Presence>, Error> {
         let at_host: Vec<Presence> = match self.host.as_ref().map(|host| host.handle.clone()) {
             Some(host) => host.call(asked.clone()).await?,
@@ -49,6 +51,27 @@ impl Node {
             })
         };
         asked.views.iter().enumerate().map(presence).collect()
+    }
+
+    #[operation]
+    fn list_shortlist(&mut self) -> Result<Vec<ListedRow>, Error> {
+        self.shortlist_after(|_| Ok(()))
+    }
+
+    /// Adds people who proved a skill in the last query.
+    #[operation]
+    fn shortlist_ranks(&mut self, ranks: Vec<usize>, note: String) -> Result<Vec<ListedRow>, Error> {
+        self.shortlist_after(|home| ranks.iter().try_for_each(|rank| home.list_found(*rank, &note)))
+    }
+
+    #[operation]
+    fn shortlist_accepted(&mut self, inquiry: u64, note: String) -> Result<Vec<ListedRow>, Error> {
+        self.shortlist_after(|home| home.shortlist_accepted(inquiry, &note))
+    }
+
+    #[operation]
+    fn remove_from_shortlist(&mut self, number: u64) -> Result<Vec<ListedRow>, Error> {
+        self.shortlist_after(|home| home.remove_from_shortlist(number))
     }
 }
 

@@ -139,6 +139,7 @@ pub(crate) fn safe_needs(
         .collect()
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// A reader for the summaries of the `wanted` views.
     pub(crate) fn proof_reader(&self, wanted: &dyn Fn(&PublicKey) -> bool) -> ProofReader<'_> {
@@ -172,6 +173,7 @@ impl OpenHome {
     }
 
     /// The URLs of the hubs that the owner uses or has joined.
+    #[operation(name = ListMirrors)]
     pub(crate) fn hub_urls(&self) -> Result<Vec<String>, Error> {
         let used = self.used_hubs()?.into_iter().map(|one| one.hub);
         Ok(used
@@ -311,5 +313,10 @@ impl OpenHome {
         };
         let listed = self.trust.for_candidates.get(issuer)?.name.clone();
         listed.or_else(|| self.trust.is_own(issuer).then(own)?)
+    }
+
+    #[operation(Computer, Internal)]
+    fn has_presentations(&mut self) -> Result<bool, Error> {
+        Ok(self.store.inquiries.presented_numbers().map(|all| !all.is_empty())?)
     }
 }

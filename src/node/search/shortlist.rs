@@ -16,6 +16,7 @@ use crate::{
 /// For how long a query's results are kept where it did not say so.
 pub(crate) const RETENTION_DAYS: u32 = 30;
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// An entry as it verifies today.
     pub(crate) fn reverified<'t>(
@@ -205,6 +206,7 @@ impl OpenHome {
     }
 
     /// All that the score of a result was made from.
+    #[operation(name = GetScoreFile, Computer)]
     pub(crate) fn score_file(&self, rank: usize) -> Result<ScoreFile, Error> {
         let (report, summary) = self.found_at(rank)?;
         let found = report.results.into_iter().find(|row| row.rank == rank).ok_or_else(|| {

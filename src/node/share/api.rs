@@ -3,7 +3,7 @@
 use knackmesh_protocol::{
     hub::HubAddress,
     id::{Id, NodeId},
-    share::{ShareKey, Upload, Uploaded},
+    share::{ShareKey, Upload},
     skill::Level,
     time::Timestamp,
 };
@@ -11,10 +11,14 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    api::{Code, carried::Cbor, method::methods, rfc3339, schemas},
+    api::{Code, carried::Cbor, rfc3339, schemas},
     language::{Language, Translate},
     store::shares::Replaced,
 };
+
+crate::api::method::operations! {
+    share, share::portfolio,
+}
 
 impl Code {
     /// The link is unknown, was ended or has expired.
@@ -315,31 +319,4 @@ pub struct DueUploads {
     /// The replacements among them.
     #[serde(default)]
     pub replaced: Vec<Replaced>,
-}
-
-methods! {
-    /// The site, or else the hubs that could become it.
-    GetShareSite "get_share_site" {} -> Option<Result<ShareSite, Vec<FolderHub>>> => |home, _| home.share_site().map(Some);
-    AddFolderHub "add_folder_hub" { hub: FolderHub } -> () => |home, p| home.add_folder_hub(p.hub);
-    ListFolderHubs "list_folder_hubs" {} -> Vec<FolderHub> => |home, _| home.folder_hubs();
-    ListDueUploads "list_due_uploads" { hub: NodeId } -> DueUploads => |home, p| home.due_uploads(&p.hub);
-    /// Each share with whether it was uploaded as ended.
-    NoteUploaded "note_uploaded" { hub: NodeId, shares: Vec<(Id, bool)>, lists: Vec<(String, Id)>, replaced: Option<Vec<Replaced>> } -> ()
-        => |home, p| home.note_uploaded(p);
-    /// Compares a page of a hub's folder with what the hub should have.
-    CompareFolder "compare_folder" { hub: NodeId, after: Option<Id>, entries: Vec<Uploaded> } -> ()
-        => |home, p| home.compare_folder(p);
-    CreatePortfolio "create_portfolio" { draft: PortfolioDraft } -> Portfolio => |home, p| home.create_portfolio(p.draft).await;
-    ListPortfolios "list_portfolios" {} -> Vec<Portfolio> => |home, _| home.portfolios();
-    GetPortfolio "get_portfolio" { id: String } -> String => |home, p| home.portfolio_text(&p.id);
-    EndPortfolio "end_portfolio" { id: String } -> () => |home, p| home.end_portfolio(&p.id);
-    /// A share that this home's site serves: its own, or a member's. `key` is a `ShareKey`.
-    OpenShare "open_share" { key: String } -> Option<String> where Computer => |home, p| home.open_share(&p.key);
-    /// What stays of a certificate's share once it is ended.
-    OpenEndedShare "open_ended_share" { key: String } -> Option<String> where Computer => |home, p| home.open_ended_share(&p.key);
-    GetShareFolder "get_share_folder" { key: String } -> Option<String> where Computer => |home, p| home.folder_of_share(&p.key);
-    MoveShares "move_shares" {} -> MovedShares where Computer => |home, _| home.move_shares();
-    EndShare "end_share" { key: String } -> bool => |home, p| home.end_share(&p.key);
-    GetHostedStatusList "get_hosted_status_list" { folder: String, name: String } -> Option<String> where Computer
-        => |home, p| home.hosted_status_list(&p.folder, &p.name);
 }

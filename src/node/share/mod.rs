@@ -1,7 +1,7 @@
 //! Shares: where this home's links are served, what its hubs lack of them, and what its own site shows.
 
 pub mod api;
-mod portfolio;
+pub(crate) mod portfolio;
 
 use std::collections::BTreeMap;
 
@@ -13,7 +13,7 @@ use knackmesh_protocol::{
         SHARE_TTL_MAX_MS, STATUS_LIST_STALE_MS, STATUS_LIST_VALID_MS, UPLOADS_AT_ONCE_MAX,
     },
     peer::Identity,
-    share::{ControlKey, FolderKey, ShareKey, Upload, status_list_id},
+    share::{ControlKey, FolderKey, ShareKey, Upload, Uploaded, status_list_id},
     time::Timestamp,
 };
 
@@ -21,9 +21,7 @@ use crate::{
     api::{
         Error, Exit,
         carried::Cbor,
-        share::{
-            CheckLink, CompareFolder, DueUploads, FolderHub, LinkState, MovedShares, NoteUploaded, ShareSite,
-        },
+        share::{CheckLink, DueUploads, FolderHub, LinkState, MovedShares, ShareSite},
     },
     clock::now,
     hub_settings::HubSettings,
@@ -31,7 +29,7 @@ use crate::{
     store::{
         StoreError,
         records::{self, Key},
-        shares::ShareRecord,
+        shares::{Replaced, ShareRecord},
     },
     verify::status_stub,
     wallet_settings::{STATUS_PATH, WalletSettings},
@@ -61,6 +59,7 @@ fn ended(record: ShareRecord) -> ShareRecord {
     ShareRecord { text: None, status, recipient: None, ..record }
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// The home's own site, else the first of its hubs that is known to keep folders, else the hubs to ask.
     pub(crate) fn share_site(&self) -> Result<Result<ShareSite, Vec<FolderHub>>, Error> {
@@ -95,6 +94,7 @@ impl OpenHome {
     }
 
     /// Those that the home has left too, since their links go on working.
+    #[operation(name = ListFolderHubs)]
     pub(crate) fn folder_hubs(&self) -> Result<Vec<FolderHub>, Error> {
         let mut hubs: Vec<FolderHub> = self.store.get(HUBS)?.unwrap_or_default();
         for one in &mut hubs {
@@ -109,19 +109,21 @@ impl OpenHome {
         Ok(hubs)
     }
 
-    pub(crate) fn add_folder_hub(&self, new: FolderHub) -> Result<(), Error> {
+    #[operation]
+    pub(crate) fn add_folder_hub(&self, hub: FolderHub) -> Result<(), Error> {
         let mut hubs = self.folder_hubs()?;
-        if hubs.iter().any(|old| old.hub.node == new.hub.node && old.origin != new.origin) {
-            for record in self.store.shares().of_hub(&new.hub.node)? {
-                self.store.shares().put(&ShareRecord { site: Some(new.origin.clone()), ..record })?;
+        if hubs.iter().any(|old| old.hub.node == hub.hub.node && old.origin != hub.origin) {
+            for record in self.store.shares().of_hub(&hub.hub.node)? {
+                self.store.shares().put(&ShareRecord { site: Some(hub.origin.clone()), ..record })?;
             }
         }
-        hubs.retain(|old| old.hub.node != new.hub.node);
-        hubs.push(new);
+        hubs.retain(|old| old.hub.node != hub.hub.node);
+        hubs.push(hub);
         Ok(self.store.put(HUBS, &hubs)?)
     }
 
     /// Gives the present site the links and status lists of every hub that the home has left.
+    #[operation(Computer)]
     pub(crate) fn move_shares(&self) -> Result<MovedShares, Error> {
         let hint = "join another hub first: `knack join LINK`";
         let site = self
@@ -171,6 +173,7 @@ impl OpenHome {
     }
 
     /// The folder at this home's hub that holds a share; `None` for one of the home's own.
+    #[operation(name = GetShareFolder, Computer)]
     pub(crate) fn folder_of_share(&self, key: &str) -> Result<Option<String>, Error> {
         let Ok(key) = key.parse::<ShareKey>() else { return Ok(None) };
         Ok(self.hub_rules().folder_of_share(&self.store.mailboxes(), key.id())?)
@@ -203,6 +206,7 @@ impl OpenHome {
     }
 
     /// Gives the check links that end next their whole lifetime again, and returns their new end.
+    #[operation(name = RenewCheckLinks, Computer)]
     pub(crate) fn extend_check_links(&self) -> Result<Timestamp, Error> {
         let (shares, until) = (self.store.shares(), now().plus_ms(SHARE_TTL_MAX_MS));
         let last = now().plus_ms(CHECK_LINK_RENEWAL_MS);
@@ -238,6 +242,7 @@ impl OpenHome {
     }
 
     /// As much as one order holds. Changed lists go alone and first, so that a full folder holds no revocation up.
+    #[operation(name = ListDueUploads)]
     pub(crate) fn due_uploads(&mut self, hub: &NodeId) -> Result<DueUploads, Error> {
         let uploaded = self.store.get(&records::UPLOADED_LISTS.at(hub))?.unwrap_or_default();
         let is_current = |name: &str, digest: Id| {
@@ -277,9 +282,14 @@ impl OpenHome {
         Ok(due)
     }
 
+    /// Each share with whether it was uploaded as ended.
+    #[operation]
     pub(crate) fn note_uploaded(
         &self,
-        NoteUploaded { hub, shares, lists, replaced }: NoteUploaded,
+        hub: NodeId,
+        shares: Vec<(Id, bool)>,
+        lists: Vec<(String, Id)>,
+        replaced: Option<Vec<Replaced>>,
     ) -> Result<(), Error> {
         for (id, is_ended) in shares {
             // A document that was replaced during the upload stays due.
@@ -294,10 +304,15 @@ impl OpenHome {
         Ok(self.store.set_muted(&records::UPLOADED_LISTS.at(&hub), &uploaded)?)
     }
 
+    /// Compares a page of a hub's folder with what the hub should have.
+    ///
     /// Takes over what was ended at the hub, and makes due what the hub has lost.
+    #[operation]
     pub(crate) fn compare_folder(
         &self,
-        CompareFolder { hub, after, entries }: CompareFolder,
+        hub: NodeId,
+        after: Option<Id>,
+        entries: Vec<Uploaded>,
     ) -> Result<(), Error> {
         let last = entries
             .last()
@@ -328,6 +343,8 @@ impl OpenHome {
         Ok(())
     }
 
+    /// A share that this home's site serves: its own, or a member's. `key` is a `ShareKey`.
+    #[operation(Computer)]
     pub(crate) fn open_share(&self, key: &str) -> Result<Option<String>, Error> {
         let Ok(key) = key.parse::<ShareKey>() else { return Ok(None) };
         if let Some(own) = self.served_share(key)? {
@@ -337,7 +354,10 @@ impl OpenHome {
         Ok(sealed.and_then(|sealed| key.open(&sealed)))
     }
 
+    /// What stays of a certificate's share once it is ended.
+    ///
     /// The status entries of a certificate whose link was ended.
+    #[operation(Computer)]
     pub(crate) fn open_ended_share(&self, key: &str) -> Result<Option<String>, Error> {
         let Ok(key) = key.parse::<ShareKey>() else { return Ok(None) };
         if let Some(own) = self.served_share(key)? {
@@ -356,6 +376,7 @@ impl OpenHome {
         Ok(sealed.and_then(|sealed| control.open_address(&sealed)))
     }
 
+    #[operation]
     pub(crate) fn end_share(&mut self, key: &str) -> Result<bool, Error> {
         let Ok(key) = key.parse::<ShareKey>() else { return Ok(false) };
         if let Some(own) = self.served_share(key)? {
@@ -370,6 +391,7 @@ impl OpenHome {
         Ok(is_known)
     }
 
+    #[operation(name = GetHostedStatusList, Computer)]
     pub(crate) fn hosted_status_list(&self, folder: &str, name: &str) -> Result<Option<String>, Error> {
         Ok(self.hub_rules().status_list(&self.store.mailboxes(), folder, name)?)
     }
@@ -382,6 +404,12 @@ impl OpenHome {
     pub(super) fn hub_rules(&self) -> Hub {
         let address = knackmesh_protocol::hub::HubAddress::of(self.identity.node_id.clone());
         Hub::new(self.identity.node.clone(), Settings::new(address))
+    }
+
+    /// The site, or else the hubs that could become it.
+    #[operation]
+    fn get_share_site(&mut self) -> Result<Option<Result<ShareSite, Vec<FolderHub>>>, Error> {
+        self.share_site().map(Some)
     }
 }
 

@@ -34,7 +34,9 @@ fn audience(record: &ShareRecord) -> String {
     format!("{} {}", super::READERS, record.id().short())
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    #[operation]
     pub(crate) async fn create_portfolio(&mut self, draft: PortfolioDraft) -> Result<Portfolio, Error> {
         check(&draft)?;
         self.store.shares().expire(self.trusted_time()?)?;
@@ -83,15 +85,18 @@ impl OpenHome {
         self.portfolio(&record)
     }
 
+    #[operation(name = ListPortfolios)]
     pub(crate) fn portfolios(&self) -> Result<Vec<Portfolio>, Error> {
         self.store.shares().portfolios(now())?.iter().map(|record| self.portfolio(record)).collect()
     }
 
+    #[operation(name = GetPortfolio)]
     pub(crate) fn portfolio_text(&self, id: &str) -> Result<String, Error> {
         self.portfolio_record(id)?.text.ok_or_else(|| not_found(id))
     }
 
     /// Extends a portfolio's link, records the consent, and returns the new end.
+    #[operation]
     pub(crate) fn renew_portfolio(&self, id: &str) -> Result<Timestamp, Error> {
         let record =
             Some(self.portfolio_record(id)?).filter(|one| one.text.is_some()).ok_or_else(|| not_found(id))?;
@@ -102,6 +107,7 @@ impl OpenHome {
         Ok(until)
     }
 
+    #[operation]
     pub(crate) fn end_portfolio(&self, id: &str) -> Result<(), Error> {
         let record = self.portfolio_record(id)?;
         if record.text.is_some() {

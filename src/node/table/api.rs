@@ -10,7 +10,11 @@ use knackmesh_protocol::{text::shown, time::Timestamp};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{Code, Error, Exit, method::methods};
+use crate::api::{Code, Error, Exit};
+
+crate::api::method::operations! {
+    table,
+}
 
 impl Code {
     /// A choice names a column, a role or a value that the table does not have.
@@ -20,12 +24,6 @@ impl Code {
 
     /// Tables of results list several people, or not the one who was named.
     pub const EVIDENCE_PERSON: Code = Code::new("evidence_person");
-}
-
-methods! {
-    ListLayouts "table_layouts" {} -> Vec<Layout> where Computer => |home, _| home.layouts();
-    /// Replaces the layout of the same digest. An empty one is forgotten.
-    RememberLayout "table_remember" { layout: Layout } -> () where Computer => |home, p| home.remember_layout(p.layout);
 }
 
 /// What a table lists.

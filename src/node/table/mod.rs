@@ -12,12 +12,17 @@ use crate::{
 
 const SETTING: Key<Vec<Layout>> = records::TABLE_LAYOUTS.of();
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    #[operation(name = ListLayouts, Computer)]
     pub(crate) fn layouts(&self) -> Result<Vec<Layout>, Error> {
         Ok(self.store.get(SETTING)?.unwrap_or_default())
     }
 
+    /// Replaces the layout of the same digest. An empty one is forgotten.
+    ///
     /// Past the limit, the layout that was chosen longest ago is forgotten.
+    #[operation(Computer)]
     pub(crate) fn remember_layout(&self, layout: Layout) -> Result<(), Error> {
         let mut all = self.layouts()?;
         all.retain(|known| known.digest != layout.digest);

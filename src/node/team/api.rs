@@ -4,7 +4,6 @@ use std::{fmt, str::FromStr};
 
 use knackmesh_protocol::{
     growth::{Gain, Need},
-    hub::HubAddress,
     id::{Id, NodeId},
     key::Did,
     skill::Level,
@@ -14,7 +13,12 @@ use knackmesh_protocol::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{Code, Standing, carried::Bytes, rfc3339, schemas};
+use crate::api::{Code, Standing, rfc3339, schemas};
+
+crate::api::method::operations! {
+    team::contract, team::contract::awards, team::contract::completion, team::contract::report,
+    team::replication, team::sponsorship,
+}
 
 impl Code {
     /// The home holds no such contract.
@@ -297,50 +301,7 @@ pub struct Staffing {
     pub is_published: bool,
 }
 
-crate::api::method::methods! {
-    // A contract is named by its id or the beginning of it. Its report is `None` until it has arrived.
-    ProposeContract "team.propose" (Proposal) -> Option<ContractReport> => |home, p| Box::pin(home.propose_contract(p.0)).await;
-    /// Asks a node for a contract, and holds it from then on.
-    FollowContract "team.follow" (Invitation) -> () => |home, p| home.follow_contract(&p.0);
-    ListContracts "team.list" {} -> Vec<ContractRow> => |home, _| home.contract_rows();
-    GetContract "team.get" { contract: String } -> Option<ContractReport>
-        => |home, p| Box::pin(home.get_contract(&p.contract)).await;
-    /// The texts of the credentials that were presented for a contract.
-    ListContractCredentials "team.credentials" { contract: String } -> Vec<String>
-        => |home, p| home.contract_credentials(&p.contract);
-    /// `seat` is a name or a number.
-    JoinContract "team.join" { contract: String, seat: String } -> Option<ContractReport>
-        => |home, p| Box::pin(home.join_team(&p.contract, &p.seat)).await;
-    /// Gives each seat to a DID, or frees it. Without any, every free seat goes to an applicant who fits.
-    AssignSeats "team.assign" { contract: String, seats: Vec<(String, Option<Did>)> } -> Option<ContractReport>
-        => |home, p| Box::pin(home.assign_seats(&p.contract, p.seats)).await;
-    FinishContract "team.finish" { contract: String } -> Option<ContractReport>
-        => |home, p| Box::pin(home.finish_team(&p.contract)).await;
-    AgreeToFinish "team.agree" { contract: String } -> Option<ContractReport>
-        => |home, p| Box::pin(home.agree_to_finish(&p.contract)).await;
-    ForgetContract "team.forget" { contract: String } -> () => |home, p| home.forget_named_contract(&p.contract);
-    GetStaffing "get_staffing" { contract: Id } -> Staffing => |home, p| home.staffing(p.contract);
-    HasContracts "team.has_any" {} -> bool => |home, _| home.store.teams.has_any();
-    ListWaitingInContracts "team.waiting" {} -> Vec<crate::api::workspace::Waiting> where Computer, Internal
-        => |home, _| home.waiting_in_contracts();
-    /// Fetches the status lists of what was presented for the owner's contracts into the cache.
-    RefreshSeats "team.refresh_seats" {} -> bool where Computer, WithoutIndex
-        => |node, _, sender| node.refresh_seats(sender).await;
-    /// Returns whether the owner sponsors a running contract.
-    ReviewContracts "team.review" {} -> bool where Computer, Internal => |home, _| Box::pin(home.review_contracts()).await;
-    GetCompletion "team.completion" { contract: Id } -> Completion => |home, p| home.completion(p.contract);
-    StateResult "team.state_result" { contract: String, result: ResultOrder } -> ContractReport where Computer
-        => |home, p| Box::pin(home.state_result(&p.contract, p.result)).await;
-    AgreeToResult "team.agree_to_result" { contract: String, result: Id } -> ContractReport
-        => |home, p| Box::pin(home.agree_to_result(&p.contract, p.result)).await;
-    /// The contracts that are followed and have not arrived, with the hubs that their invitations name.
-    ListAwaited "team.awaited" {} -> Vec<(Id, Vec<HubAddress>)> => |home, _| home.awaited_contracts();
-    /// Takes a contract out of the requests that waited for its invitees, and returns whether it was new.
-    TakeAwaited "team.take_awaited" { contract: Id, requests: Vec<Bytes> } -> bool
-        => |home, p| home.take_awaited(p.contract, &p.requests);
-    /// The texts of the owner's awards that have a status.
-    ListRevocableAwards "team.revocable_awards" {} -> Vec<String> => |home, _| home.revocable_awards();
-}
+pub use crate::runtime::obtaining::RefreshSeats;
 
 #[cfg(test)]
 mod tests {

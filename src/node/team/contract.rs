@@ -1,8 +1,8 @@
 //! Contracts of teams: a sponsor proposes and assigns, people join, and both say when it is done.
 
-pub(super) mod awards;
-mod completion;
-mod report;
+pub(crate) mod awards;
+pub(crate) mod completion;
+pub(crate) mod report;
 
 use std::collections::BTreeSet;
 
@@ -35,7 +35,10 @@ fn not_arrived() -> Error {
     Error::new(Exit::Network, "the contract has not arrived yet", hint).with_code(Code::CONTRACT_PENDING)
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    /// A contract is named by its id or the beginning of it. Its report is `None` until it has arrived.
+    #[operation(tuple)]
     pub(crate) async fn propose_contract(
         &mut self,
         proposal: Proposal,
@@ -44,32 +47,39 @@ impl OpenHome {
         self.current_report(contract).await
     }
 
-    pub(crate) async fn get_contract(&mut self, name: &str) -> Result<Option<ContractReport>, Error> {
-        let contract = self.contract_named(name)?;
+    #[operation]
+    pub(crate) async fn get_contract(&mut self, contract: &str) -> Result<Option<ContractReport>, Error> {
+        let contract = self.contract_named(contract)?;
         self.current_report(contract).await
     }
 
-    pub(crate) fn contract_credentials(&self, name: &str) -> Result<Vec<String>, Error> {
-        let shown = self.shown_for(self.contract_named(name)?)?;
+    /// The texts of the credentials that were presented for a contract.
+    #[operation(name = ListContractCredentials)]
+    pub(crate) fn contract_credentials(&self, contract: &str) -> Result<Vec<String>, Error> {
+        let shown = self.shown_for(self.contract_named(contract)?)?;
         Ok(shown.iter().map(|credential| credential.text().to_owned()).collect())
     }
 
+    /// Gives each seat to a DID, or frees it. Without any, every free seat goes to an applicant who fits.
+    #[operation]
     pub(crate) async fn assign_seats(
         &mut self,
-        name: &str,
+        contract: &str,
         seats: Vec<(String, Option<Did>)>,
     ) -> Result<Option<ContractReport>, Error> {
-        let contract = self.assign(name, seats).await?;
+        let contract = self.assign(contract, seats).await?;
         self.current_report(contract).await
     }
 
-    pub(crate) async fn agree_to_finish(&mut self, name: &str) -> Result<Option<ContractReport>, Error> {
-        let contract = self.agree(name, None).await?;
+    #[operation]
+    pub(crate) async fn agree_to_finish(&mut self, contract: &str) -> Result<Option<ContractReport>, Error> {
+        let contract = self.agree(contract, None).await?;
         self.current_report(contract).await
     }
 
-    pub(crate) fn forget_named_contract(&mut self, name: &str) -> Result<(), Error> {
-        self.forget_contract(self.contract_named(name)?)?;
+    #[operation(name = ForgetContract)]
+    pub(crate) fn forget_named_contract(&mut self, contract: &str) -> Result<(), Error> {
+        self.forget_contract(self.contract_named(contract)?)?;
         Ok(())
     }
 
@@ -248,6 +258,8 @@ impl OpenHome {
         Ok(contract.id())
     }
 
+    /// Asks a node for a contract, and holds it from then on.
+    #[operation(tuple)]
     pub(crate) fn follow_contract(&mut self, invitation: &Invitation) -> Result<(), Error> {
         let mut team =
             self.store.teams.get(invitation.contract)?.unwrap_or(Team { since: now(), ..Team::default() });
@@ -271,13 +283,16 @@ impl OpenHome {
         })
     }
 
+    /// `seat` is a name or a number.
+    ///
     /// Signs for a seat, and shows what it needs and no more.
+    #[operation(name = JoinContract)]
     pub(crate) async fn join_team(
         &mut self,
-        name: &str,
+        contract: &str,
         seat: &str,
     ) -> Result<Option<ContractReport>, Error> {
-        let (contract, held) = self.having(name).await?;
+        let (contract, held) = self.having(contract).await?;
         let terms = held.contract().body();
         let seat = Self::seat(terms, seat)?;
         if !matches!(held.standing(now()).state, State::Open | State::Active | State::Suspended) {
@@ -488,6 +503,11 @@ impl OpenHome {
         let message = format!("the contract is {}: {}", standing.state.name(), broken.join("; "));
         Err(Error::new(Exit::Refused, message, "see `knack team status ID`")
             .with_code(Code::CONTRACT_STEP_REFUSED))
+    }
+
+    #[operation]
+    fn has_contracts(&mut self) -> Result<bool, Error> {
+        Ok(self.store.teams.has_any()?)
     }
 }
 

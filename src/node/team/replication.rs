@@ -19,6 +19,7 @@ use crate::{
     store::StoreError,
 };
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// What a member's node lacks, and what this home does; `None` where it does not hold the contract.
     pub(crate) fn answer_member(&self, exchange: &Exchange) -> Option<Answer> {
@@ -93,6 +94,8 @@ impl OpenHome {
         Ok(terms.body().sponsor() == self.identity.root.public() && self.held(contract)?.is_some_and(is_open))
     }
 
+    /// The contracts that are followed and have not arrived, with the hubs that their invitations name.
+    #[operation(name = ListAwaited)]
     pub(crate) fn awaited_contracts(&self) -> Result<Vec<(Id, Vec<HubAddress>)>, Error> {
         let mut awaited = Vec::new();
         for (contract, team) in self.store.teams.all()? {
@@ -104,7 +107,10 @@ impl OpenHome {
         Ok(awaited)
     }
 
+    /// Takes a contract out of the requests that waited for its invitees, and returns whether it was new.
+    ///
     /// Anybody with the id can leave a request for the invitees, but only the contract has that id.
+    #[operation]
     pub(crate) fn take_awaited(&mut self, contract: Id, requests: &[Bytes]) -> Result<bool, Error> {
         let parts = requests.iter().flat_map(|bytes| match Request::decode(&bytes.0) {
             Ok(Request::Team(exchange)) => exchange.parts,

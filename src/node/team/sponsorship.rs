@@ -94,6 +94,7 @@ fn step_of(held: &Held, standing: &knackmesh_protocol::team::Standing, join: &Si
     Some(Id::of(&wire::encode(&(step, about, member))))
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// The default for another sponsor's contract.
     pub(crate) fn sponsorship(&self, contract: Id) -> Result<Sponsorship, StoreError> {
@@ -239,6 +240,7 @@ impl OpenHome {
     }
 
     /// Qualified applicants for seats that are to be filled, and seats that have lost their member or a credential.
+    #[operation(name = ListWaitingInContracts, Computer, Internal)]
     pub(crate) fn waiting_in_contracts(&self) -> Result<Vec<Waiting>, Error> {
         let mut items: Vec<(Id, Option<Why>)> = Vec::new();
         for held in self.sponsored()?.iter().filter(|held| is_running(held)) {
@@ -279,6 +281,7 @@ impl OpenHome {
     }
 
     /// Adds fetched status lists to the owner's contracts, and closes those that are over. Returns whether any is running.
+    #[operation(Computer, Internal)]
     pub(crate) async fn review_contracts(&mut self) -> Result<bool, Error> {
         let mut has_running = false;
         for held in self.sponsored_by(|key| self.root_for(key).public() == key)? {

@@ -14,9 +14,10 @@ use knackmesh_protocol::{
 };
 use tracing::warn;
 
-use crate::node::{Node, NodeError, methods::Sender, requests::no_node};
+use crate::api::method::Sender;
+use crate::node::{Node, NodeError, requests::no_node};
 use crate::{
-    api::{Error, Exit, tlog::AskWitness},
+    api::{Error, Exit},
     network::{self, RequestFailure},
     system::is_browser,
 };
@@ -57,17 +58,21 @@ impl Calls {
     }
 }
 
+#[knackmesh_macros::operations]
 impl Node {
+    #[operation(Computer, WithoutIndex)]
     pub(crate) async fn ask_witness(
         &mut self,
-        asked: AskWitness,
+        node: NodeId,
+        address: Option<String>,
+        call: Call,
         sender: Sender<Answer>,
     ) -> Result<(), NodeError> {
         if self.network.is_none() {
             let _ = sender.send(Err(no_node()));
             return Ok(());
         }
-        self.call(asked.node, asked.address, asked.call, Some(sender)).await
+        self.call(node, address, call, Some(sender)).await
     }
 
     /// Asks another node; the answer goes to `sender`, if anybody waits for it.

@@ -4,9 +4,9 @@
 //! but what continues both the state in `log/head`, which no backup has and which is written before a state leaves, and the state that
 //! a quorum of cosigners said to be the newest within the last hour.
 
-mod audit;
-mod recovery;
-mod witness;
+pub(crate) mod audit;
+pub(crate) mod recovery;
+pub(crate) mod witness;
 
 use std::fs;
 
@@ -35,21 +35,25 @@ use crate::{
 const KEY: &str = "key";
 const HEAD: &str = "head";
 
-type Logged<T> = Result<T, Error>;
-
+#[knackmesh_macros::operations]
 impl OpenHome {
-    pub(crate) fn log_entries(&self, from: u64) -> Logged<Hashes<LOG_PAGE>> {
+    #[operation(name = ListLogEntries, Computer)]
+    pub(crate) fn log_entries(&self, from: u64) -> Result<Hashes<LOG_PAGE>, Error> {
         let entries = self.store.log.entries(self.own_log()?.number, from, LOG_PAGE)?;
         Ok(Hashes(entries.iter().map(|placed| placed.entry).collect()))
     }
 
-    pub(crate) fn note_proven(&mut self, size: u64) -> Logged<LogState> {
+    /// Holders have proofs of the first `size` entries.
+    #[operation(Computer)]
+    pub(crate) fn note_proven(&mut self, size: u64) -> Result<LogState, Error> {
         let own = self.own_log()?;
         self.store.log.set_own(&OwnLog { proven: size.min(own.size), ..own })?;
         self.log_state()
     }
 
-    pub(crate) fn erase_entry(&mut self, credential: &Id, id: &str) -> Logged<bool> {
+    /// Forgets whom a credential is of, and returns whether there was anything to erase. The register knows it by `id`.
+    #[operation(name = EraseLogEntry, Computer)]
+    pub(crate) fn erase_entry(&mut self, credential: &Id, id: &str) -> Result<bool, Error> {
         let erased = self.store.log.erase(credential)? | self.store.issued.forget(id)?;
         self.store.log.erase(&log::revocation(id))?;
         self.store.remove(&crate::service::issuer::copies::slots_setting(id))?;
@@ -57,7 +61,7 @@ impl OpenHome {
         Ok(erased)
     }
 
-    fn own_log(&self) -> Logged<OwnLog> {
+    fn own_log(&self) -> Result<OwnLog, Error> {
         self.store.log.own()?.ok_or_else(|| {
             Error::new(
                 Exit::Failed,
@@ -68,7 +72,7 @@ impl OpenHome {
     }
 
     /// The name and the key of the log that credentials name, if the home keeps one.
-    pub(crate) fn named_log(&self) -> Logged<Option<VerifierKey>> {
+    pub(crate) fn named_log(&self) -> Result<Option<VerifierKey>, Error> {
         self.store
             .log
             .own()?
@@ -78,18 +82,23 @@ impl OpenHome {
     }
 
     /// Adds what was issued to the log, if the home keeps one. The caller makes it durable, with its record.
-    pub(crate) fn enter(&self, credential: Id, file: Option<&str>) -> Logged<()> {
+    pub(crate) fn enter(&self, credential: Id, file: Option<&str>) -> Result<(), Error> {
         self.store.log.own()?.as_ref().map_or(Ok(()), goes_on)?;
         self.append(credential, file, false)
     }
 
     /// The same of the revocation of the credential with this `id`.
-    pub(crate) fn enter_revocation(&self, id: &str) -> Logged<()> {
+    pub(crate) fn enter_revocation(&self, id: &str) -> Result<(), Error> {
         self.append(log::revocation(id), None, true)
     }
 
     /// A log that was disavowed takes nothing, and keeps nobody from revoking.
-    pub(crate) fn append(&self, credential: Id, file: Option<&str>, is_revocation: bool) -> Logged<()> {
+    pub(crate) fn append(
+        &self,
+        credential: Id,
+        file: Option<&str>,
+        is_revocation: bool,
+    ) -> Result<(), Error> {
         if let Some(own) = self.store.log.own()?.filter(|own| !own.is_disavowed) {
             let opening =
                 Opening { salt: random()?, credential, file: file.map(str::to_owned), is_revocation };
@@ -98,7 +107,9 @@ impl OpenHome {
         Ok(())
     }
 
-    pub(crate) fn start_log(&mut self, name: &str, policy: &str, after: bool) -> Logged<StartReport> {
+    /// With `after`, it takes the place of an earlier log, which ends.
+    #[operation(Computer)]
+    pub(crate) fn start_log(&mut self, name: &str, policy: &str, after: bool) -> Result<StartReport, Error> {
         let former = self.store.log.own()?;
         match &former {
             Some(own) if !after => {
@@ -149,7 +160,8 @@ impl OpenHome {
         Ok(StartReport { log: own.key, recovery_words: backup::words(&recovery) })
     }
 
-    pub(crate) fn log_state(&self) -> Logged<LogState> {
+    #[operation(name = GetLogState, Computer)]
+    pub(crate) fn log_state(&self) -> Result<LogState, Error> {
         let own = self.own_log()?;
         let (pending, checkpoint) =
             (self.store.log.pending_count(own.number)?, self.last_state(&own)?.to_string());
@@ -158,7 +170,8 @@ impl OpenHome {
     }
 
     /// Gives what is pending its places, with as much padding as hides how much it is, and signs the new state.
-    pub(crate) fn grow(&mut self) -> Logged<LogState> {
+    #[operation(name = GrowLog, Computer)]
+    pub(crate) fn grow(&mut self) -> Result<LogState, Error> {
         let mut own = self.own_log()?;
         goes_on(&own)?;
         let signer = self.log_signer(&own)?;
@@ -199,7 +212,7 @@ impl OpenHome {
     }
 
     /// The newest state that the log is known to have signed; nothing in a home that comes from a backup.
-    fn head(&self) -> Logged<Option<SignedCheckpoint>> {
+    fn head(&self) -> Result<Option<SignedCheckpoint>, Error> {
         let path = self.home.log().join(HEAD);
         match fs::read_to_string(&path) {
             Ok(head) => SignedCheckpoint::parse(&head).map(Some).map_err(damaged),
@@ -209,7 +222,7 @@ impl OpenHome {
     }
 
     /// Refuses where `log/head` says that this log signed what this home does not have: the home is an old copy.
-    fn check_head(&self, own: &OwnLog, signer: &Signer) -> Logged<()> {
+    fn check_head(&self, own: &OwnLog, signer: &Signer) -> Result<(), Error> {
         let Some(head) = self.head()? else { return self.check_restored(own) };
         head.check(signer.key()).map_err(damaged)?;
         let Checkpoint { size, root, .. } = head.state();
@@ -225,7 +238,7 @@ impl OpenHome {
     }
 
     /// Refuses where a home without `log/head` comes from a backup, and nobody cosigns who could say what it signed since.
-    fn check_restored(&self, own: &OwnLog) -> Logged<()> {
+    fn check_restored(&self, own: &OwnLog) -> Result<(), Error> {
         let is_restored = self.store.restored()?.is_some() || self.last_state(own)?.state().size > 1;
         let has_cosigners = policy_of(own)?.cosigners().next().is_some();
         if !is_restored || has_cosigners {
@@ -239,7 +252,7 @@ impl OpenHome {
     }
 
     /// The root that the log had with `size` entries, from the entries themselves.
-    fn root_of(&self, own: &OwnLog, size: u64) -> Logged<Hash> {
+    fn root_of(&self, own: &OwnLog, size: u64) -> Result<Hash, Error> {
         if size == own.size {
             return Ok(frontier_of(own)?.root());
         }
@@ -257,7 +270,7 @@ impl OpenHome {
 
     /// The state that was signed last. A new log has that of its first entry, with which every history begins: so cosigners can be asked
     /// before anything is signed that could contradict them.
-    fn last_state(&self, own: &OwnLog) -> Logged<SignedCheckpoint> {
+    fn last_state(&self, own: &OwnLog) -> Result<SignedCheckpoint, Error> {
         if let Some(state) = self.store.log.state(own.number)? {
             return SignedCheckpoint::parse(&state).map_err(damaged);
         }
@@ -265,8 +278,11 @@ impl OpenHome {
         Ok(SignedCheckpoint::sign(first, &self.log_signer(own)?))
     }
 
+    /// Takes in signatures of witnesses under the last checkpoint, a line for each.
+    ///
     /// Keeps what each cosigner said first, by which the state is dated, and what those said who answered now, by which the log goes on.
-    pub(crate) fn take_cosignatures(&mut self, lines: &str) -> Logged<LogState> {
+    #[operation(Computer)]
+    pub(crate) fn take_cosignatures(&mut self, lines: &str) -> Result<LogState, Error> {
         let own = self.own_log()?;
         let mut last = self.last_state(&own)?;
         let log: VerifierKey = own.key.parse().map_err(damaged)?;
@@ -287,7 +303,9 @@ impl OpenHome {
         self.log_state()
     }
 
-    pub(crate) fn find_entry(&self, credential: Id) -> Logged<Option<(OpeningRow, Option<String>)>> {
+    /// What opens a credential's entry, and the first checkpoint that has it and that enough witnesses signed.
+    #[operation(name = FindLogEntry, Computer)]
+    pub(crate) fn find_entry(&self, credential: Id) -> Result<Option<(OpeningRow, Option<String>)>, Error> {
         let own = self.own_log()?;
         let Some((_, entry, salt)) = self.store.log.find(&credential)?.filter(|(log, ..)| *log == own.number)
         else {
@@ -301,7 +319,9 @@ impl OpenHome {
         Ok(Some((OpeningRow { entry, salt: Id(salt), credential, file: None }, checkpoint)))
     }
 
-    pub(crate) fn openings(&self, from: u64) -> Logged<(Vec<OpeningRow>, Option<u64>)> {
+    /// Also returns from where to ask for more.
+    #[operation(name = ListOpenings, Computer)]
+    pub(crate) fn openings(&self, from: u64) -> Result<(Vec<OpeningRow>, Option<u64>), Error> {
         let page = self.store.log.entries(self.own_log()?.number, from, LOG_PAGE)?;
         let next = (page.len() == LOG_PAGE).then_some(from + LOG_PAGE as u64);
         let row = |(entry, placed): (u64, Placed)| {
@@ -312,7 +332,7 @@ impl OpenHome {
         Ok(((from..).zip(page).filter_map(row).collect(), next))
     }
 
-    fn log_signer(&self, own: &OwnLog) -> Logged<Signer> {
+    fn log_signer(&self, own: &OwnLog) -> Result<Signer, Error> {
         let secret = SecretKey::from_seed(signer_seed(&self.home)?);
         let signer = Signer::log(&log_name(own), secret).map_err(damaged)?;
         if signer.key().to_string() != own.key {
@@ -320,10 +340,22 @@ impl OpenHome {
         }
         Ok(signer)
     }
+
+    /// Adds something else that the home signed, such as a status list. Without a log it does nothing.
+    #[operation(Computer)]
+    fn enter_in_log(&mut self, credential: Id, file: String) -> Result<(), Error> {
+        self.append(credential, Some(&file), false)
+    }
+
+    /// Keeps the proof that a credential of the holder came with.
+    #[operation(Computer)]
+    fn keep_log_proof(&mut self, credential: Id, proof: String) -> Result<(), Error> {
+        Ok(self.store.log.put_proof(&credential, &proof)?)
+    }
 }
 
 /// Refuses unless a quorum of cosigners said lately that the last state is the newest that they know of.
-fn check_heard(own: &OwnLog) -> Logged<()> {
+fn check_heard(own: &OwnLog) -> Result<(), Error> {
     let policy = policy_of(own)?;
     if policy.cosigners().next().is_none() {
         return Ok(());
@@ -336,7 +368,7 @@ fn check_heard(own: &OwnLog) -> Logged<()> {
     if heard.is_enough { Ok(()) } else { Err(too_few(heard.cosigners, heard.of)) }
 }
 
-fn goes_on(own: &OwnLog) -> Logged<()> {
+fn goes_on(own: &OwnLog) -> Result<(), Error> {
     if !own.is_disavowed {
         return Ok(());
     }
@@ -347,7 +379,7 @@ fn goes_on(own: &OwnLog) -> Logged<()> {
     Err(Error::new(Exit::Refused, message, "start another: `knack issuer log start NAME --after`"))
 }
 
-fn frontier_of(own: &OwnLog) -> Logged<Frontier> {
+fn frontier_of(own: &OwnLog) -> Result<Frontier, Error> {
     Frontier::new(own.size, own.frontier.iter().map(|hash| hash.0).collect())
         .ok_or_else(|| damaged("its frontier"))
 }
@@ -366,11 +398,11 @@ fn log_name(own: &OwnLog) -> String {
     own.key.split('+').next().unwrap_or_default().to_owned()
 }
 
-fn policy_of(own: &OwnLog) -> Logged<Policy> {
+fn policy_of(own: &OwnLog) -> Result<Policy, Error> {
     own.policy.parse().map_err(damaged)
 }
 
-fn signer_seed(home: &crate::home::Home) -> Logged<[u8; 32]> {
+fn signer_seed(home: &crate::home::Home) -> Result<[u8; 32], Error> {
     let path = home.log().join(KEY);
     let digits = home.read_secret_text(&path).map_err(|e| HomeError::Io(path, e))?;
     Ok(digits.trim().parse::<Id>().map_err(damaged)?.0)

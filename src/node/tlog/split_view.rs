@@ -38,6 +38,7 @@ pub(crate) enum Source {
     Hearsay,
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// Takes in something that a log signed, which was verified. Says whether the log has two histories.
     pub(crate) fn compare(&mut self, rumour: &Rumour, source: Source) -> Result<bool, StoreError> {
@@ -108,6 +109,7 @@ impl OpenHome {
     }
 
     /// Takes in a state that came with a credential, and has it told to other nodes. Says whether the log has two histories.
+    #[operation(name = NoteCheckpoint, Computer)]
     pub(crate) fn seen(&mut self, log: &str, state: &str) -> Result<bool, StoreError> {
         let Ok(rumour) = Rumour::read(&format!("{log}\n{state}")) else { return Ok(false) };
         if self.store.is_read_only() {
@@ -138,6 +140,7 @@ impl OpenHome {
     }
 
     /// The disavowals that are known of the logs that signed `states`. Anybody can give a log the name of another.
+    #[operation(name = ListDisavowals, tuple, Computer)]
     pub(crate) fn disavowals_of(&self, states: &[String]) -> Result<Vec<String>, StoreError> {
         let mut keys = BTreeSet::new();
         for state in states.iter().filter_map(|state| SignedCheckpoint::parse(state).ok()) {

@@ -28,7 +28,9 @@ fn stored(store: &Store) -> Result<Vec<AnchorRow>, StoreError> {
     Ok(store.get(SETTING)?.unwrap_or_default())
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    #[operation]
     pub(crate) fn anchors(&mut self, order: Anchors) -> Result<Vec<AnchorRow>, Error> {
         let mut rows = stored(&self.store)?;
         match order {

@@ -4,14 +4,14 @@ pub mod anchors;
 pub mod report;
 pub mod witnesses;
 
-use knackmesh_protocol::{
-    credential::{Format, TrustEntry},
-    key::Did,
-    time::Timestamp,
-};
+use knackmesh_protocol::{credential::TrustEntry, key::Did, time::Timestamp};
 use serde::{Deserialize, Serialize};
 
-use crate::api::{TrustReport, method::methods, rfc3339};
+use crate::api::rfc3339;
+
+crate::api::method::operations! {
+    trust::anchors, trust::list, trust::witness_policy,
+}
 
 /// A list to follow.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -78,17 +78,4 @@ pub enum Change {
     Unchanged,
     /// There is an entry of one's own, which stands.
     OwnStands,
-}
-
-methods! {
-    ListTrusted "trust.list" {} -> TrustReport => |home, _| home.list_trusted();
-    /// Adds an own entry, or changes it. An absent name and empty skills stay as they were.
-    AddTrusted "trust.add" { issuer: Did, name: Option<String>, distrusted: bool, skills: Vec<String> } -> TrustReport
-        => |home, p| home.add_trusted(p);
-    RemoveTrusted "trust.remove" { issuer: Did } -> TrustReport => |home, p| home.remove_trusted(&p.issuer);
-    FollowList "trust.follow" (FollowOrder) -> FollowReport => |home, p| Box::pin(home.follow_list(p.0)).await;
-    UnfollowList "trust.unfollow" { keeper: Did } -> TrustReport => |home, p| home.unfollow_list(&p.keeper);
-    /// Signs the own entries as a list for others, and returns its text.
-    ExportTrusted "trust.export" { name: Option<String>, format: Format, valid_for_ms: u64 } -> String
-        => |home, p| home.export_trusted(p);
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use knackmesh_protocol::{
     credential::{
-        Checks, TrustEntry, TrustList, Verifier,
+        Checks, Format, TrustEntry, TrustList, Verifier,
         followed::{FollowError, FollowedList, Trusted},
         import::{self, Form},
         issuing, open_badge,
@@ -23,7 +23,6 @@ use crate::{
     api::{
         Change, ChangeRow, Error, Exit, FollowOrder, FollowReport, FollowedRow, TrustReport, TrustRow,
         format_of,
-        trust::{AddTrusted, ExportTrusted},
     },
     clock::now,
     service::{OpenHome, issuer::issuance::refusal, random_id},
@@ -82,14 +81,23 @@ impl Recognised {
     }
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    #[operation]
     pub(crate) fn list_trusted(&mut self) -> Result<TrustReport, Error> {
         self.trust.refresh();
         Ok(self.trust_report())
     }
 
-    pub(crate) fn add_trusted(&mut self, added: AddTrusted) -> Result<TrustReport, Error> {
-        let AddTrusted { issuer, name, distrusted, skills } = added;
+    /// Adds an own entry, or changes it. An absent name and empty skills stay as they were.
+    #[operation]
+    pub(crate) fn add_trusted(
+        &mut self,
+        issuer: Did,
+        name: Option<String>,
+        distrusted: bool,
+        skills: Vec<String>,
+    ) -> Result<TrustReport, Error> {
         let mut trusted = self.trust.from.clone();
         let name = name.map(checked_name).transpose()?;
         let skills = skills.iter().map(|name| self.skill(name)).collect::<Result<BTreeSet<SkillId>, _>>()?;
@@ -107,6 +115,7 @@ impl OpenHome {
         Ok(self.trust_report())
     }
 
+    #[operation]
     pub(crate) fn remove_trusted(&mut self, issuer: &Did) -> Result<TrustReport, Error> {
         let mut trusted = self.trust.from.clone();
         trusted.retract(issuer).ok_or_else(|| not_own(&trusted, issuer))?;
@@ -114,6 +123,7 @@ impl OpenHome {
         Ok(self.trust_report())
     }
 
+    #[operation]
     pub(crate) fn unfollow_list(&mut self, keeper: &Did) -> Result<TrustReport, Error> {
         let mut trusted = self.trust.from.clone();
         trusted.unfollow(keeper).ok_or_else(|| {
@@ -124,8 +134,14 @@ impl OpenHome {
         Ok(self.trust_report())
     }
 
-    pub(crate) fn export_trusted(&mut self, export: ExportTrusted) -> Result<String, Error> {
-        let ExportTrusted { name, format, valid_for_ms } = export;
+    /// Signs the own entries as a list for others, and returns its text.
+    #[operation]
+    pub(crate) fn export_trusted(
+        &mut self,
+        name: Option<String>,
+        format: Format,
+        valid_for_ms: u64,
+    ) -> Result<String, Error> {
         let trusted = self.trust.from.clone();
         let settings = self.home.config()?.issuer;
         let signer = self.signer(&settings, None, Algorithm::EdDsa)?;
@@ -149,6 +165,7 @@ impl OpenHome {
     }
 
     /// Follows a list that its keeper signed, if its keeper was named or is followed already.
+    #[operation(tuple)]
     pub(crate) async fn follow_list(&mut self, order: FollowOrder) -> Result<FollowReport, Error> {
         const HINT: &str = "name a list signed by `knack trust export`";
         self.trust.refresh();

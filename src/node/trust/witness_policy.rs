@@ -36,7 +36,9 @@ impl WitnessPolicy {
     }
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    #[operation]
     pub(crate) fn witnesses(&self, order: Witnesses) -> Result<Option<WitnessPolicy>, Error> {
         if let Witnesses::Set(policy) = order {
             policy.as_ref().map(WitnessPolicy::logs).transpose()?;

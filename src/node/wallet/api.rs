@@ -11,18 +11,18 @@ pub mod words;
 
 use knackmesh_protocol::{
     extraction::{self, Merged},
-    growth::Holding,
-    key::Did,
     skill::{Level, SkillId},
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{
-    Code, CredentialRow, DisclosedCredential, DisclosedRow, PresentOrder, ShowOrder, ShownRow,
-    method::methods,
-};
+use crate::api::{Code, CredentialRow};
 use crate::api::{ProfileOrder, ProfileReport};
+
+crate::api::method::operations! {
+    wallet::copies, wallet::export, wallet::import, wallet::openid, wallet::paper, wallet::presentation,
+    wallet::signing, wallet::status, wallet::versions,
+}
 
 impl Code {
     /// A file holds nothing in a supported format.
@@ -97,20 +97,7 @@ impl ProfileReport {
     }
 }
 
-methods! {
-    ImportCredential "wallet.import" (ImportOrder) -> ImportedRow => |home, p| Box::pin(home.import(&p.0)).await;
-    /// Those whose ids begin with `names`; without names, a page of all.
-    ListCredentials "wallet.list" { names: Vec<String>, skip: usize, most: Option<usize> } -> Vec<CredentialRow>
-        => |home, p| Box::pin(home.credentials(&p.names, p.skip, p.most)).await;
-    ListCredentialTexts "wallet.texts" { skip: usize, most: Option<usize> } -> Vec<String>
-        => |home, p| home.texts(p.skip, p.most);
-    ForgetCredentials "wallet.forget" { names: Vec<String> } -> Vec<DisclosedCredential> => |home, p| home.forget(&p.names);
-    /// Also returns what is known not to hold and was left out, each with the reason.
-    ShowCredentials "wallet.show" (ShowOrder) -> (Vec<ShownRow>, Vec<String>) => |home, p| Box::pin(home.show(&p.0)).await;
-    SignPresentation "wallet.sign_presentation" (PresentOrder) -> String => |home, p| home.present(p.0);
-    ListDisclosures "wallet.disclosures" { newest: usize } -> Vec<DisclosedRow> => |home, p| home.disclosures(p.newest);
-    CreateSingleUseKeys "wallet.single_use_keys" { count: u32 } -> Vec<Did> => |home, p| home.single_use_keys(p.count);
-    ChangeProfile "profile.change" (ProfileOrder) -> ProfileReport => |home, p| home.profile(&p.0);
-    /// Every claim, published or not, and the credentials that back none, each with the reason.
-    ListHoldings "profile.holdings" {} -> (Vec<Holding>, Vec<String>) => |home, _| Box::pin(home.holdings()).await;
-}
+pub use crate::{
+    jobs::holdings::ListHoldings,
+    publication::{draft::ChangeProfile, proofs::CreateSingleUseKeys},
+};

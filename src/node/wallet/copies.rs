@@ -22,8 +22,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     api::{
         Error,
-        issuer::pickup::ListCollections,
-        publication::proofs::{KeepCopies, NoteSource, Source, Uncopied},
+        publication::proofs::{Source, Uncopied},
     },
     clock::now,
     service::OpenHome,
@@ -51,6 +50,7 @@ pub(crate) struct Fetched {
     pub checked: Option<Timestamp>,
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// By the id of the original.
     pub(crate) fn fetched_copies(&self) -> Result<BTreeMap<Id, Fetched>, StoreError> {
@@ -71,7 +71,9 @@ impl OpenHome {
         Ok(self.store.put(SETTING, &all)?)
     }
 
-    pub(crate) fn note_source(&self, NoteSource { id, topic, source }: NoteSource) -> Result<(), Error> {
+    /// Remembers where a credential was collected.
+    #[operation]
+    pub(crate) fn note_source(&self, id: Id, topic: Id, source: Source) -> Result<(), Error> {
         self.change_copies(id, |fetched| {
             if fetched.texts.is_none() {
                 (fetched.topic, fetched.source) = (Some(topic), Some(source));
@@ -80,6 +82,7 @@ impl OpenHome {
     }
 
     /// A discreet profile asks for none. Of a large wallet, only what backs the publication is copied.
+    #[operation(name = ListUncopied)]
     pub(crate) fn uncopied(&self) -> Result<Vec<Uncopied>, Error> {
         let mut ids = match self.has_large_wallet()? {
             true => self
@@ -101,7 +104,7 @@ impl OpenHome {
         if ids.is_empty() || self.is_discreet()? {
             return Ok(Vec::new());
         }
-        let (collections, chosen) = (self.collections(ListCollections {})?, self.published_issuers()?);
+        let (collections, chosen) = (self.collections()?, self.published_issuers()?);
         let (teams, hubs) = (self.store.teams.all()?, BTreeMap::from_iter(self.node_hubs()?));
         let mut all = Vec::new();
         for id in ids {
@@ -136,11 +139,11 @@ impl OpenHome {
         Ok(all)
     }
 
+    /// Keeps an issuer's copies. Without any, it is not asked again.
+    ///
     /// Keeps only what states exactly what a copy must, so that an issuer cannot put a name into her summary.
-    pub(crate) async fn keep_copies(
-        &mut self,
-        KeepCopies { id, mut texts }: KeepCopies,
-    ) -> Result<(), Error> {
+    #[operation]
+    pub(crate) async fn keep_copies(&mut self, id: Id, mut texts: Vec<String>) -> Result<(), Error> {
         let Some(original) = self.store.credential(&id)?.and_then(|kept| Credential::parse(&kept.text).ok())
         else {
             return Ok(());

@@ -36,10 +36,12 @@ use crate::{
 /// Credentials that back no claim and are named in a preview; of more, their number is.
 const UNPROVEN_NAMED_MAX: usize = 100;
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// Keeps what is authentic, not revoked, and about this home's DID, or else about an address that the holder gives. What
     /// has expired, whose status cannot be checked, or that carries its key itself, as badges of some platforms do, is kept and
     /// reported as such, and backs no claim.
+    #[operation(name = ImportCredential, tuple)]
     pub(crate) async fn import(&mut self, order: &ImportOrder) -> Result<ImportedRow, Error> {
         let name = &order.name;
         let form = import::form(&order.text).map_err(|e| {
@@ -135,7 +137,10 @@ impl OpenHome {
         Ok(())
     }
 
+    /// Those whose ids begin with `names`; without names, a page of all.
+    ///
     /// Credentials and badges kept, with their checks as of now: those named, or else all but the first `skip`, at most `most`.
+    #[operation(name = ListCredentials)]
     pub(crate) async fn credentials(
         &mut self,
         names: &[String],
@@ -199,6 +204,7 @@ impl OpenHome {
     }
 
     /// Keeps credentials no longer, each named by its id or the beginning of it. All of them, or none where one is not there.
+    #[operation(name = ForgetCredentials)]
     pub(crate) fn forget(&mut self, names: &[String]) -> Result<Vec<DisclosedCredential>, Error> {
         let mut chosen: BTreeMap<Id, String> = BTreeMap::new();
         for name in names {
@@ -217,6 +223,7 @@ impl OpenHome {
     }
 
     /// The texts of what is kept, but for the first `skip` of them; at most `most`.
+    #[operation(name = ListCredentialTexts)]
     pub(crate) fn texts(&self, skip: usize, most: Option<usize>) -> Result<Vec<String>, Error> {
         let kept = self.store.credentials_from(skip, most.unwrap_or(CREDENTIALS_MAX))?.into_iter();
         Ok(kept.map(|(_, kept)| kept.text).collect())
@@ -247,6 +254,7 @@ impl OpenHome {
     }
 
     /// The badges whose titles the holder claims. A status that is merely out of date ends none.
+    #[operation(name = ListHeldBadges)]
     pub(crate) async fn held_badges(&mut self) -> Result<Vec<HeldBadge>, Error> {
         let mut held = Vec::new();
         for (id, kept) in self.store.unbound(UNPROVEN_NAMED_MAX)?.0 {

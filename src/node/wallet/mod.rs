@@ -1,14 +1,14 @@
 //! The holder's credentials: import, storage and presentation.
 
 pub mod api;
-mod copies;
+pub(crate) mod copies;
 pub(crate) mod digests;
 pub(crate) mod export;
 pub(crate) mod import;
-mod openid;
-mod paper;
+pub(crate) mod openid;
+pub(crate) mod paper;
 pub(crate) mod presentation;
 pub(crate) mod signing;
-mod status;
+pub(crate) mod status;
 mod successors;
-mod versions;
+pub(crate) mod versions;

@@ -50,7 +50,9 @@ const TECHNICAL: [&str; 17] = [
     "log",
 ];
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    #[operation(Computer)]
     pub(crate) fn sign_key_proof(&self, proof: &KeyProof) -> Result<String, Error> {
         let signer = self.holder_as(proof.algorithm, proof.binding);
         let mut header = Header { typ: Some(PROOF_TYPE.to_owned()), ..Header::default() };
@@ -87,6 +89,7 @@ impl OpenHome {
     }
 
     /// Answers a verifier's request with what the holder agreed to, and records that before it is given.
+    #[operation(Computer)]
     pub(crate) async fn share(&mut self, order: ShareOrder) -> Result<Shared, Error> {
         let (aliases, mut own) = (self.aliases(), self.own()?);
         for alias in &aliases {

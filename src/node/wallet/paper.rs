@@ -25,6 +25,7 @@ use crate::{
 
 const SETTING: Key<BTreeMap<SkillId, PaperCertificate>> = records::PAPER_CERTIFICATES.of();
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     fn kept_papers(&self) -> Result<BTreeMap<SkillId, PaperCertificate>, StoreError> {
         Ok(self.store.get(SETTING)?.unwrap_or_default())
@@ -39,6 +40,8 @@ impl OpenHome {
         Ok(self.kept_papers()?.into_iter().map(row).collect())
     }
 
+    /// Adds certificates to the profile, each in place of one of its title, and lists all.
+    #[operation]
     pub(crate) fn declare_papers(&self, certificates: Vec<PaperCertificate>) -> Result<Vec<PaperRow>, Error> {
         let declared = certificates.into_iter().map(checked).collect::<Result<BTreeMap<_, _>, _>>()?;
         if !declared.is_empty() {

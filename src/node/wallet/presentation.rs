@@ -26,9 +26,13 @@ use crate::{
 /// Presentations, and which credentials each shows.
 type Showing = Vec<(ShownRow, Vec<Id>)>;
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    /// Also returns what is known not to hold and was left out, each with the reason.
+    ///
     /// Presents credentials of this home to the verifier called `domain`: what a DCQL query asks for, or what states the
     /// skills named. That is recorded before it is given.
+    #[operation(name = ShowCredentials, tuple)]
     pub(crate) async fn show(&mut self, order: &ShowOrder) -> Result<(Vec<ShownRow>, Vec<String>), Error> {
         // What is about another could not be shown as one's own.
         let own: Vec<Credential> = self.own()?.into_iter().map(|(_, credential)| credential).collect();
@@ -101,6 +105,7 @@ impl OpenHome {
     }
 
     /// To whom credentials were shown, newest first.
+    #[operation(name = ListDisclosures)]
     pub(crate) fn disclosures(&self, newest: usize) -> Result<Vec<DisclosedRow>, Error> {
         let disclosed = self.store.disclosures.newest(newest.min(DISCLOSED_ROWS_MAX))?;
         let mut names: BTreeMap<Id, Option<String>> = BTreeMap::new();

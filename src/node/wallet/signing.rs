@@ -17,9 +17,11 @@ use crate::{
     service::OpenHome,
 };
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// Signs any presentation with the key that is the subject of this home's credentials. One that names another holder, or
     /// is signed already, is refused. It is recorded before it is given.
+    #[operation(name = SignPresentation, tuple)]
     pub(crate) fn present(&mut self, order: PresentOrder) -> Result<String, Error> {
         let PresentOrder { mut document, format, challenge, domain } = order;
         if document.contains_key("proof") {

@@ -16,8 +16,12 @@ use crate::{
     verify::status_urls,
 };
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    /// The owner's credentials whose status at a hub is not fresh: the id, the text, and whether the hub or the issuer is one that she has chosen.
+    ///
     /// One credential for each set of lists.
+    #[operation(name = ListStaleCredentials)]
     pub(crate) async fn stale_credentials(&mut self) -> Result<Vec<(String, String, bool)>, Error> {
         let (hubs, mut seen) = (self.hub_urls()?, BTreeSet::new());
         if hubs.is_empty() && self.has_large_wallet()? {

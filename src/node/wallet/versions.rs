@@ -6,7 +6,7 @@ use knackmesh_protocol::{
     credential::{Check, Credential, copy},
     id::{Id, NodeId},
     limits::{NAME_CREDENTIAL_BYTES_MAX, PICKUP_CODE_TTL_MS, REISSUE_CREDENTIALS_MAX},
-    reissue::{Held, Reissue, are_versions, name_for, stated_name, succeeds},
+    reissue::{Held, Reissue, Update, are_versions, name_for, stated_name, succeeds},
     text::shown,
     time::Timestamp,
     wire,
@@ -16,8 +16,8 @@ use super::{copies::Fetched, successors::source_of};
 use crate::{
     api::{
         Error,
-        publication::proofs::{KeepCopies, Source},
-        wallet::versions::{KeepUpdates, OwnName, VersionCheck, VersionChecks},
+        publication::proofs::Source,
+        wallet::versions::{OwnName, VersionCheck, VersionChecks},
     },
     clock::now,
     service::OpenHome,
@@ -33,8 +33,12 @@ impl Fetched {
     }
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    /// The requests to issuers who have not answered within `age_ms`.
+    ///
     /// One request for each issuer. No credential is read while none is due and no key was replaced.
+    #[operation(name = ListVersionChecks)]
     pub(crate) fn version_checks(&self, age_ms: u64) -> Result<VersionChecks, Error> {
         let (mut all, successors) = (self.fetched_copies()?, self.successors()?);
         // A further profile does not know which of its credentials the main one collected.
@@ -101,10 +105,15 @@ impl OpenHome {
         Ok(VersionChecks { due, next })
     }
 
+    /// Keeps an answer, and says whether a credential was replaced.
+    ///
     /// Keeps only what the credential's issuer, or else its successor, has signed about the owner.
+    #[operation]
     pub(crate) async fn keep_updates(
         &mut self,
-        KeepUpdates { from, request, updates }: KeepUpdates,
+        from: NodeId,
+        request: Reissue,
+        updates: Vec<Update>,
     ) -> Result<bool, Error> {
         let (mut updates, mut has_replaced) = (updates.into_iter(), false);
         let successors = self.successors()?;
@@ -123,7 +132,7 @@ impl OpenHome {
                     self.inherit_proof_choice(old, &one.new)?;
                 }
                 if !update.copies.is_empty() {
-                    self.keep_copies(KeepCopies { id: new.id(), texts: update.copies }).await?;
+                    self.keep_copies(new.id(), update.copies).await?;
                 }
                 (current, has_replaced) = (new, true);
             }
@@ -169,6 +178,7 @@ impl OpenHome {
             .collect())
     }
 
+    #[operation(name = ListOwnNames)]
     pub(crate) fn own_names(&self) -> Result<Vec<OwnName>, StoreError> {
         let mut names = Vec::new();
         for (id, credential) in self.name_credentials()? {

@@ -7,49 +7,26 @@ use std::{fmt, str::FromStr};
 use knackmesh_protocol::{
     id::NodeId,
     key::{Did, PublicKey},
-    signed::Signed,
     skill::{Level, SkillId},
     text::shown,
     time::Timestamp,
-    workforce::{Claim, Map},
+    workforce::Claim,
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{Code, method::methods, rfc3339};
+use crate::api::{Code, rfc3339};
+
+crate::api::method::operations! {
+    workforce::following, workforce::settled, workforce::staff_consents, workforce::staff_map,
+    workforce::survey,
+}
 
 impl Code {
     /// A file is not a signed workforce map.
     pub const INVALID_MAP: Code = Code::new("invalid_map");
     /// A table cannot be read as an export of staff.
     pub const INVALID_STAFF_EXPORT: Code = Code::new("invalid_staff_export");
-}
-
-methods! {
-    /// Begins to count an organisation's staff, or says how many consent. Counts are rounded down to multiples of `k`.
-    OpenSurvey "survey.open" { organisation: Did, k: Option<u32> } -> SurveyReport where Computer
-        => |home, p| home.open_survey(p.organisation, p.k);
-    /// With `dry`, only says what would be counted.
-    JoinSurvey "survey.join" { survey: SurveyCode, lease_ms: u64, leave_out: Vec<String>, dry: bool } -> JoinedReport where Computer
-        => |home, p| Box::pin(home.join_survey(&p.survey, p.lease_ms, &p.leave_out, p.dry)).await;
-    // Without an organisation, the home's only survey is meant.
-    LeaveSurvey "survey.leave" { organisation: Option<Did> } -> JoinedReport where Computer
-        => |home, p| home.leave_survey(p.organisation.as_ref());
-    BuildMap "survey.build_map" { organisation: Option<Did> } -> Signed<Map> where Computer
-        => |home, p| home.build_map(p.organisation.as_ref());
-    GetMap "survey.map" { organisation: Option<Did> } -> Signed<Map> where Computer
-        => |home, p| home.last_map(p.organisation.as_ref());
-    ListSettledNames "workforce_names" {} -> Vec<SettledName> where Computer => |home, _| home.settled_names();
-    /// Forgets some names, remembers others, and returns all.
-    SettleNames "workforce_settle" { names: Vec<SettledName>, forget: Vec<String> } -> Vec<SettledName> where Computer
-        => |home, p| home.settle_names(p);
-    /// Lets a consent follow the owner's skills, until it ends or is replaced.
-    FollowSurvey "workforce_follow" { survey: SurveyCode, leave_out: Vec<String> } -> () where Computer
-        => |home, p| home.follow_survey(p);
-    /// Sends changed skills to the surveyors. Returns the number of consents that were renewed.
-    RefreshSurveys "workforce_refresh" {} -> usize where Computer, Internal => |home, _| home.refresh_surveys().await;
-    HasJoinedSurveys "workforce_has_joined" {} -> bool where Computer, Internal
-        => |home, _| home.store.joined_surveys().map(|all| !all.is_empty());
 }
 
 /// What a name in a staff export is a name of.

@@ -4,7 +4,7 @@ use knackmesh_protocol::key::{Did, PublicKey};
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    api::{Error, SurveyCode, workforce::FollowSurvey},
+    api::{Error, SurveyCode},
     clock::now,
     service::OpenHome,
     store::{
@@ -23,11 +23,11 @@ struct Followed {
     leave_out: Vec<String>,
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
-    pub(crate) fn follow_survey(
-        &self,
-        FollowSurvey { survey, leave_out }: FollowSurvey,
-    ) -> Result<(), Error> {
+    /// Lets a consent follow the owner's skills, until it ends or is replaced.
+    #[operation(Computer)]
+    pub(crate) fn follow_survey(&self, survey: SurveyCode, leave_out: Vec<String>) -> Result<(), Error> {
         let leave_out =
             leave_out.iter().map(|name| Ok(self.skill(name)?.to_string())).collect::<Result<_, Error>>()?;
         self.unfollow_survey(survey.surveyor, &survey.organisation)?;
@@ -42,7 +42,10 @@ impl OpenHome {
         self.store.put(SETTING, &all)
     }
 
+    /// Sends changed skills to the surveyors. Returns the number of consents that were renewed.
+    ///
     /// Renews each followed consent whose skills have changed, with the same end. Returns how many.
+    #[operation(Computer, Internal)]
     pub(crate) async fn refresh_surveys(&mut self) -> Result<usize, Error> {
         let mut renewed = 0;
         for Followed { surveyor, organisation, leave_out } in self.followed_surveys()? {
@@ -66,5 +69,10 @@ impl OpenHome {
 
     fn followed_surveys(&self) -> Result<Vec<Followed>, StoreError> {
         Ok(self.store.get(SETTING)?.unwrap_or_default())
+    }
+
+    #[operation(Computer, Internal)]
+    fn has_joined_surveys(&mut self) -> Result<bool, Error> {
+        Ok(self.store.joined_surveys().map(|all| !all.is_empty())?)
     }
 }

@@ -2,11 +2,11 @@
 
 pub mod api;
 mod counters;
-mod following;
+pub(crate) mod following;
 pub(crate) mod node;
-mod settled;
-mod staff_consents;
+pub(crate) mod settled;
+pub(crate) mod staff_consents;
 mod staff_counts;
-mod staff_map;
+pub(crate) mod staff_map;
 pub(crate) mod survey;
 pub mod tally;

@@ -7,7 +7,7 @@ use knackmesh_protocol::{
 use crate::{
     api::{
         Error, Exit,
-        workforce::{NameKind, Sense, SettleNames, SettledName, name_key},
+        workforce::{NameKind, Sense, SettledName, name_key},
     },
     service::{OpenHome, names},
     store::records::{self, Key},
@@ -15,14 +15,19 @@ use crate::{
 
 const SETTING: Key<Vec<SettledName>> = records::WORKFORCE_NAMES.of();
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    #[operation(name = ListSettledNames, Computer)]
     pub(crate) fn settled_names(&self) -> Result<Vec<SettledName>, Error> {
         Ok(self.store.get(SETTING)?.unwrap_or_default())
     }
 
+    /// Forgets some names, remembers others, and returns all.
+    #[operation(Computer)]
     pub(crate) fn settle_names(
         &self,
-        SettleNames { names, forget }: SettleNames,
+        names: Vec<SettledName>,
+        forget: Vec<String>,
     ) -> Result<Vec<SettledName>, Error> {
         let mut all = self.settled_names()?;
         for name in forget {

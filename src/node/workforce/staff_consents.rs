@@ -57,11 +57,14 @@ fn invitation_in(code: &str) -> Result<(Invitation, String), Error> {
 }
 
 #[knackmesh_macros::boxed]
+#[knackmesh_macros::operations]
 impl OpenHome {
+    #[operation]
     pub(crate) fn has_staff_consents(&self) -> Result<bool, Error> {
         Ok(self.store.has(JOINED)?)
     }
 
+    #[operation(name = ListStaffConsents)]
     pub(crate) fn participations(&self) -> Result<Vec<Participation>, Error> {
         Ok(self.joined_maps()?.into_iter().map(|one| one.own).collect())
     }
@@ -77,6 +80,7 @@ impl OpenHome {
             .collect())
     }
 
+    #[operation(name = GetCountable)]
     pub(crate) async fn countable(&mut self, code: &str) -> Result<Countable, Error> {
         let (invitation, _) = invitation_in(code)?;
         let joined = self.joined_maps()?.into_iter().find(|one| one.own.employer == invitation.key);
@@ -90,6 +94,8 @@ impl OpenHome {
         })
     }
 
+    /// Gives, changes or renews a consent, and returns its end.
+    #[operation]
     pub(crate) async fn give_staff_consent(
         &mut self,
         code: &str,
@@ -144,6 +150,8 @@ impl OpenHome {
         self.save_joined_maps(all).map(|()| until)
     }
 
+    /// Ends the consent to one employer, or to all.
+    #[operation]
     pub(crate) fn end_staff_consent(&mut self, employer: Option<PublicKey>) -> Result<(), Error> {
         let mut all = self.joined_maps()?;
         for one in all
@@ -159,6 +167,8 @@ impl OpenHome {
         self.save_joined_maps(all)
     }
 
+    /// Brings the consents up to the wallet, and returns each with its request.
+    #[operation]
     pub(crate) async fn refresh_staff_consents(&mut self) -> Result<Vec<(Participation, Bytes)>, Error> {
         let (mut all, mut requests) = (self.joined_maps()?, Vec::new());
         for one in &mut all {
@@ -171,6 +181,8 @@ impl OpenHome {
         self.save_joined_maps(all).map(|()| requests)
     }
 
+    /// Records the answer to the request with this hash.
+    #[operation]
     pub(crate) fn note_staff_receipt(&self, request: Id, receipt: Receipt) -> Result<(), Error> {
         let mut all = self.joined_maps()?;
         for one in all.iter_mut().filter(|one| Id::of(&one.sent.to_request()) == request) {

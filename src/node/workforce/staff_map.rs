@@ -62,7 +62,10 @@ fn ticket_id(ticket: &StatusTicket) -> Id {
     Id::of(&wire::encode(ticket))
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    /// The fragment of the link, for the hub with this key. `None` while the organisation has no name.
+    #[operation(name = GetStaffCode, Computer)]
     pub(crate) fn staff_code(&self, hub: PublicKey) -> Result<Option<String>, Error> {
         let Some(organisation) = self.read_organisation(false)? else { return Ok(None) };
         let invitation = Invitation {
@@ -77,6 +80,7 @@ impl OpenHome {
         Ok(invitation.code(&self.identity.root))
     }
 
+    #[operation(tuple, Computer)]
     pub(crate) fn change_staff_map(&mut self, change: StaffChange) -> Result<(), Error> {
         let (mut settings, erases) = (self.staff_settings()?, matches!(change, StaffChange::ReplaceLink));
         match change {
@@ -135,6 +139,7 @@ impl OpenHome {
         Ok(Receipt::Recorded)
     }
 
+    #[operation(Computer, Internal)]
     pub(crate) fn erase_expired_staff(&mut self) -> Result<(), Error> {
         let (time, mut erased) = (self.trusted_time()?, Vec::new());
         for (name, held) in self.store.settings_under(CONSENTS)? {
@@ -153,7 +158,10 @@ impl OpenHome {
         Ok(())
     }
 
+    /// The status tickets to ask the hub about, each with its hash.
+    ///
     /// Those whose answers are oldest come first.
+    #[operation(name = ListDueTickets, Computer)]
     pub(crate) fn due_tickets(&self) -> Result<Vec<(Id, StatusTicket)>, Error> {
         let (tickets, known) = (self.held_tickets()?, self.store.get(TICKETS)?.unwrap_or_default());
         let age_ms = (tickets.len() as u64 * 1000).min(ANSWER_AGE_MAX_MS);
@@ -163,6 +171,8 @@ impl OpenHome {
         Ok(due.into_iter().take(STAFF_TICKETS_AT_ONCE_MAX).map(|(id, one)| (*id, one.clone())).collect())
     }
 
+    /// Records whether each is revoked, where the hub knew.
+    #[operation(Computer)]
     pub(crate) fn note_tickets(&self, answers: &[(Id, Option<bool>)]) -> Result<(), Error> {
         let (tickets, mut known) = (self.held_tickets()?, self.store.get(TICKETS)?.unwrap_or_default());
         for (id, is_revoked) in answers {
@@ -173,6 +183,7 @@ impl OpenHome {
         Ok(self.store.set_muted(TICKETS, &known)?)
     }
 
+    #[operation(Computer)]
     pub(crate) fn count_staff(&self, pools: bool) -> Result<StaffCounts, Error> {
         let (known, counts_issued) =
             (self.store.get(TICKETS)?.unwrap_or_default(), !self.staff_settings()?.omits_issued);

@@ -23,7 +23,9 @@ use crate::{
     store::{Act, Joined, OwnSurvey, Parcel, Shared, StoreError, records},
 };
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    #[operation(name = GetMap, Computer)]
     pub(crate) fn last_map(&self, organisation: Option<&Did>) -> Result<Signed<Map>, Error> {
         let (mut own, at) = self.own_survey(organisation)?;
         own.swap_remove(at).map.ok_or_else(|| {
@@ -31,6 +33,8 @@ impl OpenHome {
         })
     }
 
+    /// Begins to count an organisation's staff, or says how many consent. Counts are rounded down to multiples of `k`.
+    #[operation(Computer)]
     pub(crate) fn open_survey(&mut self, organisation: Did, k: Option<u32>) -> Result<SurveyReport, Error> {
         if k.is_some_and(|k| !(MAP_K_MIN..=MAP_K_MAX).contains(&k)) {
             return Err(Error::new(Exit::Usage, NotAMap::Group.to_string(), "choose another k"));
@@ -103,6 +107,7 @@ impl OpenHome {
         Ok((own, at))
     }
 
+    #[operation(Computer)]
     pub(crate) fn build_map(&mut self, organisation: Option<&Did>) -> Result<Signed<Map>, Error> {
         self.store.teams.tidy(self.trusted_time()?.get())?;
         let (mut own, at) = self.own_survey(organisation)?;
@@ -148,9 +153,11 @@ impl OpenHome {
         Ok(map)
     }
 
+    /// With `dry`, only says what would be counted.
+    #[operation(Computer)]
     pub(crate) async fn join_survey(
         &mut self,
-        code: &SurveyCode,
+        survey: &SurveyCode,
         lease_ms: u64,
         leave_out: &[String],
         dry: bool,
@@ -161,9 +168,9 @@ impl OpenHome {
             return Err(Error::new(Exit::Usage, "this home has no skills to count", hint));
         }
         if !dry {
-            self.unfollow_survey(code.surveyor, &code.organisation)?;
+            self.unfollow_survey(survey.surveyor, &survey.organisation)?;
         }
-        self.consent_to_survey(code, claims, |issued| issued.plus_ms(lease_ms), dry)
+        self.consent_to_survey(survey, claims, |issued| issued.plus_ms(lease_ms), dry)
     }
 
     /// The owner's skills as a survey has them: sorted, each at its highest level.
@@ -216,7 +223,10 @@ impl OpenHome {
         Ok(self.joined_report(survey.body(), !dry))
     }
 
+    /// Without an organisation, the home's only survey is meant.
+    ///
     /// Has the surveyor delete what it holds of the owner.
+    #[operation(Computer)]
     pub(crate) fn leave_survey(&mut self, organisation: Option<&Did>) -> Result<JoinedReport, Error> {
         let mut joined = self.store.joined_surveys()?;
         let counted: Vec<usize> = (0..joined.len())

@@ -1,16 +1,15 @@
 //! Workspaces: an organisation's accounts, who did what, and a hub's register of the workspaces that it hosts.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use knackmesh_protocol::{
-    hub::{moderation::Named, request::Response},
-    id::NodeId,
-    time::Timestamp,
-};
+use knackmesh_protocol::{id::NodeId, time::Timestamp};
 use serde::{Deserialize, Serialize};
 
-use crate::api::carried::{Bytes, Cbor};
-use crate::api::{Code, Error, Exit, method::methods};
+use crate::api::{Code, Error, Exit};
+
+crate::api::method::operations! {
+    workspace, workspace::closing, workspace::erased_members, workspace::hosting, workspace::standing,
+}
 
 impl Code {
     /// A workspace must keep one owner.
@@ -350,76 +349,26 @@ pub enum MailPermit {
     Never(String),
 }
 
-methods! {
-    GetTeam "workspace.team" {} -> Team where Computer => |home, _| home.workspace_team();
-    /// False if the stored revision is another.
-    PutTeam "workspace.put_team" { team: Team } -> bool where Computer => |home, p| home.put_team(p.team);
-    RecordActivity "workspace.record" { activity: Activity, topics: Vec<Topic> } -> () where Computer, Internal
-        => |home, p| home.record_activity(&p.activity, &p.topics);
-    /// The latest first, each with the position that continues after it.
-    ListActivity "workspace.activity" { before: Option<String>, most: usize } -> Vec<(String, Activity)> where Computer, Internal
-        => |home, p| home.list_activity(p.before.as_deref(), p.most);
-    GetAuthors "workspace.authors" { topics: Vec<Topic> } -> Vec<Option<u64>> where Computer, Internal
-        => |home, p| home.authors(&p.topics);
-    GetSession "workspace.session" { digest: String } -> Option<SessionRow> where Computer, Internal
-        => |home, p| home.browser_session(&p.digest);
-    PutSession "workspace.put_session" { digest: String, row: Option<SessionRow> } -> () where Computer, Internal
-        => |home, p| home.put_browser_session(&p.digest, p.row.as_ref());
-
-    /// The number of the next ending, if an earlier release ran the workspace last.
-    GetNextEnding "workspace.next_ending" {} -> Option<u64> where Computer, Internal => |home, _| home.store.next_ending();
-    BeginWithoutHost "workspace.begin_without_host" {} -> () where Computer, Internal => |home, _| home.begin_without_host();
-    /// Acts once after a restore from a backup. Unless the endings are complete, an owner must check the workspace.
-    ReplayEndings "workspace.replay" { endings: Vec<u64>, is_complete: bool } -> () where Computer, Internal
-        => |home, p| home.replay_endings(&p.endings, p.is_complete);
-    /// An owner has repeated what came after the backup.
-    ConfirmRestore "workspace.confirm_restore" {} -> () where Computer, Internal => |home, _| home.confirm_restore();
-    /// Has a hosted node fetch these conversations. With `is_for_node` it also asks for requests and decisions.
-    Wake "workspace.wake" { conversations: Vec<knackmesh_protocol::id::Id>, is_for_node: bool } -> () where Computer, Internal
-        => |node, p| { node.wake_duties(p.conversations, p.is_for_node); Ok(()) };
-    /// The replies and enrolments that wait.
-    ListUnread "workspace.unread" {} -> Vec<Waiting> where Computer, Internal => |home, _| home.unread_news();
-    /// Ends all conversations with candidates, undecided ones with this message. Returns the numbers of all.
-    CloseConversations "workspace.close_conversations" { message: String } -> Vec<u64> where Computer, Internal
-        => |home, p| home.close_conversations(&p.message);
-
-    ListHosted "hosting.list" {} -> BTreeMap<String, Hosted> where Computer => |home, _| home.hosted_workspaces();
-    /// The workspaces that are confirmed as employers, and whose certificates the hub does not recognise.
-    ListHostedEmployers "hosting.employers" {} -> Vec<(Hosted, knackmesh_protocol::hub::moderation::OrganisationRecord)> where Computer
-        => |home, _| home.hosted_employers();
-    SetSchoolRequest "hosting.set_school_request" { id: String, asks: bool } -> () where Computer
-        => |home, p| home.set_school_request(&p.id, p.asks);
-    IsEmployerCode "hosting.is_code" { code: String } -> bool where Computer, Internal => |home, p| home.is_employer_code(&p.code);
-    /// Registers a workspace and admits it as an employer, by an invitation if one is named.
-    AddHosted "hosting.add" { hosted: Hosted, code: Option<String>, named: Option<Named> } -> () where Computer, WithoutIndex
-        => |node, p| node.change_register(|home| home.add_hosted(&p.hosted, p.code.as_deref(), p.named.as_ref()));
-    ChangeHosted "hosting.change" { id: String, change: HostedChange } -> () where Computer, WithoutIndex
-        => |node, p| node.change_register(|home| home.change_hosted(&p.id, p.change));
-    AwaitArrivals "hosting.await_arrivals" {} -> Arrivals where Computer, Internal => |node, _, sender| node.await_arrivals(sender);
-    /// Whether a search of the hub's index misses nobody.
-    HoldsEverybody "hosting.holds_everybody" {} -> bool where Computer, Internal => |node, _| Ok(node.holds_everybody());
-    /// The hub's response to a request of one of its workspaces.
-    AnswerHosted "hosting.answer" { request: Bytes, node: NodeId } -> Cbor<Response> where Computer, Internal
-        => |node, p, sender| node.answer_hosted(p, sender).await;
-    /// The endings from a number on, and whether those are all.
-    RecallEndings "hosting.recall_endings" { id: String, from: u64 } -> (Vec<u64>, bool) where Computer, Internal
-        => |home, p| home.recall_endings(&p.id, p.from);
-    /// No stop holds a code back, since its recipient asks for that.
-    PermitMail "hosting.permit_mail" { id: String, pickup: Option<u64>, address: String, is_code: bool } -> MailPermit
-        where Computer, Internal => |home, p| home.permit_mail(&p);
-    /// The member's invitation that goes with a pickup, if the workspace is the association's.
-    InviteWithPickup "hosting.invite" { id: String, pickup: u64, until: Timestamp, address: String, code: String }
-        -> Option<String> where Computer, Internal
-        => |home, p| home.invite_with_pickup(&p.id, p.pickup, p.until, (&p.address, &p.code));
-    /// Ends that invitation.
-    EndPickupInvitation "hosting.end_invitation" { id: String, pickup: u64 } -> () where Computer, Internal
-        => |home, p| home.end_pickup_invitation(&p.id, p.pickup);
-    /// A workspace's name and standing in the directory.
-    GetMailStanding "hosting.mail_standing" { id: String } -> (String, MailStanding) where Computer, Internal
-        => |home, p| home.mail_standing(&p.id);
-    CountMail "hosting.count_mail" { id: String, pickup: Option<u64>, is_refused: bool } -> () where Computer, Internal
-        => |home, p| home.count_mail(&p);
-    /// Whether a token is genuine. With `acts`, its address gets no more e-mails from the hub or its workspaces.
-    StopMails "hosting.stop_mails" { token: String, acts: bool } -> bool where Computer, Internal
-        => |home, p| home.stop_mails(&p.token, p.acts);
+/// No stop holds a code back, since its recipient asks for that.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct PermitMail {
+    pub id: String,
+    pub pickup: Option<u64>,
+    pub address: String,
+    pub is_code: bool,
 }
+
+#[derive(Clone, Serialize, Deserialize)]
+pub struct CountMail {
+    pub id: String,
+    pub pickup: Option<u64>,
+    pub is_refused: bool,
+}
+
+pub use crate::{
+    hub::node::{
+        exchange::Wake,
+        workspaces::{AddHosted, AnswerHosted, AwaitArrivals, ChangeHosted, HoldsEverybody},
+    },
+    inquiry::unread::ListUnread,
+};

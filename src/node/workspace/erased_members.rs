@@ -63,6 +63,7 @@ fn addresses_of(member: &MemberRecord) -> Vec<String> {
     member.address.iter().chain(for_recovery).map(|one| one.to_lowercase()).collect()
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// The lookup for a member, unless it is too old to be repeated.
     pub(crate) fn lookup_of(&mut self, view: &PublicKey) -> Option<&Lookup> {
@@ -87,7 +88,10 @@ impl OpenHome {
         Ok(())
     }
 
+    /// At a hub: the members and addresses that a workspace has yet to look for, after its `answers`.
+    ///
     /// Records a workspace's answers, and returns what it has not answered.
+    #[operation(Computer, Internal)]
     pub(crate) fn settle_lookups(
         &mut self,
         id: &str,
@@ -133,7 +137,10 @@ impl OpenHome {
         Ok(self.store.remove(&PENDING.at(view))?)
     }
 
+    /// At a hub: whom a workspace has yet to erase, after those that are `done`.
+    ///
     /// Records whom a workspace has erased, and returns whom it has not.
+    #[operation(Computer, Internal)]
     pub(crate) fn settle_erased_members(
         &mut self,
         id: &str,

@@ -39,6 +39,7 @@ struct MailDay {
     refused: u32,
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     fn hosting_settings(&self) -> Result<HostingSettings, Error> {
         HubSettings::load(&self.home)?.and_then(|hub| hub.workspaces).ok_or_else(|| {
@@ -66,6 +67,7 @@ impl OpenHome {
         Ok(self.hub_rules().remembered(&self.store.mailboxes(), subject.as_bytes())?)
     }
 
+    #[operation(name = ListHosted, Computer)]
     pub(crate) fn hosted_workspaces(&self) -> Result<BTreeMap<String, Hosted>, Error> {
         let mut all = BTreeMap::new();
         for (_, mut hosted) in self.store.settings_under(REGISTER)? {
@@ -86,11 +88,13 @@ impl OpenHome {
         self.remember([(format!("arrived {id}"), now().unix_ms())], u64::MAX)
     }
 
-    pub(crate) fn set_school_request(&self, id: &str, asks_as_school: bool) -> Result<(), Error> {
+    #[operation(Computer)]
+    pub(crate) fn set_school_request(&self, id: &str, asks: bool) -> Result<(), Error> {
         let Some(hosted) = self.hosted_workspaces()?.remove(id) else { return Ok(()) };
-        Ok(self.store.put(&REGISTER.at(id), &Hosted { asks_as_school, ..hosted })?)
+        Ok(self.store.put(&REGISTER.at(id), &Hosted { asks_as_school: asks, ..hosted })?)
     }
 
+    #[operation(Computer, Internal)]
     pub(crate) fn is_employer_code(&self, code: &str) -> Result<bool, Error> {
         Ok(self.hub_rules().invites_employers(&self.store.mailboxes(), now(), code)?)
     }
@@ -157,16 +161,18 @@ impl OpenHome {
         Ok(self.store.put(&row, &hosted)?)
     }
 
+    #[operation(name = ListApprovedKeys, Computer)]
     pub(crate) fn approved_keys(&self) -> Result<Vec<Succession>, Error> {
         Ok(self.hub_rules().successions(&self.store.mailboxes())?)
     }
 
-    pub(crate) fn set_key_request(&self, id: &str, key_request: Option<KeyRequest>) -> Result<(), Error> {
+    #[operation(Computer)]
+    pub(crate) fn set_key_request(&self, id: &str, request: Option<KeyRequest>) -> Result<(), Error> {
         let hosted = self.store.get(&REGISTER.at(id))?.ok_or(Denial::NotMember)?;
         // A repeat keeps its time, and so causes no further e-mail.
         let since = hosted.key_request.as_ref().map(|earlier| earlier.at);
-        let key_request = key_request.map(|new| KeyRequest { at: since.unwrap_or(new.at), ..new });
-        Ok(self.store.put(&REGISTER.at(id), &Hosted { key_request, ..hosted })?)
+        let request = request.map(|new| KeyRequest { at: since.unwrap_or(new.at), ..new });
+        Ok(self.store.put(&REGISTER.at(id), &Hosted { key_request: request, ..hosted })?)
     }
 
     /// Every certificate is e-mailed again, so their counts start over. The day's count stays.
@@ -176,7 +182,10 @@ impl OpenHome {
         Ok(self.store.put(&REGISTER.at(id), &Hosted { node, key_request: None, ..hosted })?)
     }
 
+    /// The endings from a number on, and whether those are all.
+    ///
     /// This release reports no endings. The log says so from now on, or a later restore would take these for all.
+    #[operation(Computer, Internal)]
     pub(crate) fn recall_endings(&mut self, id: &str, from: u64) -> Result<(Vec<u64>, bool), Error> {
         let mut endings = Vec::new();
         while let Some(value) = self.remembered(&format!("ending {id} {}", from + endings.len() as u64))? {
@@ -200,6 +209,7 @@ impl OpenHome {
         blake3::keyed_hash(&key, text.as_bytes()).to_hex()[..TOKEN_HALF].to_owned()
     }
 
+    #[operation(Computer, Internal)]
     pub(crate) fn permit_mail(
         &self,
         PermitMail { id, pickup, address, is_code }: &PermitMail,
@@ -234,12 +244,15 @@ impl OpenHome {
         })
     }
 
+    /// The member's invitation that goes with a pickup, if the workspace is the association's.
+    #[operation(Computer, Internal)]
     pub(crate) fn invite_with_pickup(
         &self,
         id: &str,
         pickup: u64,
         until: Timestamp,
-        proofs: (&str, &str),
+        address: &str,
+        code: &str,
     ) -> Result<Option<String>, Error> {
         if !self.store.get(&REGISTER.at(id))?.is_some_and(|hosted| hosted.is_association) {
             return Ok(None);
@@ -249,18 +262,21 @@ impl OpenHome {
             &mut table,
             format!("{id} {pickup}").as_bytes(),
             until,
-            proofs,
+            (address, code),
         )?;
         table.commit()?;
         Ok(Some(code))
     }
 
+    /// Ends that invitation.
+    #[operation(Computer, Internal)]
     pub(crate) fn end_pickup_invitation(&self, id: &str, pickup: u64) -> Result<(), Error> {
         let mut table = self.store.mailboxes();
         self.hub_rules().end_personal_invitation(&mut table, format!("{id} {pickup}").as_bytes())?;
         Ok(table.commit()?)
     }
 
+    #[operation(Computer, Internal)]
     pub(crate) fn count_mail(&self, CountMail { id, pickup, is_refused }: &CountMail) -> Result<(), Error> {
         let mut today = self.mail_day(id)?;
         (today.count, today.refused) = (today.count + 1, today.refused + u32::from(*is_refused));
@@ -269,6 +285,8 @@ impl OpenHome {
         Ok(self.store.put(&row, &(self.store.get(&row)?.unwrap_or(0) + 1))?)
     }
 
+    /// Whether a token is genuine. With `acts`, its address gets no more e-mails from the hub or its workspaces.
+    #[operation(Computer, Internal)]
     pub(crate) fn stop_mails(&mut self, token: &str, acts: bool) -> Result<bool, Error> {
         let digest = |text: &str| blake3::hash(text.as_bytes());
         let halves = token.split_at_checked(TOKEN_HALF);

@@ -1,10 +1,10 @@
 //! A workspace's team, activity log and sessions, and its checks after a restore from a backup.
 
 pub mod api;
-mod closing;
+pub(crate) mod closing;
 pub(crate) mod erased_members;
-mod hosting;
-mod standing;
+pub(crate) mod hosting;
+pub(crate) mod standing;
 
 use knackmesh_protocol::{
     credential::status::Purpose,
@@ -18,7 +18,6 @@ use crate::service::OpenHome;
 use crate::{
     api::{
         Code, Error, Exit,
-        issuer::pickup::RevokePickup,
         workspace::{Account, Activity, Roles, SessionRow, Team, Topic},
     },
     clock::now,
@@ -61,6 +60,7 @@ fn changes_access(before: &Team, after: &Team) -> bool {
         || before.accounts.iter().map(account).ne(after.accounts.iter().map(account))
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// The domain of the hub that runs this home, and can read what is sent to it.
     pub(crate) fn host(&self) -> Result<Option<String>, Error> {
@@ -75,10 +75,13 @@ impl OpenHome {
         })
     }
 
+    #[operation(name = GetTeam, Computer)]
     pub(crate) fn workspace_team(&self) -> Result<Team, Error> {
         Ok(self.store.get(TEAM)?.unwrap_or_default())
     }
 
+    /// False if the stored revision is another.
+    #[operation(Computer)]
     pub(crate) fn put_team(&self, mut team: Team) -> Result<bool, Error> {
         let before = self.workspace_team()?;
         if before.revision != team.revision {
@@ -99,6 +102,7 @@ impl OpenHome {
         Ok(true)
     }
 
+    #[operation(Computer, Internal)]
     pub(crate) fn record_activity(&self, activity: &Activity, topics: &[Topic]) -> Result<(), Error> {
         // API tokens are in a file, which is replicated with this entry.
         if activity.action == "tokens" {
@@ -114,6 +118,8 @@ impl OpenHome {
         Ok(topics.iter().try_for_each(|topic| self.store.put(&author_row(topic), &activity.account))?)
     }
 
+    /// The latest first, each with the position that continues after it.
+    #[operation(Computer, Internal)]
     pub(crate) fn list_activity(
         &self,
         before: Option<&str>,
@@ -123,15 +129,18 @@ impl OpenHome {
         Ok(self.store.settings_between(ACTIVITY, &oldest, before.unwrap_or("~"), most)?)
     }
 
+    #[operation(name = GetAuthors, Computer, Internal)]
     pub(crate) fn authors(&self, topics: &[Topic]) -> Result<Vec<Option<u64>>, Error> {
         topics.iter().map(|topic| Ok(self.store.get(&author_row(topic))?)).collect()
     }
 
+    #[operation(name = GetSession, Computer, Internal)]
     pub(crate) fn browser_session(&self, digest: &str) -> Result<Option<SessionRow>, Error> {
         Ok(self.store.get(&SESSIONS.at(digest))?.filter(|row| now() < row.until))
     }
 
     /// Also deletes the expired sessions whose digests begin alike, so that none stays for long.
+    #[operation(name = PutSession, Computer, Internal)]
     pub(crate) fn put_browser_session(&self, digest: &str, row: Option<&SessionRow>) -> Result<(), Error> {
         let (first, time) = (digest.get(..1).unwrap_or_default(), self.trusted_time()?);
         // Only a clock that was ahead gives a later end.
@@ -149,6 +158,8 @@ impl OpenHome {
         Ok(row.map_or_else(|| self.store.remove(&name), |row| self.store.put(&name, row))?)
     }
 
+    /// Acts once after a restore from a backup. Unless the endings are complete, an owner must check the workspace.
+    #[operation(Computer, Internal)]
     pub(crate) fn replay_endings(&mut self, endings: &[u64], is_complete: bool) -> Result<(), Error> {
         let (restored, mut team) = (self.store.restored()?, self.workspace_team()?);
         if self.store.next_ending()?.is_some() {
@@ -183,12 +194,10 @@ impl OpenHome {
                 Err(error) if error.code != Code::PICKUP_NOT_FOUND => return Err(error),
                 _ => {}
             },
-            Ending::Pickup(number) => {
-                match self.revoke_pickup(RevokePickup { number: number.into(), reason: None }) {
-                    Err(error) if error.code != Code::PICKUP_NOT_FOUND => return Err(error),
-                    _ => {}
-                }
-            }
+            Ending::Pickup(number) => match self.revoke_pickup(number.into(), None) {
+                Err(error) if error.code != Code::PICKUP_NOT_FOUND => return Err(error),
+                _ => {}
+            },
             Ending::Inquiry(number) => self.erase_again(number.into())?,
             Ending::Account { number, roles: 0 } => team.remove(number.into()),
             Ending::Account { number, roles } => {
@@ -201,6 +210,7 @@ impl OpenHome {
     }
 
     /// An own server has no log of endings, so after a restore that is no move an owner checks the team.
+    #[operation(Computer, Internal)]
     pub(crate) fn begin_without_host(&self) -> Result<(), Error> {
         let (team, restored) = (self.workspace_team()?, self.store.restored()?);
         self.store.stop_noting_endings()?;
@@ -222,6 +232,8 @@ impl OpenHome {
         }
     }
 
+    /// An owner has repeated what came after the backup.
+    #[operation(Computer, Internal)]
     pub(crate) fn confirm_restore(&self) -> Result<(), Error> {
         // An own server reads its lists back from where they are published.
         for page in self.store.issued.outdated()?.into_iter().filter(|_| self.home.host().is_some()) {
@@ -229,5 +241,11 @@ impl OpenHome {
         }
         let team = self.workspace_team()?;
         self.put_team(Team { in_doubt_since: None, ..team }).map(drop)
+    }
+
+    /// The number of the next ending, if an earlier release ran the workspace last.
+    #[operation(Computer, Internal)]
+    fn get_next_ending(&mut self) -> Result<Option<u64>, Error> {
+        Ok(self.store.next_ending()?)
     }
 }

@@ -14,7 +14,10 @@ use crate::{
     store::records,
 };
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    /// The workspaces that are confirmed as employers, and whose certificates the hub does not recognise.
+    #[operation(name = ListHostedEmployers, Computer)]
     pub(crate) fn hosted_employers(&self) -> Result<Vec<(Hosted, OrganisationRecord)>, Error> {
         let (hub, table) = (self.hub_rules(), self.store.mailboxes());
         let (trusted, mut employers) = (self.store.get(records::TRUST)?.unwrap_or_default(), Vec::new());
@@ -30,6 +33,7 @@ impl OpenHome {
     }
 
     /// Until the directory lists it, a workspace has the name under which it was opened.
+    #[operation(name = GetMailStanding, Computer, Internal)]
     pub(crate) fn mail_standing(&self, id: &str) -> Result<(String, MailStanding), Error> {
         let Some(hosted) = self.hosted_workspaces()?.remove(id).filter(|hosted| !hosted.is_closed) else {
             return Ok((String::new(), MailStanding::Barred));

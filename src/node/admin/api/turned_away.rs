@@ -4,8 +4,6 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use crate::api::method::methods;
-
 /// The limit that somebody met.
 #[derive(Clone, Copy, Debug)]
 pub enum Reason {
@@ -40,6 +38,4 @@ impl TurnedAway {
     }
 }
 
-methods! {
-    GetTurnedAway "admin.turned_away" {} -> TurnedAway where Computer => |node, _| Ok(node.turned_away().await);
-}
+pub use crate::runtime::capacity::GetTurnedAway;

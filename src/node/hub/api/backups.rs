@@ -5,8 +5,7 @@ use std::path::PathBuf;
 use knackmesh_protocol::time::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{method::methods, rfc3339};
-use crate::{backup::BackupKey, store::replica::Occasion};
+use crate::api::rfc3339;
 
 /// How far a hub's replica is.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -51,17 +50,6 @@ pub struct EndingsState {
     pub failure: Option<(Timestamp, String)>,
 }
 
-methods! {
-    GetEndingsState "hub.endings_state" {} -> EndingsState where Computer => |home, _| home.endings_state();
-    GetReplica "hub.replica" {} -> Option<ReplicaStatus> where Computer => |home, _| home.replica_status();
-    /// Makes the journal follow `hub.toml`. Returns the passphrase if it needs a `key` that is wrapped with it.
-    ConfigureReplica "hub.configure_replica" { key: Option<BackupKey> } -> Option<String> where Computer => |home, p| home.configure_replica(p.key);
-    /// Begins to write a backup into a file that exists, and keeps the log in `folder` from now on. The caller supplies a `key` that
-    /// `passphrase` wraps, to spare the hub scrypt's memory. Returns the numbers of credentials held and issued.
-    BeginBackup "hub.begin_backup" { file: PathBuf, passphrase: String, key: Option<BackupKey>, folder: Option<PathBuf> } -> (usize, u64) where Computer
-        => |home, p| home.begin_backup(p);
-    /// Begins to write a backup into the replica. Returns what `IsBackupDone` knows it by.
-    BeginDailyBackup "hub.begin_daily_backup" { occasion: Occasion } -> PathBuf where Computer => |home, p| home.begin_daily_backup(p.occasion);
-    /// Whether that backup is written.
-    IsBackupDone "hub.is_backup_done" { file: PathBuf } -> bool where Computer => |home, p| home.is_backup_done(&p.file);
-}
+pub use crate::hub::backups::{
+    BeginBackup, BeginDailyBackup, ConfigureReplica, GetEndingsState, GetReplica, IsBackupDone,
+};

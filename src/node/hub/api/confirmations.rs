@@ -1,16 +1,12 @@
 //! Confirmations that members asked for one by one, and the accepted issuers of other systems' badges.
 
 use knackmesh_protocol::{
-    id::Id,
-    key::{Did, PublicKey},
-    limits::SHOWN_TEXT_BYTES_MAX,
-    skill::SkillId,
-    time::Timestamp,
+    id::Id, key::PublicKey, limits::SHOWN_TEXT_BYTES_MAX, skill::SkillId, time::Timestamp,
     vocabulary::licence,
 };
 use serde::{Deserialize, Serialize};
 
-use crate::api::{Code, issuer::pickup::PickupRow, method::methods};
+use crate::api::{Code, issuer::pickup::PickupRow};
 
 impl Code {
     /// A link leads to a web page, and not to a badge or its issuer's profile.
@@ -189,26 +185,14 @@ pub mod unchecked {
     }
 }
 
-methods! {
-    ListHeldBadges "badges.held" {} -> Vec<HeldBadge> => |home, _| home.held_badges().await;
-    ListBadgeIssuers "badges.issuers" {} -> Vec<BadgeIssuer> where Computer => |home, _| home.badge_issuers();
-    /// Without a name, the issuer is removed.
-    SetBadgeIssuer "badges.set_issuer" { id: String, name: Option<String> } -> () where Computer
-        => |home, p| home.set_badge_issuer(p);
-    /// The associations whose directories this home follows.
-    ListCheckers "badges.checkers" {} -> Vec<Did> where Computer => |home, _| home.association_dids();
-    /// The open licence checks, each with its number and its time.
-    ListLicenceCases "confirmations.cases" {} -> Vec<(u64, Timestamp, Option<Requester>)> where Computer, WithoutIndex, Internal
-        => |node, _| node.licence_cases();
-    GetRequester "confirmations.requester" { view: PublicKey } -> Option<Requester> where Computer, WithoutIndex, Internal
-        => |node, p| node.requester(p.view);
-    /// All, or those of one licence number.
-    ListConfirmations "confirmations.list" { number: Option<Id> } -> Vec<Confirmation> where Computer
-        => |home, p| home.confirmations(p.number);
-    /// Without `kept`, it is deleted.
-    SetConfirmation "confirmations.set" { pickup: u64, kept: Option<Confirmation> } -> () where Computer
-        => |home, p| home.set_confirmation(p);
-}
+pub use crate::{
+    hub::{
+        confirmations::{ListBadgeIssuers, ListConfirmations, SetBadgeIssuer, SetConfirmation},
+        directory::ListCheckers,
+        node::console::{GetRequester, ListLicenceCases},
+    },
+    wallet::import::ListHeldBadges,
+};
 
 #[cfg(test)]
 mod tests {

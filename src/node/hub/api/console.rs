@@ -1,19 +1,16 @@
 //! What a hub's operator sees and decides, and how the hub's site looks.
 
-use std::net::IpAddr;
-
 use knackmesh_protocol::{
     hub::{
         cases::{Decision, Ground, Reported},
         directory::Kind,
         moderation::{
-            Case, Entry, InvitationRecord, Matter, MemberRecord, Named, Objection, OrganisationRecord,
-            Partner, Ruling, Status, Target,
+            Case, Entry, InvitationRecord, Matter, Named, Objection, OrganisationRecord, Partner, Status,
+            Target,
         },
         sealed::Sealed,
     },
-    id::Id,
-    key::{Did, PublicKey},
+    key::PublicKey,
     letter::Tidings,
     posting::Details,
     signed::Signed,
@@ -23,9 +20,7 @@ use knackmesh_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
-use crate::api::{
-    Code, Error, Exit, carried::Cbor, jobs::postings::Listing, method::methods, party::Party, rfc3339,
-};
+use crate::api::{Code, Error, Exit, carried::Cbor, jobs::postings::Listing, party::Party, rfc3339};
 
 impl Code {
     /// The hub knows no such organisation, posting, invitation, member, link, report or log entry.
@@ -288,39 +283,11 @@ pub enum Visit {
     },
 }
 
-methods! {
-    Rule "console.rule" { ruling: Ruling } -> RuledReport where Computer, WithoutIndex => |node, p| node.rule(&p.ruling).await;
-    GetDesk "console.desk" {} -> Desk where Computer, WithoutIndex => |node, _| node.desk();
-    GetCase "console.case" { number: u64 } -> Option<CaseFile> where Computer, WithoutIndex => |node, p| node.case_file(p.number);
-    GetLog "console.log" { before: Option<u64>, most: usize } -> Vec<Entry> where Computer, WithoutIndex
-        => |node, p| node.moderate(|hub, table| hub.log(table, p.before, p.most));
-    /// A page, and where the next begins.
-    ListPassedPostings "console.postings" { after: Option<PublicKey> } -> (Vec<PassedPosting>, Option<PublicKey>)
-        where Computer, WithoutIndex => |node, p| node.passed_postings(p.after);
-    GetPassedPosting "console.posting" { key: PublicKey } -> Option<(PassedPosting, String)> where Computer, WithoutIndex
-        => |node, p| node.passed_posting(p.key);
-    /// By pseudonym, label or e-mail address.
-    FindMembers "console.members" { query: String } -> Vec<MemberRecord> where Computer, WithoutIndex
-        => |node, p| node.find_members(&p.query);
-    OpenVisitorCase "console.visit" { from: IpAddr, token: Id, visit: Visit, email: String } -> u64 where Computer, WithoutIndex
-        => |node, p| node.open_visitor_case(p);
-    GetVisitorCase "console.visit_outcome" { token: Id } -> Option<CaseRow> where Computer, WithoutIndex
-        => |node, p| node.moderate(|hub, table| Ok(hub.case_of_token(table, p.token)?.as_ref().map(Into::into)));
-    NameInvitation "console.name_invitation" { code: String, named: Named } -> () where Computer, WithoutIndex
-        => |node, p| node.moderate(|hub, table| hub.name_invitation(table, &p.code, p.named));
-    AddressInvitation "console.address_invitation" { code: String, address: String } -> () where Computer, WithoutIndex
-        => |node, p| node.moderate(|hub, table| hub.address_invitation(table, &p.code, p.address));
-    GetInvitedAddress "console.invited_address" { code: String } -> Option<String> where Computer, WithoutIndex
-        => |node, p| node.moderate(|hub, table| hub.invited_address(table, crate::clock::now(), &p.code));
-    GetInvitedName "console.invited_name" { code: String } -> Option<Named> where Computer, WithoutIndex
-        => |node, p| node.moderate(|hub, table| hub.named_by(table, crate::clock::now(), &p.code));
-    NoteDomain "console.note_domain" { did: Did, domain: Option<String> } -> () where Computer, WithoutIndex
-        => |node, p| node.moderate(|hub, table| hub.note_domain(table, crate::clock::now(), &p.did, p.domain));
-    /// Renews the directory. Returns the organisations whose websites are due for a check, and the partners.
-    TendDirectory "console.tend" {} -> (Vec<(Did, String)>, Vec<Partner>) where Computer, WithoutIndex
-        => |node, _| node.tend_directory().await;
-    /// When the directory is to be renewed or a website checked.
-    GetDirectoryDue "console.due" {} -> Option<Timestamp> where Computer, WithoutIndex, Internal => |node, _| node.directory_due_at();
-    GetAppearance "console.appearance" {} -> Appearance where Computer => |home, _| home.appearance();
-    SetAppearance "console.set_appearance" { appearance: Appearance } -> () where Computer => |home, p| home.set_appearance(&p.appearance);
-}
+pub use crate::hub::{
+    directory::{GetAppearance, SetAppearance},
+    node::console::{
+        AddressInvitation, FindMembers, GetCase, GetDesk, GetDirectoryDue, GetInvitedAddress, GetInvitedName,
+        GetLog, GetPassedPosting, GetVisitorCase, ListPassedPostings, NameInvitation, NoteDomain,
+        OpenVisitorCase, Rule, TendDirectory,
+    },
+};

@@ -2,15 +2,11 @@
 
 use knackmesh_protocol::{
     hub::{
-        cases::{Decision, Decisions, Outcome, Reported},
-        directory::Directory,
-        federation::Update,
-        following::{Excerpt, Federation},
-        succession::Succession,
+        cases::{Decision, Decisions, Outcome},
+        following::Excerpt,
     },
     id::{Id, NodeId},
-    key::{Did, PublicKey},
-    signed::Signed,
+    key::PublicKey,
     skill::SkillId,
     time::Timestamp,
 };
@@ -19,8 +15,6 @@ use serde::{Deserialize, Serialize};
 use crate::api::{
     Code,
     carried::{Bytes, Cbor},
-    method::methods,
-    party::caveats::Override,
 };
 
 impl Code {
@@ -139,29 +133,22 @@ pub enum Complaint {
     Profile(PublicKey),
 }
 
-methods! {
-    /// For each hub that the home uses or has joined, and whether it hears from anybody.
-    ListAssociations "directory.list" {} -> (Vec<(NodeId, Association)>, bool) => |home, _| home.associations();
-    /// Keeps what a hub has answered.
-    TakeDirectories "directory.take" { hub: NodeId, answer: Decisions } -> () where WithoutIndex
-        => |node, p| node.change_directories(|home| home.take_directories(p)).await;
-    /// Stores a signed `Federation` and an `Update`, which the next [`TakeDirectories`] applies.
-    TakeLists "directory.take_lists" { hub: NodeId, federation: Option<Cbor<Signed<Federation>>>, update: Option<Cbor<Update>> }
-        -> Missing
-        => |home, p| home.take_followed_lists(p);
-    ListMissingExcerpts "directory.missing_excerpts" { shown: Vec<Did>, all_posters: bool } -> Vec<(NodeId, Vec<u16>)> where Internal
-        => |node, p| node.missing_excerpts(p.shown, p.all_posters);
-    TakeExcerpts "directory.take_excerpts" { hub: NodeId, prefixes: Vec<u16>, excerpts: Vec<Cbor<Excerpt>> } -> () where Internal
-        => |node, p| node.change_directories(|home| home.take_excerpts(p)).await;
-    /// Each with its domain and its signed directory.
-    SetOutsideHubs "directory.set_outside" { hubs: Cbor<Vec<(String, Signed<Directory>)>> } -> () where Computer, Internal
-        => |node, p| node.set_outside_hubs(p.hubs);
-    ListFollowedSuccessions "directory.successions" {} -> Vec<Succession> => |home, _| home.successions();
-    ListOverrides "directory.overrides" {} -> Vec<Override> => |home, _| home.overrides();
-    ChangeAssociation "directory.change" { hub: NodeId, change: AssociationChange } -> () where WithoutIndex
-        => |node, p| node.change_directories(|home| home.change_association(&p.hub, p.change)).await;
-    /// `None` only drops what the home has of hubs that it has left.
-    HearAnybody "directory.hear" { anybody: Option<bool> } -> () where WithoutIndex
-        => |node, p| node.change_directories(|home| home.hear_anybody(p.anybody)).await;
-    GetReported "directory.reported" { about: Complaint } -> Option<Cbor<Reported>> => |node, p| node.reported(&p.about);
+/// Keeps what a hub has answered.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct TakeDirectories {
+    pub hub: NodeId,
+    pub answer: Decisions,
 }
+
+#[derive(Clone, Serialize, Deserialize)]
+pub struct TakeExcerpts {
+    pub hub: NodeId,
+    pub prefixes: Vec<u16>,
+    pub excerpts: Vec<Cbor<Excerpt>>,
+}
+
+pub use crate::hub::{
+    directory::{ListAssociations, ListFollowedSuccessions, ListOverrides},
+    following::TakeLists,
+    node::directory::{ChangeAssociation, GetReported, HearAnybody, ListMissingExcerpts, SetOutsideHubs},
+};

@@ -1,10 +1,10 @@
 //! The hubs that an employer has joined.
 
-use knackmesh_protocol::{hub::HubAddress, id::NodeId, text::shown, time::Timestamp};
+use knackmesh_protocol::{hub::HubAddress, text::shown, time::Timestamp};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{Code, method::methods, rfc3339, schemas};
+use crate::api::{Code, rfc3339, schemas};
 
 impl Code {
     /// The hub notifies only employers whom it has invited, or is too old to notify any.
@@ -100,17 +100,7 @@ impl From<Admission> for JoinedHub {
     }
 }
 
-methods! {
-    /// The joined hubs, oldest first.
-    ListAllJoinedHubs "list_all_joined_hubs" {} -> Vec<Admission> => |home, _| home.all_joined_hubs();
-    /// Those of them that have admitted this node by a code.
-    ListJoinedHubs "list_joined_hubs" {} -> Vec<Admission> => |home, _| home.joined_hubs();
-    /// Remembers a hub that has admitted this node, and connects to it.
-    AddJoinedHub "add_joined_hub" { admission: Admission } -> () where Computer => |node, p| node.add_joined_hub(p).await;
-    SetSubscription "set_subscription" { node: NodeId, mail: Subscription } -> () where Computer
-        => |home, p| home.set_subscription(p);
-    NoteOfferOfMail "note_offer_of_mail" { node: NodeId, offers_mail: bool } -> () where Computer
-        => |home, p| home.note_offer_of_mail(&p.node, p.offers_mail);
-    /// Forgets a joined hub.
-    RemoveJoinedHub "remove_joined_hub" { node: NodeId } -> () where Computer => |node, p| node.remove_joined_hub(p).await;
-}
+pub use crate::hub::{
+    employer::{ListAllJoinedHubs, ListJoinedHubs, NoteOfferOfMail, SetSubscription},
+    node::audience::{AddJoinedHub, RemoveJoinedHub},
+};

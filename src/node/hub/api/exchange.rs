@@ -1,17 +1,14 @@
 //! The durable steps of exchanging messages with hubs.
 
 use knackmesh_protocol::{
-    hub::{
-        HubAddress,
-        request::{Action, Denial, Stored},
-    },
+    hub::{HubAddress, request::Stored},
     id::{Id, NodeId},
     key::PublicKey,
     time::Timestamp,
 };
 use serde::{Deserialize, Serialize};
 
-use crate::api::{carried::Cbor, method::methods};
+use crate::api::carried::Cbor;
 
 /// What one key sends and fetches at one hub.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -67,23 +64,25 @@ pub struct Signals {
     pub reset: u64,
 }
 
-methods! {
-    ListChannels "list_channels" {} -> Vec<Channel> where Internal => |node, _| node.channels().await;
-    TakeChannelChanges "take_channel_changes" {} -> ChannelChanges where Computer, Internal => |node, _| node.channel_changes();
-    /// Answers when the signals differ from `seen`.
-    AwaitSignals "await_signals" { seen: Signals } -> Signals where Internal => |node, p, sender| node.await_signals(p.seen, sender);
-    /// Has every channel fetched; with `waits`, it answers when that is done.
-    FetchNow "fetch_now" { waits: bool } -> () => |node, p, sender| node.fetch_now(p.waits, sender);
-    /// Says that everything was fetched since `Signals::asked` had this value.
-    NoteFetched "note_fetched" { asked: u64 } -> () where Internal => |node, p| node.note_fetched(p.asked);
-    /// One of the actions that leave a parcel at a hub, and how many there are; `None` when it no longer goes there.
-    SealParcel "seal_parcel" { number: u64, hub: NodeId, step: usize } -> Option<(Cbor<Action>, usize)> where Internal
-        => |node, p| node.seal_parcel(&p);
-    /// Records that a hub took a parcel, or that it is too large for it.
-    NoteParcel "note_parcel" { number: u64, is_too_large: bool } -> () where Internal => |node, p| node.note_parcel(&p);
-    /// Records why a hub has not taken a message of a sent inquiry.
-    NoteDenial "note_denial" { inquiry: Id, denial: Denial } -> () where Internal => |home, p| home.note_denial(p.inquiry, p.denial);
-    /// Makes fetched messages durable, and returns the actions that answer them.
-    TakeMessages "take_messages" { hub: NodeId, inquiry: Option<Id>, messages: Cbor<Vec<Stored>> } -> Cbor<Vec<Action>> where Internal
-        => |node, p| node.take_messages(&p).await;
+/// One of the actions that leave a parcel at a hub, and how many there are; `None` when it no longer goes there.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct SealParcel {
+    pub number: u64,
+    pub hub: NodeId,
+    pub step: usize,
 }
+
+/// Makes fetched messages durable, and returns the actions that answer them.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct TakeMessages {
+    pub hub: NodeId,
+    pub inquiry: Option<Id>,
+    pub messages: Cbor<Vec<Stored>>,
+}
+
+pub use crate::{
+    hub::node::exchange::{
+        AwaitSignals, FetchNow, ListChannels, NoteFetched, NoteParcel, TakeChannelChanges,
+    },
+    inquiry::routing::NoteDenial,
+};

@@ -4,7 +4,7 @@ use knackmesh_protocol::{id::Id, key::PublicKey, terms::Region, time::Timestamp}
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{Code, jobs::Advert, method::methods, rfc3339, schemas};
+use crate::api::{Code, jobs::Advert, rfc3339, schemas};
 
 impl Code {
     /// A job feed could not be fetched.
@@ -150,18 +150,6 @@ pub struct OutsideDraft {
     pub advert: Advert,
 }
 
-methods! {
-    ListFeeds "feeds.list" {} -> Vec<Feed> where Computer, WithoutIndex => |node, _| node.feeds();
-    /// A feed that was removed meanwhile stays so.
-    SaveFeed "feeds.save" { feed: Feed } -> () where Computer, WithoutIndex => |node, p| node.save_feed(&p.feed);
-    /// Ends a feed or a job of the operator for good, by its id.
-    RetireSource "feeds.retire" { id: String } -> () where Computer, WithoutIndex => |node, p| node.retire_source(&p.id);
-    /// A page, by descending id.
-    ListOutsideJobs "feeds.jobs" { after: Option<Id> } -> Vec<OutsideJob> where Computer, WithoutIndex
-        => |node, p| node.outside_jobs(p.after);
-    PutOutsideJob "feeds.put_job" { draft: OutsideDraft } -> Result<PublicKey, SkipReason> where Computer, WithoutIndex
-        => |node, p| node.put_outside_job(p.draft);
-    /// Signs a new lease if one is due, or closes a job that is over.
-    RenewOutsideJob "feeds.renew_job" { id: Id } -> () where Computer, WithoutIndex, Internal => |node, p| node.renew_outside_job(p.id);
-    CloseOutsideJob "feeds.close_job" { id: Id } -> () where Computer, WithoutIndex => |node, p| node.close_outside_job(p.id);
-}
+pub use crate::hub::node::feeds::{
+    CloseOutsideJob, ListFeeds, ListOutsideJobs, PutOutsideJob, RenewOutsideJob, RetireSource, SaveFeed,
+};

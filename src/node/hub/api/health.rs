@@ -3,7 +3,7 @@
 use knackmesh_protocol::time::Timestamp;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{CheckRow, State, method::methods};
+use crate::api::{CheckRow, State};
 
 /// Where the host name of workspaces answers with its origin, so that a check can tell it from the hub's site.
 pub const WORKSPACES_PROBE_PATH: &str = "/.well-known/knack-workspaces";
@@ -37,8 +37,4 @@ impl Health {
     }
 }
 
-methods! {
-    NoteHealth "hub.note_health" { health: Health } -> () where Computer, Internal => |node, p| node.note_health(p.health);
-    /// `None` until the checks have run.
-    GetHealth "hub.health" {} -> Option<Health> where Computer, Internal => |node, _| Ok(node.health());
-}
+pub use crate::admin::node::{GetHealth, NoteHealth};

@@ -7,7 +7,6 @@ use knackmesh_protocol::{
         HubAddress,
         request::{Caveat, Denial},
     },
-    id::NodeId,
     limits::{HUB_TRIAL_ACCOUNTS_MAX, STANDBY_SILENCE_MS},
     time::Timestamp,
     version::OtherVersion,
@@ -17,7 +16,7 @@ use serde::{Deserialize, Serialize};
 
 use super::observed::{Clocks, Observed};
 use crate::{
-    api::{ClockRow, Code, Error, Exit, method::methods, rfc3339, schemas},
+    api::{ClockRow, Code, Error, Exit, rfc3339, schemas},
     language::{Language, Translate},
 };
 
@@ -195,21 +194,10 @@ pub fn domain_of(hub: &HubAddress) -> Option<&str> {
     Some(hub.url.as_deref()?.split_once("://")?.1)
 }
 
-methods! {
-    /// The first hub, the standby, then those that were left.
-    ListMemberships "list_memberships" {} -> Vec<Membership> => |home, _| home.memberships();
-    /// Adds a hub, or replaces what is known of it.
-    AddMembership "add_membership" { membership: Membership } -> () => |home, p| home.add_membership(p.membership);
-    ChangeMembership "change_membership" { hub: NodeId, change: Change } -> ()
-        => |home, p| home.change_membership(&p.hub, p.change);
-    /// Has a running node follow the stored memberships.
-    ApplyMemberships "apply_memberships" {} -> () => |node, _, sender| node.apply_memberships(sender).await;
-    /// Waits until a member's node needs the addresses of other nodes.
-    AwaitSought "await_sought" {} -> Vec<NodeId> where Computer, Internal => |node, _, sender| node.await_sought(sender);
-    TellLocation "tell_location" { node: NodeId, addresses: Vec<String> } -> () where Computer
-        => |node, p, sender| node.take_location(p, sender).await;
-    VisitCorrespondents "visit_correspondents" {} -> () where Internal => |node, _, sender| node.visit_correspondents(sender).await;
-}
+pub use crate::hub::{
+    membership::{AddMembership, ChangeMembership, ListMemberships},
+    node::client_mode::{ApplyMemberships, AwaitSought, TellLocation, VisitCorrespondents},
+};
 
 /// What happens to a membership.
 #[derive(Clone, Debug, Serialize, Deserialize)]

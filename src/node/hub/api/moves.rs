@@ -1,13 +1,11 @@
 //! The durable steps by which conversations follow a member to another hub.
 
 use knackmesh_protocol::{
-    hub::{HubAddress, moves::Moved, request::Found},
+    hub::{HubAddress, moves::Moved},
     id::NodeId,
     key::PublicKey,
 };
 use serde::{Deserialize, Serialize};
-
-use crate::api::{carried::Cbor, method::methods};
 
 /// A change of address that a searcher's node has not confirmed.
 #[derive(Clone, Serialize, Deserialize)]
@@ -20,11 +18,4 @@ pub struct UnconfirmedMove {
     pub open: Vec<(PublicKey, PublicKey)>,
 }
 
-methods! {
-    ListUnconfirmedMoves "list_unconfirmed_moves" {} -> Vec<UnconfirmedMove> where Internal => |home, _| home.unconfirmed_moves();
-    ConfirmMove "confirm_move" (UnconfirmedMove) -> () where Internal => |home, p| home.confirm_move(&p.0);
-    /// The views in conversations that go on, and whose last known hub is this one.
-    ListViewsAtHub "list_views_at_hub" { hub: NodeId } -> Vec<PublicKey> where Computer, Internal => |home, p| home.views_at_hub(&p.hub);
-    /// Lets conversations follow the summaries that a hub has found.
-    FollowSummaries "follow_summaries" { found: Cbor<Found> } -> () where Computer, Internal => |home, p| home.follow_summaries(&p.found.0);
-}
+pub use crate::inquiry::moves::{ConfirmMove, FollowSummaries, ListUnconfirmedMoves, ListViewsAtHub};

@@ -1,9 +1,7 @@
 //! What a member's node has noticed at a hub: its clock, a second computer, and what it has lost.
 
-use knackmesh_protocol::{id::Id, peer::ClockDifference, time::Timestamp};
+use knackmesh_protocol::{peer::ClockDifference, time::Timestamp};
 use serde::{Deserialize, Serialize};
-
-use crate::api::method::methods;
 
 /// For how long the use of a mailbox by another computer is reported.
 const OTHER_COMPUTER_MS: u64 = 7 * 86_400_000;
@@ -59,9 +57,4 @@ impl Observed {
     }
 }
 
-methods! {
-    /// The token with which this process checks in. It is durable before it leaves.
-    GetCheckInToken "hub.check_in_token" {} -> Id => |home, _| home.check_in_token();
-    /// Whether a token that a hub last saw `at` some time is another computer's.
-    IsForeignToken "hub.is_foreign_token" { token: Id, at: Timestamp } -> bool => |home, p| home.is_foreign_token(&p);
-}
+pub use crate::hub::observed::{GetCheckInToken, IsForeignToken};

@@ -1,28 +1,20 @@
 //! Running a hub: its status, invitations, and what its HTTPS server and its mail loop ask of the node.
 
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    net::IpAddr,
-};
+use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh_protocol::{
     hub::{
-        request::{Caveat, Response},
+        request::Caveat,
         rules::{ClockJump, MailEvent, Safeguard},
         storage::StorageError,
     },
-    key::PublicKey,
     limits::HUB_TRIAL_ACCOUNTS_MAX,
     time::Timestamp,
 };
 use serde::{Deserialize, Serialize};
 
 use super::index::{IndexHubRow, IndexStatus};
-use crate::api::{
-    Error, Exit,
-    carried::{Bytes, Cbor},
-    method::methods,
-};
+use crate::api::{Error, Exit};
 
 /// How the hub of this home stands.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -233,34 +225,12 @@ pub enum HideState {
     Hidden,
 }
 
-methods! {
-    /// Applies `hub.toml`.
-    ReloadHub "hub.reload" {} -> () where Computer, Capacity => |node, _| node.reload_hub().await;
-    GetHubStatus "hub.server_status" {} -> HubStatus where Computer => |node, _| node.hub_status().await;
-    CreateInvitation "hub.create_invitation" { uses: u32, valid_ms: u64, for_employers: bool } -> Invitation where Computer
-        => |node, p| node.create_invitation(p);
-    RemoveMailbox "hub.remove_mailbox" { member: PublicKey } -> () where Computer => |node, p| node.remove_mailbox(p.member).await;
-    /// A request that came over HTTP.
-    AnswerRequest "hub.answer_request" { request: Bytes, from: IpAddr } -> Cbor<Response> where Computer
-        => |node, p, sender| node.answer_hub_over_http(p, sender).await;
-    ListDueMails "hub.list_due_mails" {} -> Vec<DueMail> where Computer => |node, _| node.list_due_mails();
-    /// Earlier releases send `is_sent` alone.
-    SettleMail "hub.settle_mail" { number: u64, is_sent: bool, outcome: Option<MailOutcome> } -> () where Computer
-        => |node, p| node.settle_mail(p).await;
-    /// Sends a test e-mail from the node's own process, in the name `from`. Without a recipient, it only logs in.
-    TestMail "hub.test_mail" { from: String, to: Option<String> } -> () where Computer
-        => |node, p, sender| node.test_mail(p, sender);
-    /// Counts the replica's backup for the trial, if there is one.
-    ProveBackup "hub.prove_backup" {} -> () where Computer => |node, _| node.prove_backup();
-    /// Counts the test e-mail that had this code.
-    ProveMail "hub.prove_mail" { code: String } -> () where Computer => |node, p| node.prove_mail(&p.code);
-    CheckHideToken "hub.check_hide_token" { token: String } -> HideState where Computer => |node, p| node.check_hide_token(&p.token);
-    HasMailRecovery "hub.has_mail_recovery" { token: String } -> bool where Computer, Internal
-        => |node, p| node.has_mail_recovery(&p.token);
-    /// False for an unknown token.
-    Unsubscribe "hub.unsubscribe" { token: String } -> bool where Computer => |node, p| node.unsubscribe(&p.token);
-    UseHideToken "hub.use_hide_token" { token: String } -> HideState where Computer => |node, p| node.use_hide_token(&p.token);
-}
+pub use crate::hub::node::{
+    mails::{CheckHideToken, HasMailRecovery, ListDueMails, SettleMail, TestMail, Unsubscribe, UseHideToken},
+    operation::{CreateInvitation, GetHubStatus, ReloadHub, RemoveMailbox},
+    server::AnswerRequest,
+    trial::{ProveBackup, ProveMail},
+};
 
 impl From<StorageError> for Error {
     fn from(error: StorageError) -> Self {

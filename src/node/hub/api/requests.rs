@@ -1,18 +1,10 @@
 //! The durable steps of sending requests to other nodes through a hub, and of answering theirs.
 
 use knackmesh_protocol::{
-    hub::{
-        HubAddress,
-        request::{Action, Stored},
-    },
+    hub::HubAddress,
     id::{Id, NodeId},
 };
 use serde::{Deserialize, Serialize};
-
-use crate::api::{
-    carried::{Bytes, Cbor},
-    method::methods,
-};
 
 /// What a request is about.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
@@ -55,19 +47,7 @@ pub fn node_and_hub(text: &str) -> Option<(NodeId, Option<NodeId>)> {
     }
 }
 
-methods! {
-    /// What waits for other nodes, in the order in which each is to get it.
-    ListUnanswered "list_unanswered" {} -> Vec<Unanswered> => |node, _| node.unanswered();
-    /// One of the requests of a subject; `None` when it is no longer to be sent.
-    GetRequest "get_request" { to: NodeId, subject: Subject, step: usize } -> Option<Bytes> => |node, p| node.request_about(&p);
-    /// Records the receiver's response; without one, that a hub has taken the request.
-    NoteResponse "note_response" { to: NodeId, subject: Subject, response: Option<Bytes> } -> ()
-        => |node, p| node.note_response(&p);
-    /// Handles requests that waited at a hub, and returns the actions that answer them.
-    AnswerRequests "answer_requests" { messages: Cbor<Vec<Stored>> } -> Cbor<Vec<Action>>
-        => |node, p| Box::pin(node.answer_requests(&p)).await;
-    /// Remembers where a node is a member.
-    NoteNodeHub "note_node_hub" { node: NodeId, hub: HubAddress } -> () => |home, p| home.note_node_hub(p.node, p.hub);
-    /// The hubs of a node, as far as they are known.
-    GetNodeHubs "get_node_hubs" { node: NodeId } -> Vec<HubAddress> => |home, p| home.hubs_of_node(&p.node);
-}
+pub use crate::hub::{
+    node::requests::{AnswerRequests, GetRequest, ListUnanswered, NoteResponse},
+    nodes::{GetNodeHubs, NoteNodeHub},
+};

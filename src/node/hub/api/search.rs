@@ -1,16 +1,10 @@
 //! Searches that hubs run for this home.
 
-use std::collections::BTreeSet;
-
-use knackmesh_protocol::{
-    hub::request::{Found, Search},
-    id::NodeId,
-    retrieval::Tag,
-};
+use knackmesh_protocol::{hub::request::Found, id::NodeId};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{QueryOrder, carried::Cbor, method::methods};
+use crate::api::{QueryOrder, carried::Cbor};
 
 /// A hub that was asked to search, and so has seen the query.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -79,13 +73,7 @@ pub enum Subject {
     SavedJob(u64),
 }
 
-methods! {
-    /// The `Search` that hubs are asked, with the names in the query resolved.
-    PrepareHubSearch "search.prepare_for_hubs" { subject: Subject } -> Cbor<Search> => |node, p| node.prepare_hub_search(&p.subject);
-    /// What a hub named when it last searched for a saved job, and need not send again.
-    GetKnownLeads "search.known_leads" { job: u64, hub: NodeId } -> BTreeSet<Tag> where Computer, WithoutIndex
-        => |node, p| node.known_leads(p.job).map(|mut known| known.remove(&p.hub).unwrap_or_default());
-    /// Tells a running node whether a hub answers over HTTPS.
-    NoteHttpsContact "note_https_contact" { hub: NodeId, is_reached: bool } -> ()
-        => |node, p| node.note_https_contact(p.hub, p.is_reached);
-}
+pub use crate::{
+    hiring::node::GetKnownLeads,
+    hub::node::{exchange::NoteHttpsContact, searching::PrepareHubSearch},
+};

@@ -1,10 +1,7 @@
 //! A member's series of leases and of tombstones, and which hubs have them.
 
 use knackmesh_protocol::{
-    hub::{
-        request::{Action, Mailbox},
-        series::Tombstones,
-    },
+    hub::{request::Mailbox, series::Tombstones},
     id::NodeId,
     key::SecretKey,
     limits::{CLOCK_SKEW_MAX_MS, LEASE_MAX_MS, STANDBY_SILENCE_MS},
@@ -14,7 +11,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::membership::Membership;
-use crate::api::{Code, carried::Cbor, method::methods, publication::state::Obstacle, rfc3339, schemas};
+use crate::api::{Code, publication::state::Obstacle, rfc3339, schemas};
 
 impl Code {
     /// The withdrawal is signed and is sent again, but no hub has confirmed it yet.
@@ -124,17 +121,16 @@ pub struct Duties {
     pub is_renewal_due: bool,
 }
 
-methods! {
-    GetDuties "series.duties" {} -> Duties where WithoutIndex => |node, _| Box::pin(node.series_duties()).await;
-    /// The deposit for a hub, if the current series is for that hub.
-    GetDeposit "series.deposit" { hub: NodeId } -> Option<Cbor<Action>> => |node, p| node.series_deposit(p);
-    NoteMailbox "series.note_mailbox" { hub: NodeId, mailbox: Mailbox } -> () => |node, p| node.note_mailbox(p);
-    NoteWithdrawn "series.note_withdrawn" { hub: NodeId, ceiling: u64 } -> () => |node, p| node.note_withdrawn(p);
-    /// Signs the publication again without the claims of credentials that have ended.
-    DropEndedClaims "series.drop_ended_claims" {} -> () => |node, _| Box::pin(node.drop_ended_claims()).await;
-    /// Signs the publication for the present hubs, unless it is for them already.
-    SignAnew "series.sign_anew" {} -> SignedAnew => |node, _| Box::pin(node.sign_series_anew()).await;
+#[derive(Clone, Serialize, Deserialize)]
+pub struct NoteMailbox {
+    pub hub: NodeId,
+    pub mailbox: Mailbox,
 }
+
+pub use crate::hub::node::{
+    series::{GetDeposit, GetDuties, NoteWithdrawn, SignAnew},
+    validity::DropEndedClaims,
+};
 
 impl HubReceipt {
     #[doc(hidden)]

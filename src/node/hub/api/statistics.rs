@@ -3,7 +3,6 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::method::methods;
 pub use crate::store::hiring_totals::HiringTotals;
 
 /// A hub's totals of one month.
@@ -34,12 +33,7 @@ impl MonthlyTotals {
     }
 }
 
-methods! {
-    /// Every month since counting began. The present one is the last.
-    GetStatistics "console.statistics" {} -> Vec<MonthlyTotals> where Computer, WithoutIndex => |node, _| node.hub_statistics();
-    CountJobView "hub.count_job_view" {} -> () where Computer, Internal => |node, _| node.count_job_view();
-    GetHiringTotals "workspace.hiring_totals" {} -> HiringTotals where Computer, Internal => |home, _| home.store.hiring_totals();
-    /// Replaces what the hub has of a workspace, so that a repeated report adds nothing.
-    ReportHiringTotals "hosting.report_totals" { id: String, totals: HiringTotals } -> () where Computer, Internal
-        => |node, p| node.keep_hiring_totals(&p.id, &p.totals);
-}
+pub use crate::{
+    hiring::GetHiringTotals,
+    hub::node::statistics::{CountJobView, GetStatistics, ReportHiringTotals},
+};

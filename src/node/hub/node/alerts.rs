@@ -23,7 +23,7 @@ use crate::{
     api::{
         Error,
         jobs::{
-            alerts::{DueAlerts, SettleAlert, StopAlert, radius},
+            alerts::{DueAlerts, radius},
             postings::Listing,
             selection::{Seeker, Selection, text_digest},
         },
@@ -48,7 +48,9 @@ struct Offer {
     is_endorsed: bool,
 }
 
+#[knackmesh_macros::operations]
 impl Node {
+    #[operation(Computer, Internal)]
     pub(crate) fn list_due_alerts(&self) -> Result<DueAlerts, Error> {
         let Some(server) = &self.hub_server else { return Ok(DueAlerts::default()) };
         let table = self.own.store.mailboxes();
@@ -58,8 +60,9 @@ impl Node {
         })
     }
 
-    pub(crate) fn settle_alert(&mut self, params: SettleAlert) -> Result<(), Error> {
-        let SettleAlert { member, endings } = params;
+    /// Queues a member's weekly e-mail, if it has anything new.
+    #[operation(Computer, Internal)]
+    pub(crate) fn settle_alert(&mut self, member: PublicKey, endings: Vec<String>) -> Result<(), Error> {
         let (server, store) = self.operated_hub()?;
         let Some(subscription) = server.hub.job_alert(&store.mailboxes(), &member)? else { return Ok(()) };
         let profile = server.hub.lease(&store.mailboxes(), now(), &member)?;
@@ -88,10 +91,12 @@ impl Node {
         Ok(server.transact(store, |hub, table| hub.settle_alert(table, now(), &member, current, digest))?)
     }
 
-    pub(crate) fn stop_alert(&mut self, params: &StopAlert) -> Result<bool, Error> {
+    /// Says whether the token belongs to an alert, and with `acts` ends that.
+    #[operation(Computer)]
+    pub(crate) fn stop_alert(&mut self, token: String, acts: bool) -> Result<bool, Error> {
         let (server, store) = self.operated_hub()?;
-        let member = server.hub.alert_of_token(&store.mailboxes(), &params.token)?;
-        if let Some(member) = member.filter(|_| params.acts) {
+        let member = server.hub.alert_of_token(&store.mailboxes(), &token)?;
+        if let Some(member) = member.filter(|_| acts) {
             server.transact(store, |hub, table| hub.end_alert(table, &member))?;
         }
         Ok(member.is_some())

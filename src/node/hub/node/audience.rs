@@ -7,10 +7,7 @@ use knackmesh_protocol::{
 use tracing::warn;
 
 use crate::{
-    api::{
-        Error,
-        hub::employer::{AddJoinedHub, RemoveJoinedHub},
-    },
+    api::{Error, hub::employer::Admission},
     network,
     node::Node,
 };
@@ -25,16 +22,21 @@ pub(crate) fn gate(peer: &mut Peer, input: &Input, take_find: impl FnOnce(&NodeI
     }
 }
 
+#[knackmesh_macros::operations]
 impl Node {
-    pub(crate) async fn add_joined_hub(&mut self, params: AddJoinedHub) -> Result<(), Error> {
-        let added = self.own.add_joined_hub(params.admission);
+    /// Remembers a hub that has admitted this node, and connects to it.
+    #[operation(Computer)]
+    pub(crate) async fn add_joined_hub(&mut self, admission: Admission) -> Result<(), Error> {
+        let added = self.own.add_joined_hub(admission);
         self.own.commit(added)?;
         self.connect_joined_hubs().await;
         Ok(())
     }
 
-    pub(crate) async fn remove_joined_hub(&mut self, params: RemoveJoinedHub) -> Result<(), Error> {
-        let removed = self.own.remove_joined_hub(&params.node);
+    /// Forgets a joined hub.
+    #[operation(Computer)]
+    pub(crate) async fn remove_joined_hub(&mut self, node: NodeId) -> Result<(), Error> {
+        let removed = self.own.remove_joined_hub(&node);
         self.own.commit(removed)?;
         self.connect_joined_hubs().await;
         Ok(())

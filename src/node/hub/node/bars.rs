@@ -12,16 +12,17 @@ use knackmesh_protocol::{
     request::{Request, TypedRequest},
 };
 
-use crate::{
-    api::{Error, hub::referrals::IsStopped},
-    node::Node,
-};
+use crate::{api::Error, node::Node};
 
+#[knackmesh_macros::operations]
 impl Node {
+    /// Whether a node's organisation is barred or held.
+    ///
     /// The hub's answer. It writes nothing, so a full disk holds up no erasure request.
-    pub(crate) fn is_stopped(&self, workspace: &NodeId) -> Result<bool, Error> {
+    #[operation(Computer, WithoutIndex, Internal)]
+    pub(crate) fn is_stopped(&self, node: &NodeId) -> Result<bool, Error> {
         let Some(server) = &self.hub_server else { return Ok(false) };
-        let record = server.hub.organisation_of_node(&self.own.store.mailboxes(), workspace)?;
+        let record = server.hub.organisation_of_node(&self.own.store.mailboxes(), node)?;
         Ok(record.is_some_and(|record| record.is_stopped()))
     }
 

@@ -3,14 +3,12 @@
 use knackmesh_protocol::{id::NodeId, message::Replica, peer::Keeping};
 use tracing::debug;
 
+use crate::api::method::Sender;
 use crate::{
-    api::{
-        Error,
-        hub::membership::{Membership, TellLocation},
-    },
+    api::{Error, hub::membership::Membership},
     home::Config,
     network::{Contact, NetworkError, Role},
-    node::{Node, NodeError, methods::Sender},
+    node::{Node, NodeError},
     service::OpenHome,
     socket,
     store::StoreError,
@@ -55,6 +53,7 @@ impl Mode {
     }
 }
 
+#[knackmesh_macros::operations]
 impl Node {
     /// Whether the network is in client mode.
     pub(crate) fn is_hub_member(&self) -> bool {
@@ -62,6 +61,7 @@ impl Node {
     }
 
     /// Gives the running network the role that the stored memberships call for.
+    #[operation]
     pub(crate) async fn apply_memberships(&mut self, sender: Sender<()>) -> Result<(), NodeError> {
         let result = self.switch_role().await.map_err(Error::from);
         // A client that hung up does not want the answer.
@@ -89,7 +89,10 @@ impl Node {
         Ok(network.restart(config, self.mode.role.clone()).await?)
     }
 
+    /// Waits until a member's node needs the addresses of other nodes.
+    ///
     /// Answers once the network lacks the addresses of nodes.
+    #[operation(Computer, Internal)]
     pub(crate) fn await_sought(&self, sender: Sender<Vec<NodeId>>) -> Result<(), NodeError> {
         let network = self.network.clone();
         tokio::spawn(async move {
@@ -103,19 +106,22 @@ impl Node {
     }
 
     /// Tells the network where a hub says that a node is.
+    #[operation(name = TellLocation, Computer)]
     pub(crate) async fn take_location(
         &mut self,
-        params: TellLocation,
+        node: NodeId,
+        addresses: Vec<String>,
         sender: Sender<()>,
     ) -> Result<(), NodeError> {
         if let Some(network) = &self.network {
-            network.located(Contact { node: params.node, addresses: params.addresses }).await?;
+            network.located(Contact { node, addresses }).await?;
         }
         let _ = sender.send(Ok(()));
         Ok(())
     }
 
     /// Connects to the other parties of direct conversations, who cannot dial a client.
+    #[operation(Internal)]
     pub(crate) async fn visit_correspondents(&mut self, sender: Sender<()>) -> Result<(), NodeError> {
         if let Some(network) = self.network.clone().filter(|_| self.is_hub_member()) {
             let nodes = self.own.direct_correspondents().unwrap_or_else(|error| {

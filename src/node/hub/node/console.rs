@@ -1,17 +1,19 @@
 //! A hub's node for its operator: the lists, and what follows from a ruling.
 
+use std::net::IpAddr;
+
 use knackmesh_protocol::{
     advert,
     hub::{
         cases::{Report, Reported},
         moderation::{
-            Matter, MemberRecord, Objection, OrganisationRecord, Partner, PostingRecord, Ruled, Ruling,
-            Status, Target,
+            Entry, Matter, MemberRecord, Named, Objection, OrganisationRecord, Partner, PostingRecord, Ruled,
+            Ruling, Status, Target,
         },
         rules::Hub,
         storage::StorageError,
     },
-    id::NodeId,
+    id::{Id, NodeId},
     key::{Did, PublicKey},
     limits::DIRECTORY_RENEWAL_MS,
     notice::NoticeItem,
@@ -27,7 +29,7 @@ use crate::{
         carried::Cbor,
         hub::{
             confirmations::Requester,
-            console::{CaseFile, CaseRow, Desk, OpenVisitorCase, PassedPosting, RuledReport, Visit},
+            console::{CaseFile, CaseRow, Desk, PassedPosting, RuledReport, Visit},
         },
         jobs::postings::Listing,
         search::number::person,
@@ -42,6 +44,7 @@ const PAGE: usize = 200;
 /// How often an organisation's website is checked.
 const CHECK_EVERY_MS: u64 = 86_400_000;
 
+#[knackmesh_macros::operations]
 impl Node {
     /// One call of the hub's rules, in one transaction.
     pub(crate) fn moderate<T>(
@@ -60,6 +63,7 @@ impl Node {
         Ok(server.transact(store, |hub, table| call(hub, table))?)
     }
 
+    #[operation(Computer, WithoutIndex)]
     pub(crate) async fn rule(&mut self, ruling: &Ruling) -> Result<RuledReport, Error> {
         let Ruled { entry, letters, effects, restored } = self.record_ruling(ruling)?;
         self.carry_out_effects(effects);
@@ -87,6 +91,7 @@ impl Node {
         Ok(())
     }
 
+    #[operation(name = GetDesk, Computer, WithoutIndex)]
     pub(crate) fn desk(&mut self) -> Result<Desk, Error> {
         let mut desk = self.moderate(|hub, table| {
             Ok(Desk {
@@ -110,6 +115,7 @@ impl Node {
         }
     }
 
+    #[operation(name = GetCase, Computer, WithoutIndex)]
     pub(crate) fn case_file(&mut self, number: u64) -> Result<Option<CaseFile>, Error> {
         let mut file = self.moderate(|hub, table| {
             let Some(case) = hub.case(table, number)? else { return Ok(None) };
@@ -139,6 +145,8 @@ impl Node {
         Ok(file)
     }
 
+    /// The open licence checks, each with its number and its time.
+    #[operation(name = ListLicenceCases, Computer, WithoutIndex, Internal)]
     pub(crate) fn licence_cases(&mut self) -> Result<Vec<(u64, Timestamp, Option<Requester>)>, Error> {
         self.moderate(|hub, table| {
             let checks = hub.open_cases(table)?.into_iter().filter(|case| case.matter == Matter::Licence);
@@ -146,6 +154,7 @@ impl Node {
         })
     }
 
+    #[operation(name = GetRequester, Computer, WithoutIndex, Internal)]
     pub(crate) fn requester(&mut self, view: PublicKey) -> Result<Option<Requester>, Error> {
         self.moderate(|hub, table| requester(hub, table, Some(view)))
     }
@@ -158,6 +167,8 @@ impl Node {
         PassedPosting { party: self.own.poster(&listing), listing, is_hosted, is_on_board, awaits_approval }
     }
 
+    /// A page, and where the next begins.
+    #[operation(name = ListPassedPostings, Computer, WithoutIndex)]
     pub(crate) fn passed_postings(
         &mut self,
         after: Option<PublicKey>,
@@ -172,6 +183,7 @@ impl Node {
         Ok((records.into_iter().map(|record| self.passed(record)).collect(), next))
     }
 
+    #[operation(name = GetPassedPosting, Computer, WithoutIndex)]
     pub(crate) fn passed_posting(
         &mut self,
         key: PublicKey,
@@ -185,6 +197,8 @@ impl Node {
         Ok(Some((posting, text.map(|text| advert::plain(&text)).unwrap_or_default())))
     }
 
+    /// By pseudonym, label or e-mail address.
+    #[operation(Computer, WithoutIndex)]
     pub(crate) fn find_members(&mut self, query: &str) -> Result<Vec<MemberRecord>, Error> {
         let query = query.trim();
         let (label, key) = (query.rsplit(' ').next().unwrap_or_default(), query.parse::<PublicKey>().ok());
@@ -202,9 +216,13 @@ impl Node {
         })
     }
 
+    #[operation(Computer, WithoutIndex)]
     pub(crate) fn open_visitor_case(
         &mut self,
-        OpenVisitorCase { from, token, visit, email }: OpenVisitorCase,
+        from: IpAddr,
+        token: Id,
+        visit: Visit,
+        email: String,
     ) -> Result<u64, Error> {
         let from = contact_at(from).ok_or(Objection::Illegal)?;
         let opened = self.moderate(|hub, table| {
@@ -228,6 +246,8 @@ impl Node {
         Ok(opened?)
     }
 
+    /// Renews the directory. Returns the organisations whose websites are due for a check, and the partners.
+    #[operation(Computer, WithoutIndex)]
     pub(crate) async fn tend_directory(&mut self) -> Result<(Vec<(Did, String)>, Vec<Partner>), Error> {
         let issuers = self.own.trust.own_list().clone();
         let (fits, organisations, partners, issued) = self.moderate(|hub, table| {
@@ -252,11 +272,48 @@ impl Node {
         Ok((organisations.into_iter().filter(is_due).map(|one| (one.did, one.website)).collect(), partners))
     }
 
+    /// When the directory is to be renewed or a website checked.
+    #[operation(name = GetDirectoryDue, Computer, WithoutIndex, Internal)]
     pub(crate) fn directory_due_at(&mut self) -> Result<Option<Timestamp>, Error> {
         let (organisations, issued) =
             self.moderate(|hub, table| Ok((hub.organisations(table)?, hub.directory_times(table)?)))?;
         let renewals = issued.iter().map(|(_, at)| at.plus_ms(DIRECTORY_RENEWAL_MS)).filter(|at| now() < *at);
         Ok(organisations.iter().filter_map(next_check).chain(renewals).min())
+    }
+
+    #[operation(Computer, WithoutIndex)]
+    fn get_log(&mut self, before: Option<u64>, most: usize) -> Result<Vec<Entry>, Error> {
+        self.moderate(|hub, table| hub.log(table, before, most))
+    }
+
+    #[operation(Computer, WithoutIndex)]
+    fn get_visitor_case(&mut self, token: Id) -> Result<Option<CaseRow>, Error> {
+        self.moderate(|hub, table| Ok(hub.case_of_token(table, token)?.as_ref().map(Into::into)))
+    }
+
+    #[operation(Computer, WithoutIndex)]
+    fn name_invitation(&mut self, code: String, named: Named) -> Result<(), Error> {
+        self.moderate(|hub, table| hub.name_invitation(table, &code, named))
+    }
+
+    #[operation(Computer, WithoutIndex)]
+    fn address_invitation(&mut self, code: String, address: String) -> Result<(), Error> {
+        self.moderate(|hub, table| hub.address_invitation(table, &code, address))
+    }
+
+    #[operation(Computer, WithoutIndex)]
+    fn get_invited_address(&mut self, code: String) -> Result<Option<String>, Error> {
+        self.moderate(|hub, table| hub.invited_address(table, crate::clock::now(), &code))
+    }
+
+    #[operation(Computer, WithoutIndex)]
+    fn get_invited_name(&mut self, code: String) -> Result<Option<Named>, Error> {
+        self.moderate(|hub, table| hub.named_by(table, crate::clock::now(), &code))
+    }
+
+    #[operation(Computer, WithoutIndex)]
+    fn note_domain(&mut self, did: Did, domain: Option<String>) -> Result<(), Error> {
+        self.moderate(|hub, table| hub.note_domain(table, crate::clock::now(), &did, domain))
     }
 }
 

@@ -11,12 +11,17 @@ use knackmesh_protocol::{
 };
 
 use crate::{
-    api::{Error, carried::Cbor, hiring::methods::ListJobs, hub::directory::Complaint},
+    api::{
+        Error,
+        carried::Cbor,
+        hub::directory::{AssociationChange, Complaint, TakeDirectories, TakeExcerpts},
+    },
     clock::now,
     node::Node,
     service::OpenHome,
 };
 
+#[knackmesh_macros::operations]
 impl Node {
     /// Makes a change, and applies the directories again if it says so.
     pub(crate) async fn change_directories(
@@ -42,6 +47,7 @@ impl Node {
         Ok(self.shelf.items.flush()?)
     }
 
+    #[operation(name = ListMissingExcerpts, Internal)]
     pub(crate) fn missing_excerpts(
         &self,
         mut shown: Vec<Did>,
@@ -55,13 +61,16 @@ impl Node {
         self.own.missing_excerpts(&shown)
     }
 
+    /// Each with its domain and its signed directory.
+    #[operation(Computer, Internal)]
     pub(crate) fn set_outside_hubs(
         &mut self,
-        Cbor(hubs): Cbor<Vec<(String, Signed<Directory>)>>,
+        hubs: Cbor<Vec<(String, Signed<Directory>)>>,
     ) -> Result<(), Error> {
-        if self.operated_hub()?.0.hub.set_outside_hubs(hubs) { self.ring_workspaces() } else { Ok(()) }
+        if self.operated_hub()?.0.hub.set_outside_hubs(hubs.0) { self.ring_workspaces() } else { Ok(()) }
     }
 
+    #[operation(name = GetReported)]
     pub(crate) fn reported(&self, about: &Complaint) -> Result<Option<Cbor<Reported>>, Error> {
         let item = match about {
             Complaint::Posting(key) => match self.notices.newest(key) {
@@ -91,7 +100,7 @@ impl Node {
     fn summary_for_report(&self, view: &PublicKey) -> Result<Option<Signed<Summary>>, Error> {
         let last = || Some(self.own.found_at(self.own.rank_of(&view.to_string()).ok()?).ok()?.1);
         let mut found = self.shelf.items.summary(view)?.or_else(last);
-        for job in self.own.saved_jobs(ListJobs {})? {
+        for job in self.own.saved_jobs()? {
             if found.is_none() {
                 found = self
                     .own
@@ -101,5 +110,26 @@ impl Node {
             }
         }
         Ok(found)
+    }
+
+    #[operation(WithoutIndex)]
+    async fn take_directories(&mut self, params: TakeDirectories) -> Result<(), Error> {
+        self.change_directories(|home| home.take_directories(params)).await
+    }
+
+    #[operation(Internal)]
+    async fn take_excerpts(&mut self, params: TakeExcerpts) -> Result<(), Error> {
+        self.change_directories(|home| home.take_excerpts(params)).await
+    }
+
+    #[operation(WithoutIndex)]
+    async fn change_association(&mut self, hub: NodeId, change: AssociationChange) -> Result<(), Error> {
+        self.change_directories(|home| home.change_association(&hub, change)).await
+    }
+
+    /// `None` only drops what the home has of hubs that it has left.
+    #[operation(WithoutIndex)]
+    async fn hear_anybody(&mut self, anybody: Option<bool>) -> Result<(), Error> {
+        self.change_directories(|home| home.hear_anybody(anybody)).await
     }
 }

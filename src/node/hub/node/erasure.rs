@@ -23,6 +23,7 @@ fn busy(error: &Error) -> Response {
     Response::Denied(Denial::Busy)
 }
 
+#[knackmesh_macros::operations]
 impl Node {
     /// Records a ruling. An erasure is first passed on to the workspaces, since it deletes her means of asking them.
     pub(super) fn record_ruling(&mut self, ruling: &Ruling) -> Result<Ruled, Error> {
@@ -92,6 +93,7 @@ impl Node {
     }
 
     /// Those of `views` that are withdrawn and not published again, with their ceilings.
+    #[operation(tuple, Computer, Internal)]
     pub(crate) fn find_withdrawn(&self, views: &[PublicKey]) -> Vec<(PublicKey, u64)> {
         let all = views.iter().map(|view| (*view, self.withdrawn_ceiling(view)));
         all.filter(|(view, ceiling)| *ceiling > 0 && self.shelf.summary(view).is_none()).collect()

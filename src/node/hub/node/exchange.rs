@@ -23,18 +23,19 @@ use knackmesh_protocol::{
 use tokio::time::Instant;
 use tracing::warn;
 
+use crate::api::method::Sender;
 use crate::{
     api::{
         Code, Error, Exit,
         carried::Cbor,
         hub::{
-            exchange::{Channel, ChannelChanges, NoteParcel, SealParcel, Signals},
+            exchange::{Channel, ChannelChanges, SealParcel, Signals},
             membership::Membership,
         },
     },
     clock::now,
     network,
-    node::{Node, NodeError, methods::Sender, outbox::TOO_LARGE},
+    node::{Node, NodeError, outbox::TOO_LARGE},
     service::{
         OpenHome,
         inquiry::{delivery::waits_until, routing::Way},
@@ -141,6 +142,7 @@ impl Exchange {
     }
 }
 
+#[knackmesh_macros::operations]
 impl Node {
     /// Tells the duties what one turn of the event loop has changed.
     pub(crate) fn publish_signals(&mut self, handle: &Handle) {
@@ -171,6 +173,8 @@ impl Node {
         }
     }
 
+    /// Tells a running node whether a hub answers over HTTPS.
+    #[operation]
     pub(crate) fn note_https_contact(&mut self, hub: NodeId, is_reached: bool) -> Result<(), Error> {
         let contacts = &mut self.post.exchange.over_https;
         contacts.retain(|other, at| *other != hub && at.elapsed() < HTTPS_CONTACT);
@@ -200,6 +204,7 @@ impl Node {
     }
 
     /// Answers when the signals differ from `seen`.
+    #[operation(Internal)]
     pub(crate) fn await_signals(&mut self, seen: Signals, sender: Sender<Signals>) -> Result<(), NodeError> {
         if self.network.is_none() {
             let error = Error::new(Exit::Network, "no node runs for this home", "start one: `knack up`");
@@ -210,6 +215,8 @@ impl Node {
         Ok(())
     }
 
+    /// Has every channel fetched; with `waits`, it answers when that is done.
+    #[operation]
     pub(crate) fn fetch_now(&mut self, waits: bool, sender: Sender<()>) -> Result<(), NodeError> {
         let exchange = &mut self.post.exchange;
         // A workspace's hub announces its messages.
@@ -244,7 +251,10 @@ impl Node {
         }
     }
 
+    /// Says that everything was fetched since `Signals::asked` had this value.
+    ///
     /// Answers those who waited for the fetch that has ended.
+    #[operation(Internal)]
     pub(crate) fn note_fetched(&mut self, asked: u64) -> Result<(), Error> {
         for (_, sender) in self.post.exchange.askers.extract_if(.., |(raised, _)| *raised <= asked) {
             let _ = sender.send(Ok(()));
@@ -253,6 +263,7 @@ impl Node {
     }
 
     /// Everything that is to be sent or fetched. Parcels whose time is over are given up on the way.
+    #[operation(name = ListChannels, Internal)]
     pub(crate) async fn channels(&mut self) -> Result<Vec<Channel>, Error> {
         self.post.exchange.deadline = None;
         if let Some(wait) =
@@ -282,6 +293,7 @@ impl Node {
     }
 
     /// The same for the conversations that have changed since the last call.
+    #[operation(name = TakeChannelChanges, Computer, Internal)]
     pub(crate) fn channel_changes(&mut self) -> Result<ChannelChanges, Error> {
         let (mut routes, mut outbox) = (Vec::new(), Vec::new());
         for inquiry in self.post.exchange.changes.keys() {
@@ -391,6 +403,7 @@ impl Node {
         Ok(())
     }
 
+    #[operation(Internal)]
     pub(crate) fn seal_parcel(
         &mut self,
         params: &SealParcel,
@@ -447,13 +460,26 @@ impl Node {
         }
     }
 
-    pub(crate) fn note_parcel(&mut self, params: &NoteParcel) -> Result<(), Error> {
-        if params.is_too_large {
-            self.settle_parcel(params.number, Some(TOO_LARGE));
-        } else if let Some(parcel) = self.own.store.inquiries.parcel(params.number)? {
+    /// Records that a hub took a parcel, or that it is too large for it.
+    #[operation(Internal)]
+    pub(crate) fn note_parcel(&mut self, number: u64, is_too_large: bool) -> Result<(), Error> {
+        if is_too_large {
+            self.settle_parcel(number, Some(TOO_LARGE));
+        } else if let Some(parcel) = self.own.store.inquiries.parcel(number)? {
             self.own.note_at_hub(&parcel)?;
             self.tell_change();
         }
+        Ok(())
+    }
+
+    /// Has a hosted node fetch these conversations. With `is_for_node` it also asks for requests and decisions.
+    #[operation(Computer, Internal)]
+    fn wake(
+        &mut self,
+        conversations: Vec<knackmesh_protocol::id::Id>,
+        is_for_node: bool,
+    ) -> Result<(), Error> {
+        self.wake_duties(conversations, is_for_node);
         Ok(())
     }
 }

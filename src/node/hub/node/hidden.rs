@@ -11,7 +11,10 @@ use crate::{
     node::Node,
 };
 
+#[knackmesh_macros::operations]
 impl Node {
+    /// By pseudonym or candidate number.
+    #[operation(Computer)]
     pub(crate) fn find_profiles(&mut self, query: &str) -> Result<Vec<OtherProfile>, Error> {
         let (query, mut found) = (query.trim(), Vec::new());
         let mut views = Vec::from_iter(query.parse::<PublicKey>().ok());

@@ -35,8 +35,10 @@ use crate::{
 /// How many of a member's erasure requests are recognised when they are repeated.
 const ERASURES_KEPT: usize = 16;
 
+#[knackmesh_macros::operations]
 impl Node {
     /// Takes in messages, and returns the actions that tell their sender.
+    #[operation(Internal)]
     pub(crate) async fn take_messages(&mut self, params: &TakeMessages) -> Result<Cbor<Vec<Action>>, Error> {
         self.ask_about_bar().await?;
         let mut receipts = Vec::new();

@@ -5,23 +5,27 @@ use std::{collections::BTreeMap, sync::Arc, time::Duration};
 use knackmesh_protocol::{
     hub::{
         request::{Denial, Response},
-        rules::{self, Mail},
+        rules::{self, Mail, MailEvent},
     },
+    id::Id,
+    key::PublicKey,
     limits::{MAIL_CODES_WAITING_MAX, REQUEST_TIMEOUT_MS, SIGN_IN_CODE_TTL_MS},
+    time::Timestamp,
 };
 use tokio::time::Instant;
 
 use super::server::Requester;
+use crate::api::method::Sender;
 use crate::{
     api::{
         Error, Exit,
-        hub::operation::{DueMail, HideState, MailKind, MailOutcome, SettleMail, TestMail},
+        hub::operation::{DueMail, HideState, MailKind, MailOutcome},
     },
     clock::now,
     home::Home,
     hub_settings::HubSettings,
     mail::{Mailer, Outbox},
-    node::{Node, NodeError, methods::Sender},
+    node::{Node, NodeError},
 };
 
 /// How long a member waits for the relay to take a confirmation code: less than a request may take.
@@ -123,6 +127,7 @@ impl Mails {
     }
 }
 
+#[knackmesh_macros::operations]
 impl Node {
     pub(super) async fn queue_confirmation(
         &mut self,
@@ -164,6 +169,7 @@ impl Node {
         }
     }
 
+    #[operation(Computer)]
     pub(crate) fn list_due_mails(&mut self) -> Result<Vec<DueMail>, Error> {
         let (server, store) = self.operated_hub()?;
         // What cannot be recorded as sent would be sent again and again.
@@ -196,9 +202,15 @@ impl Node {
         Ok(due)
     }
 
-    pub(crate) async fn settle_mail(&mut self, params: SettleMail) -> Result<(), Error> {
+    /// Earlier releases send `is_sent` alone.
+    #[operation(Computer)]
+    pub(crate) async fn settle_mail(
+        &mut self,
+        number: u64,
+        is_sent: bool,
+        outcome: Option<MailOutcome>,
+    ) -> Result<(), Error> {
         let (server, store) = self.operated_hub()?;
-        let SettleMail { number, is_sent, outcome } = params;
         let outcome = outcome.unwrap_or(if is_sent { MailOutcome::Sent } else { MailOutcome::Deferred });
         server.mails.is_unreachable = outcome == MailOutcome::Unreachable;
         if let Some(mail) = server.mails.notifications.remove(&number) {
@@ -223,17 +235,24 @@ impl Node {
         Ok(())
     }
 
+    /// Sends a test e-mail from the node's own process, in the name `from`. Without a recipient, it only logs in.
+    ///
     /// The relay may take minutes, so the node does not wait for it.
-    pub(crate) fn test_mail(&mut self, params: TestMail, sender: Sender<()>) -> Result<(), NodeError> {
+    #[operation(Computer)]
+    pub(crate) fn test_mail(
+        &mut self,
+        from: String,
+        to: Option<String>,
+        sender: Sender<()>,
+    ) -> Result<(), NodeError> {
         let (outbox, hub) =
             (Outbox::of(&HubSettings::path(&self.own.home)), HubSettings::load(&self.own.home));
         let mailer = hub.map_err(Error::from).and_then(|hub| {
             let hub = hub.unwrap_or_default();
             let unset = || Error::new(Exit::Usage, "e-mail is not set up", "see `knack hub set-up --help`");
-            Ok(Mailer::new(outbox, hub.mail.clone().ok_or_else(unset)?, hub.domain()).named(params.from))
+            Ok(Mailer::new(outbox, hub.mail.clone().ok_or_else(unset)?, hub.domain()).named(from))
         });
         // Only an e-mail that the running hub has sent proves anything.
-        let to = params.to;
         let running = self.hub_server.as_mut().filter(|_| self.network.is_some() && to.is_some());
         let prepared = mailer.and_then(|mailer| {
             Ok((mailer, running.map_or(Ok(None), |server| server.code_to_mail(&self.own.store))?))
@@ -249,6 +268,7 @@ impl Node {
         Ok(())
     }
 
+    #[operation(Computer)]
     pub(crate) fn check_hide_token(&mut self, token: &str) -> Result<HideState, Error> {
         let (server, store) = self.operated_hub()?;
         Ok(match server.hub.check_token(&store.mailboxes(), token)? {
@@ -258,17 +278,21 @@ impl Node {
         })
     }
 
+    #[operation(Computer, Internal)]
     pub(crate) fn has_mail_recovery(&mut self, token: &str) -> Result<bool, Error> {
         let (server, store) = self.operated_hub()?;
         Ok(server.hub.check_token(&store.mailboxes(), token)?.is_some_and(|hiding| hiding.has_mail_recovery))
     }
 
+    /// False for an unknown token.
+    #[operation(Computer)]
     pub(crate) fn unsubscribe(&mut self, token: &str) -> Result<bool, Error> {
         let (server, store) = self.operated_hub()?;
         Ok(server.transact(store, |hub, table| hub.unsubscribe(table, token))?)
     }
 
     /// A withdrawal, so it takes effect even if the disk refuses. It is not confirmed then.
+    #[operation(Computer)]
     pub(crate) fn use_hide_token(&mut self, token: &str) -> Result<HideState, Error> {
         let (server, store) = self.operated_hub()?;
         let Some(effects) = server.decide(store, |hub, table| hub.hide(table, now(), token))?.value else {
@@ -281,5 +305,21 @@ impl Node {
             }
         }
         Ok(HideState::Hidden)
+    }
+
+    /// The shares at this hub that end by `until`: one member's, or everybody's.
+    #[operation(Computer, WithoutIndex, Internal)]
+    fn list_ending_shares(
+        &mut self,
+        view: Option<PublicKey>,
+        until: Timestamp,
+    ) -> Result<Vec<(PublicKey, Timestamp)>, Error> {
+        self.moderate(|hub, table| hub.ending_shares(table, view, until))
+    }
+
+    /// Queues an e-mail to a member of this hub, and says whether she has an address.
+    #[operation(Computer, WithoutIndex, Internal)]
+    fn warn_member(&mut self, view: PublicKey, digest: Id, event: MailEvent) -> Result<bool, Error> {
+        self.moderate(|hub, table| hub.warn_member(table, crate::clock::now(), &view, digest, event))
     }
 }

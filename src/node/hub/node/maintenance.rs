@@ -34,6 +34,7 @@ const IDLE: Duration = Duration::from_secs(24 * 3600);
 /// The pause while the log of endings is being written.
 const LOG_POLL: Duration = Duration::from_millis(200);
 
+#[knackmesh_macros::operations]
 impl Node {
     /// When the hub has work next.
     pub(crate) fn hub_due_at(&self) -> Option<Instant> {
@@ -144,6 +145,7 @@ impl Node {
     }
 
     /// The owner says that the clock is right. Returns what it shows.
+    #[operation(Computer, WithoutIndex)]
     pub(crate) fn confirm_clock(&mut self) -> Result<Timestamp, Error> {
         if self.own.home.host().is_some() {
             let hint = "run the command in the hub's home";

@@ -12,7 +12,7 @@ use super::server::Server;
 use crate::{
     api::{
         Error, Exit,
-        hub::operation::{CreateInvitation, HubStatus, Invitation},
+        hub::operation::{HubStatus, Invitation},
     },
     clock::now,
     home::HomeError,
@@ -22,6 +22,7 @@ use crate::{
     store::Store,
 };
 
+#[knackmesh_macros::operations]
 impl Node {
     /// The hub of this home, also while its node does not run.
     pub(super) fn operated_hub(&mut self) -> Result<(&mut Server, &Store), Error> {
@@ -36,6 +37,8 @@ impl Node {
         self.hub_server.as_ref().map(drop).ok_or_else(no_hub)
     }
 
+    /// Applies `hub.toml`.
+    #[operation(Computer, Capacity)]
     pub(crate) async fn reload_hub(&mut self) -> Result<(), Error> {
         let settings = HubSettings::load(&self.own.home)?.ok_or_else(no_hub)?;
         self.own.store.seal(&self.own.home);
@@ -57,6 +60,7 @@ impl Node {
         self.ring_workspaces()
     }
 
+    #[operation(name = GetHubStatus, Computer)]
     pub(crate) async fn hub_status(&mut self) -> Result<HubStatus, Error> {
         let running = self.network.is_some();
         let turned_away = self.turned_away().await.0;
@@ -65,8 +69,13 @@ impl Node {
         Ok(HubStatus { turned_away, index, index_hubs, ..server.status(store, running)? })
     }
 
-    pub(crate) fn create_invitation(&mut self, params: CreateInvitation) -> Result<Invitation, Error> {
-        let CreateInvitation { uses, valid_ms, for_employers } = params;
+    #[operation(Computer)]
+    pub(crate) fn create_invitation(
+        &mut self,
+        uses: u32,
+        valid_ms: u64,
+        for_employers: bool,
+    ) -> Result<Invitation, Error> {
         let (server, store) = self.operated_hub()?;
         if uses == 0 || valid_ms == 0 {
             let hint = "allow at least one use, for some time";
@@ -80,6 +89,7 @@ impl Node {
         Ok(Invitation { code, uses, expires, for_employers })
     }
 
+    #[operation(Computer)]
     pub(crate) async fn remove_mailbox(&mut self, member: PublicKey) -> Result<(), Error> {
         let (server, store) = self.operated_hub()?;
         if !server.hub.has_mailbox(&store.mailboxes(), &member)? {

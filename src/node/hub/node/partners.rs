@@ -7,6 +7,7 @@ use knackmesh_protocol::{
     },
     key::PublicKey,
     limits::{PARTNER_ADDRESSES_MAX, PEERS_LOW},
+    version::OtherVersion,
 };
 
 use crate::{
@@ -16,6 +17,7 @@ use crate::{
     node::Node,
 };
 
+#[knackmesh_macros::operations]
 impl Node {
     /// Only the operator can name an address that is more private than the hub's own.
     fn guarded(&self, mut partner: Partner) -> Partner {
@@ -26,11 +28,14 @@ impl Node {
         partner
     }
 
+    /// Partners, requests and exceptions, with the addresses that the hub may dial.
+    #[operation(name = ListKnownHubs, Computer, WithoutIndex)]
     pub(crate) fn known_hubs(&mut self) -> Result<Vec<Partner>, Error> {
         let all = self.moderate(|hub, table| hub.known_hubs(table))?;
         Ok(all.into_iter().map(|one| self.guarded(one)).collect())
     }
 
+    #[operation(Computer, WithoutIndex)]
     pub(crate) async fn change_partner(&mut self, change: PartnerChange) -> Result<(), Error> {
         self.own.store.expedite();
         self.moderate(|rules, table| match change {
@@ -46,6 +51,8 @@ impl Node {
         self.apply_partners().await
     }
 
+    /// Takes greetings that are due. After a start, all are.
+    #[operation(Computer, WithoutIndex, Internal)]
     pub(crate) async fn begin_greetings(
         &mut self,
         most: usize,
@@ -61,6 +68,8 @@ impl Node {
         Ok(all.into_iter().map(|(partner, greeting)| (self.guarded(partner), greeting)).collect())
     }
 
+    /// With the answer, if there was one.
+    #[operation(Computer, WithoutIndex)]
     pub(crate) async fn take_update(
         &mut self,
         from: &PublicKey,
@@ -114,5 +123,20 @@ impl Node {
             self.send(Command::Join { addresses }).await?;
         }
         Ok(())
+    }
+
+    #[operation(Computer, WithoutIndex)]
+    fn get_greeting(&mut self) -> Result<Greeting, Error> {
+        self.moderate(|hub, table| hub.greeting(table))
+    }
+
+    #[operation(Computer, WithoutIndex, Internal)]
+    fn note_partner_version(&mut self, hub: PublicKey, version: OtherVersion) -> Result<(), Error> {
+        self.moderate(|rules, table| rules.note_version(table, &hub, version))
+    }
+
+    #[operation(Computer, WithoutIndex, Internal)]
+    fn note_partner_alarm(&mut self, hub: PublicKey) -> Result<(), Error> {
+        self.moderate(|rules, table| rules.note_alarm(table, &hub))
     }
 }

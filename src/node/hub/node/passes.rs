@@ -4,16 +4,22 @@
 
 use knackmesh_protocol::{id::NodeId, key::PublicKey, message::Refusal, request::Request, signed::Statement};
 
-use crate::{
-    api::{Error, hub::referrals::LacksPass},
-    node::Node,
-};
+use crate::{api::Error, node::Node};
 
+#[knackmesh_macros::operations]
 impl Node {
+    /// Whether a request that a workspace has got may come from a device that was signed out.
+    ///
     /// The hub's answer.
-    pub(crate) fn lacks_pass(&self, asked: &LacksPass) -> Result<bool, Error> {
+    #[operation(Computer, WithoutIndex, Internal)]
+    pub(crate) fn lacks_pass(
+        &self,
+        node: NodeId,
+        signer: PublicKey,
+        party: Option<u64>,
+    ) -> Result<bool, Error> {
         let Some(server) = &self.hub_server else { return Ok(false) };
-        Ok(server.hub.lacks_pass(&self.own.store.mailboxes(), &asked.node, &asked.signer, asked.party)?)
+        Ok(server.hub.lacks_pass(&self.own.store.mailboxes(), &node, &signer, party)?)
     }
 
     /// `sender` has sealed the request to `receiver`. `party` is known if a hub has brought it.

@@ -43,6 +43,7 @@ impl Server {
     }
 }
 
+#[knackmesh_macros::operations]
 impl Node {
     /// What the node holds of a posting has changed.
     pub(crate) fn note_posting_for_hub(&mut self, posting: PublicKey) {
@@ -140,6 +141,7 @@ impl Node {
         }
     }
 
+    #[operation(Computer)]
     pub(crate) fn list_hosted_postings(
         &mut self,
         mut after: Option<PublicKey>,
@@ -161,6 +163,7 @@ impl Node {
         Ok(rows)
     }
 
+    #[operation(Computer)]
     pub(crate) async fn remove_hosted_posting(&mut self, posting: PublicKey) -> Result<(), Error> {
         let unknown =
             Error::new(Exit::Refused, "this hub hosts no such posting", "`knack hub jobs` lists them");
@@ -172,6 +175,7 @@ impl Node {
         }
     }
 
+    #[operation(name = GetBoardRevision, Computer)]
     pub(crate) fn board_revision(&mut self) -> Result<BoardRevision, Error> {
         let (server, store) = self.operated_hub()?;
         Ok(BoardRevision {
@@ -182,6 +186,7 @@ impl Node {
         })
     }
 
+    #[operation(name = GetBoardPage, Computer)]
     pub(crate) fn board_page(&mut self, after: Option<PublicKey>) -> Result<BoardPage, Error> {
         let (server, store) = self.operated_hub()?;
         let (table, mut jobs, mut edited) = (store.mailboxes(), Vec::new(), Vec::new());
@@ -197,6 +202,7 @@ impl Node {
         Ok(BoardPage { jobs, parties, edited, next: (keys.len() > BOARD_PAGE).then(|| keys[BOARD_PAGE - 1]) })
     }
 
+    #[operation(name = GetBoardJob, Computer)]
     pub(crate) fn board_job(&mut self, posting: PublicKey) -> Result<Option<BoardJob>, Error> {
         let (server, store) = self.operated_hub()?;
         let table = store.mailboxes();

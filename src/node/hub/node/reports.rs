@@ -5,6 +5,7 @@
 
 use knackmesh_protocol::{
     hub::{
+        moderation::{Attempt, Referral},
         request::{Action, Stored},
         sealed::{Body, Message, Sealed},
     },
@@ -39,6 +40,7 @@ fn is_request_for(request: Id, letter: &Signed<Letter>) -> bool {
     request == Id::of(&plain) || has_id(&letter.to_request(), request)
 }
 
+#[knackmesh_macros::operations]
 impl Node {
     /// The reports on a message that the owner's mailbox held and that has been handled.
     pub(super) fn reports_on(&self, stored: &Stored, message: &Message) -> Result<Vec<Action>, Error> {
@@ -108,5 +110,16 @@ impl Node {
         })?;
         self.tell_change();
         Ok(())
+    }
+
+    /// Those that are due, and when the first of all is.
+    #[operation(Computer, WithoutIndex, Internal)]
+    fn list_referrals(&mut self, most: usize) -> Result<(Vec<Referral>, Option<Timestamp>), Error> {
+        self.moderate(|hub, table| hub.due_referrals(table, crate::clock::now(), most))
+    }
+
+    #[operation(Computer, WithoutIndex, Internal)]
+    fn note_referral(&mut self, reference: Id, attempt: Attempt) -> Result<(), Error> {
+        self.moderate(|hub, table| hub.note_referral(table, crate::clock::now(), reference, attempt))
     }
 }

@@ -24,10 +24,7 @@ use crate::{
     api::{
         Error, Exit,
         carried::{Bytes, Cbor},
-        hub::{
-            exchange::NoteParcel,
-            requests::{AnswerRequests, GetRequest, NoteResponse, Subject, Unanswered},
-        },
+        hub::requests::{Subject, Unanswered},
     },
     clock::now,
     node::Node,
@@ -39,9 +36,13 @@ fn group_of(stored: &Stored) -> Group {
     Group::v6((u128::from(stored.party) << 64).to_be_bytes())
 }
 
+#[knackmesh_macros::operations]
 impl Node {
+    /// What waits for other nodes, in the order in which each is to get it.
+    ///
     /// A member sends everything through a hub, and so does anybody to a member. An employer's hub takes what failed directly,
     /// and everything while no node is connected.
+    #[operation(name = ListUnanswered)]
     pub(crate) fn unanswered(&mut self) -> Result<Vec<Unanswered>, Error> {
         let known: BTreeMap<_, _> = self.own.node_hubs()?.into_iter().collect();
         let (is_member, has_joined) =
@@ -91,32 +92,46 @@ impl Node {
         Ok(all)
     }
 
-    pub(crate) fn request_about(&mut self, params: &GetRequest) -> Result<Option<Bytes>, Error> {
-        let request = match params.subject {
+    /// One of the requests of a subject; `None` when it is no longer to be sent.
+    #[operation(name = GetRequest)]
+    pub(crate) fn request_about(
+        &mut self,
+        to: NodeId,
+        subject: Subject,
+        step: usize,
+    ) -> Result<Option<Bytes>, Error> {
+        let request = match subject {
             Subject::Parcel(number) => {
                 let parcel = self.own.store.inquiries.parcel(number)?;
                 // A direct delivery may have shortened it meanwhile.
-                let parcel = parcel.filter(|parcel| params.step < OpenHome::requests_in(parcel));
-                parcel.map(|parcel| self.own.request_of(&parcel, params.step)).transpose()?
+                let parcel = parcel.filter(|parcel| step < OpenHome::requests_in(parcel));
+                parcel.map(|parcel| self.own.request_of(&parcel, step)).transpose()?
             }
-            Subject::Team(contract, _) => self.whole_exchange(contract, &params.to)?,
+            Subject::Team(contract, _) => self.whole_exchange(contract, &to)?,
         };
         Ok(request.map(Bytes))
     }
 
-    pub(crate) fn note_response(&mut self, params: &NoteResponse) -> Result<(), Error> {
-        let is_saved = match (params.subject, params.response.as_ref().map(|Bytes(bytes)| bytes.clone())) {
+    /// Records the receiver's response; without one, that a hub has taken the request.
+    #[operation]
+    pub(crate) fn note_response(
+        &mut self,
+        to: NodeId,
+        subject: Subject,
+        response: Option<Bytes>,
+    ) -> Result<(), Error> {
+        let is_saved = match (subject, response.as_ref().map(|Bytes(bytes)| bytes.clone())) {
             (Subject::Parcel(number), None) => {
-                return self.note_parcel(&NoteParcel { number, is_too_large: false });
+                return self.note_parcel(number, false);
             }
             (Subject::Parcel(number), Some(bytes)) => self.parcel_fetched(number, &bytes, now()),
             (Subject::Team(contract, change), Some(bytes)) => {
-                self.note_step(contract, &params.to, change)?;
-                self.shared(contract, &params.to, change, &bytes);
+                self.note_step(contract, &to, change)?;
+                self.shared(contract, &to, change, &bytes);
                 true
             }
             (Subject::Team(contract, change), None) => {
-                self.left_at_hub(contract, &params.to, change)?;
+                self.left_at_hub(contract, &to, change)?;
                 true
             }
         };
@@ -125,14 +140,17 @@ impl Node {
             .ok_or_else(|| Error::new(Exit::Failed, "a response was not saved", "check the disk"))
     }
 
+    /// Handles requests that waited at a hub, and returns the actions that answer them.
+    ///
     /// What is refused as `busy` stays at the hub, and so does whatever its party sent later.
+    #[operation]
     pub(crate) async fn answer_requests(
         &mut self,
-        params: &AnswerRequests,
+        messages: Cbor<Vec<Stored>>,
     ) -> Result<Cbor<Vec<Action>>, Error> {
         self.ask_about_bar().await?;
         let (mut actions, mut held) = (Vec::new(), Vec::new());
-        for stored in &params.messages.0 {
+        for stored in &messages.0 {
             if held.contains(&stored.party) {
                 continue;
             }

@@ -15,7 +15,6 @@ use crate::{
         Error,
         carried::Cbor,
         hub::search::{HubAnswers, HubOutcome, HubSearch, Subject},
-        privacy::FindSimilar,
     },
     clock::now,
     node::{
@@ -24,6 +23,7 @@ use crate::{
     },
 };
 
+#[knackmesh_macros::operations]
 impl Node {
     pub(super) async fn begin_client_search(&mut self, search: Search, requester: Requester) {
         let id = CommandId(self.next_command);
@@ -45,6 +45,8 @@ impl Node {
         }
     }
 
+    /// The `Search` that hubs are asked, with the names in the query resolved.
+    #[operation]
     pub(crate) fn prepare_hub_search(&self, subject: &Subject) -> Result<Cbor<Search>, Error> {
         let Specification { query, top, deadline_ms, .. } = match subject {
             Subject::Query(order) => self.specification(order)?.0,
@@ -53,10 +55,14 @@ impl Node {
         Ok(Cbor(Search::new(query, top, deadline_ms - deadline_ms / 4)))
     }
 
+    /// The summaries that match a query, in the own index and among what hubs found, and whether there may be more.
+    ///
     /// Leads alone: no holder is asked, and the last query stays as it is.
+    #[operation]
     pub(crate) fn find_similar(
         &self,
-        FindSimilar { query, hubs }: FindSimilar,
+        query: String,
+        hubs: Option<HubAnswers>,
     ) -> Result<(Vec<(PublicKey, Content)>, bool), Error> {
         let query = read_query(&query, &self.own.vocabulary)?.query;
         let own = self.shelf.nominate(&query, LEADS_MAX, now());

@@ -16,6 +16,7 @@ use knackmesh_protocol::{
 };
 use tokio::sync::oneshot;
 
+use crate::api::method::Sender;
 use crate::{
     api::{
         ClaimsOrder, ClockRow, Error, Exit, ProofsOrder,
@@ -23,18 +24,19 @@ use crate::{
         hub::{
             membership::{self, Membership},
             series::{
-                Duties, ForeignSeries, GetDeposit, NoteMailbox, NoteWithdrawn, SeriesState, SignedAnew,
-                SignedSeries, Withdrawal, publishing_hubs,
+                Duties, ForeignSeries, NoteMailbox, SeriesState, SignedAnew, SignedSeries, Withdrawal,
+                publishing_hubs,
             },
         },
         publication::report::{PublishReport, WithdrawReport},
     },
     clock::now,
-    node::{Node, methods::Sender, requests::Wait},
+    node::{Node, requests::Wait},
     service::publication::validity::Expiries,
     store::{Deletion, StoreError},
 };
 
+#[knackmesh_macros::operations]
 impl Node {
     /// Publishes through the hubs that are in use. The client deposits the series.
     pub(crate) async fn publish_series(
@@ -74,6 +76,7 @@ impl Node {
     }
 
     /// Signs what the owner last approved again, for the period that she chose. False if that needs a review.
+    #[operation(name = Renew)]
     pub(crate) async fn renew_series(&mut self) -> Result<bool, Error> {
         self.clock_for_signing()?;
         let Some(mut revision) = self.own.revision_for_renewal().await? else { return Ok(false) };
@@ -85,6 +88,8 @@ impl Node {
         self.sign_as_chosen(content, revision.openings, period_ms).map(|_| true)
     }
 
+    /// What a renewal would publish.
+    #[operation]
     pub(crate) async fn preview_renewal(&mut self) -> Result<Option<Content>, Error> {
         Ok(self.own.revision_for_renewal().await?.and_then(|revision| revision.content))
     }
@@ -304,6 +309,7 @@ impl Node {
         Ok(until.filter(|until| *until > now() && self.peer.publication().is_none()))
     }
 
+    #[operation(name = GetDuties, WithoutIndex)]
     pub(crate) async fn series_duties(&mut self) -> Result<Duties, Error> {
         if let Some(state) = self.unsaved_series.clone() {
             self.save_series(state);
@@ -342,18 +348,19 @@ impl Node {
         Ok((self.current_series(&state).is_none() && !is_restored).then_some(series.ceiling))
     }
 
-    pub(crate) fn series_deposit(&self, params: GetDeposit) -> Result<Option<Cbor<Action>>, Error> {
+    /// The deposit for a hub, if the current series is for that hub.
+    #[operation(name = GetDeposit)]
+    pub(crate) fn series_deposit(&self, hub: NodeId) -> Result<Option<Cbor<Action>>, Error> {
         let state = self.series_state()?;
         let Some(series) = self.current_series(&state) else { return Ok(None) };
-        if self.own.memberships()?.iter().any(|one| one.hub.node == params.hub && one.observed.hold.is_some())
-        {
+        if self.own.memberships()?.iter().any(|one| one.hub.node == hub && one.observed.hold.is_some()) {
             return Ok(None);
         }
         let mut leases = self.own.store.leases()?.into_iter();
-        let Some(leases) = leases.find(|leases| *leases.first().reach().node() == params.hub) else {
+        let Some(leases) = leases.find(|leases| *leases.first().reach().node() == hub) else {
             return Ok(None);
         };
-        let first_hub = series.hubs.first().filter(|first| **first != params.hub);
+        let first_hub = series.hubs.first().filter(|first| **first != hub);
         let standby_for =
             self.own.used_hubs()?.into_iter().map(|one| one.hub).find(|hub| Some(&hub.node) == first_hub);
         let tombstones =
@@ -362,6 +369,7 @@ impl Node {
     }
 
     /// Learns whether a hub has the series, and of a "Hide me" or another copy of this home.
+    #[operation]
     pub(crate) fn note_mailbox(&mut self, params: NoteMailbox) -> Result<(), Error> {
         let NoteMailbox {
             hub,
@@ -415,18 +423,20 @@ impl Node {
         Ok(())
     }
 
-    pub(crate) fn note_withdrawn(&mut self, params: NoteWithdrawn) -> Result<(), Error> {
+    #[operation]
+    pub(crate) fn note_withdrawn(&mut self, hub: NodeId, ceiling: u64) -> Result<(), Error> {
         let mut state = self.series_state()?;
-        if let Some(withdrawal) = state.withdrawal.as_mut().filter(|own| own.ceiling == params.ceiling)
-            && !withdrawal.confirmed.contains(&params.hub)
+        if let Some(withdrawal) = state.withdrawal.as_mut().filter(|own| own.ceiling == ceiling)
+            && !withdrawal.confirmed.contains(&hub)
         {
-            withdrawal.confirmed.push(params.hub);
+            withdrawal.confirmed.push(hub);
             self.save_series(state);
         }
         Ok(())
     }
 
     /// Signs the publication for the present hubs. It keeps its content and its end, and never gains an audience.
+    #[operation(name = SignAnew)]
     pub(crate) async fn sign_series_anew(&mut self) -> Result<SignedAnew, Error> {
         let mut notes = Vec::new();
         let publication = self.peer.publication().filter(|one| one.summary.body().expires() > now()).cloned();

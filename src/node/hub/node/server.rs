@@ -31,18 +31,19 @@ use tokio::{sync::Semaphore, time::Instant};
 use tracing::{debug, info, warn};
 
 use super::{audience::gate, forwarding::Outgoing, mails::Mails};
+use crate::api::method::Sender;
 use crate::{
     api::{
         Error,
-        carried::Cbor,
-        hub::operation::{AnswerRequest, HubStatus},
+        carried::{Bytes, Cbor},
+        hub::operation::HubStatus,
         method::not_understood,
     },
     clock::now,
     home::HomeError,
     hub_settings::{Audience, HubSettings, Members, Senders},
     network,
-    node::{Node, NodeError, methods::Sender},
+    node::{Node, NodeError},
     service::OpenHome,
     store::{Mailboxes, Store, replica::Replica},
     system,
@@ -323,6 +324,7 @@ impl Server {
     }
 }
 
+#[knackmesh_macros::operations]
 impl Node {
     /// Makes the node a hub if its home has `hub.toml`.
     pub(crate) fn load_hub(&mut self) -> Result<(), HomeError> {
@@ -409,12 +411,15 @@ impl Node {
         }
     }
 
+    /// A request that came over HTTP.
+    #[operation(name = AnswerRequest, Computer)]
     pub(crate) async fn answer_hub_over_http(
         &mut self,
-        params: AnswerRequest,
+        request: Bytes,
+        from: IpAddr,
         sender: Sender<Cbor<Response>>,
     ) -> Result<(), NodeError> {
-        self.answer_hub_call(&params.request.0, contact_at(params.from), sender, Requester::Http).await
+        self.answer_hub_call(&request.0, contact_at(from), sender, Requester::Http).await
     }
 
     pub(super) async fn answer_hub_call(

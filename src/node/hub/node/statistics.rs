@@ -68,7 +68,9 @@ struct Month {
     views: u64,
 }
 
+#[knackmesh_macros::operations]
 impl Node {
+    #[operation(Computer, Internal)]
     pub(crate) fn count_job_view(&mut self) -> Result<(), Error> {
         let (server, _) = self.operated_hub()?;
         *server.statistics.views.entry(month_of(now())).or_default() += 1;
@@ -76,11 +78,15 @@ impl Node {
         Ok(())
     }
 
+    /// Replaces what the hub has of a workspace, so that a repeated report adds nothing.
+    #[operation(name = ReportHiringTotals, Computer, Internal)]
     pub(crate) fn keep_hiring_totals(&mut self, id: &str, totals: &HiringTotals) -> Result<(), Error> {
         let kept = self.own.store.set_muted(&records::WORKSPACE_TOTALS.at(id), totals);
         self.own.commit(kept.map_err(Error::from))
     }
 
+    /// Every month since counting began. The present one is the last.
+    #[operation(name = GetStatistics, Computer, WithoutIndex)]
     pub(crate) fn hub_statistics(&mut self) -> Result<Vec<MonthlyTotals>, Error> {
         let (record, present) = (self.update_statistics()?, month_of(now()));
         let employers = self.own.store.settings_under(records::WORKSPACE_TOTALS)?;

@@ -24,22 +24,29 @@ pub(super) fn board_of(partner: &Partner) -> Option<PartnerBoard> {
     Some(PartnerBoard { name: partner.label(), site })
 }
 
+#[knackmesh_macros::operations]
 impl Node {
+    /// When each partner's board is to be read.
+    #[operation(name = ListPartnerBoards, Computer, Internal)]
     pub(crate) fn partner_boards_due(&mut self) -> Result<Vec<(Partner, Timestamp)>, Error> {
         let Some(server) = &mut self.hub_server else { return Ok(Vec::new()) };
         Ok(server.transact(&self.own.store, |hub, table| hub.partner_boards_due(table))?)
     }
 
+    /// Without `jobs`, the partner did not answer.
+    ///
     /// It wakes no other duty.
+    #[operation(Computer, Internal)]
     pub(crate) fn note_partner_board(
         &mut self,
-        partner: PublicKey,
+        hub: PublicKey,
         jobs: Option<&[PublicKey]>,
     ) -> Result<(), Error> {
         let (server, store) = self.operated_hub()?;
-        Ok(server.decide(store, |hub, table| hub.note_partner_board(table, now(), partner, jobs))?.saved?)
+        Ok(server.decide(store, |rules, table| rules.note_partner_board(table, now(), hub, jobs))?.saved?)
     }
 
+    #[operation(name = GetPartnerJobs, Computer)]
     pub(crate) fn partner_jobs(
         &mut self,
         after: Option<(PublicKey, PublicKey)>,

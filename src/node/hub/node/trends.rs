@@ -52,6 +52,7 @@ pub(super) struct Counting {
     repaid_at: Option<Instant>,
 }
 
+#[knackmesh_macros::operations]
 impl Node {
     /// One step. Jobs whose counts the disk refuses are tried again at the board's next change, or the next day.
     pub(crate) fn count_listed_jobs(&mut self) {
@@ -165,5 +166,11 @@ impl Node {
             Reverse((credit.held.skill.is_occupation(), credit.held.level, credit.factor))
         });
         Ok(best.map(|(id, _)| id.clone()))
+    }
+
+    /// Asks the hub that this home runs.
+    #[operation(Computer, WithoutIndex)]
+    fn get_hub_trends(&mut self, query: TrendQuery) -> Result<Trends, Error> {
+        self.report_trends(query, None)
     }
 }

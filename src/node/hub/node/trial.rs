@@ -41,8 +41,12 @@ impl Server {
     }
 }
 
+#[knackmesh_macros::operations]
 impl Node {
+    /// Counts the replica's backup for the trial, if there is one.
+    ///
     /// The replica names a backup only once it has read it back.
+    #[operation(Computer)]
     pub(crate) fn prove_backup(&mut self) -> Result<(), Error> {
         let Some(server) = &mut self.hub_server else { return Ok(()) };
         if server.hub.settings().trial_lacks.contains(&Safeguard::Backup)
@@ -53,6 +57,8 @@ impl Node {
         Ok(())
     }
 
+    /// Counts the test e-mail that had this code.
+    #[operation(Computer)]
     pub(crate) fn prove_mail(&mut self, code: &str) -> Result<(), Error> {
         let (server, store) = self.operated_hub()?;
         if code.trim() != server.hub.test_mail_code() {

@@ -6,13 +6,15 @@ use knackmesh_protocol::{
 };
 use tokio::sync::oneshot;
 
+use crate::api::method::Sender;
 use crate::{
     api::{Error, hub::membership::Membership},
     clock::now,
-    node::{Node, methods::Sender, requests::Wait},
+    node::{Node, requests::Wait},
     service::publication::revision::{Pause, Revision, Scope},
 };
 
+#[knackmesh_macros::operations]
 impl Node {
     /// Whether [`Node::drop_ended_claims`] has work. A failure must not hold up a withdrawal, and is only logged.
     pub(super) async fn has_ended_claims(&mut self) -> bool {
@@ -25,7 +27,10 @@ impl Node {
             .is_ok_and(|due| due.is_some())
     }
 
+    /// Signs the publication again without the claims of credentials that have ended.
+    ///
     /// Signs the revised publication, or withdraws it while nothing is left. It keeps its end and its audience.
+    #[operation]
     pub(crate) async fn drop_ended_claims(&mut self) -> Result<(), Error> {
         let Some((revision, scope)) = self.due_revision().await? else {
             let Some(publication) = self.live_publication() else { return Ok(()) };

@@ -3,7 +3,10 @@
 use std::collections::BTreeSet;
 
 use knackmesh_protocol::{
-    hub::request::{Action, Denial, Request, Response},
+    hub::{
+        moderation::Named,
+        request::{Action, Denial, Request, Response},
+    },
     id::{Id, NodeId},
     key::PublicKey,
     limits::MAILBOX_ERASURE_BYTES_MAX,
@@ -15,16 +18,16 @@ use knackmesh_protocol::{
 };
 
 use super::server::Requester;
+use crate::api::method::Sender;
 use crate::{
     api::{
         Error,
-        carried::Cbor,
-        workspace::{AnswerHosted, Arrivals},
+        carried::{Bytes, Cbor},
+        workspace::{Arrivals, Hosted, HostedChange},
     },
     clock::now,
     node::{
         Node, NodeError,
-        methods::Sender,
         summary_store::{Snapshot, stored},
     },
     service::OpenHome,
@@ -116,6 +119,7 @@ impl Doorbell {
     }
 }
 
+#[knackmesh_macros::operations]
 impl Node {
     /// The same node as a workspace of a hub in this process.
     #[doc(hidden)]
@@ -124,6 +128,8 @@ impl Node {
         Node { host: Some(Host { node, handle, has_barred: false }), ..self }
     }
 
+    /// Whether a search of the hub's index misses nobody.
+    #[operation(Computer, Internal)]
     pub(crate) fn holds_everybody(&self) -> bool {
         self.peer.holds_everybody(now())
     }
@@ -145,6 +151,7 @@ impl Node {
         Ok(SharedIndex { reader, version })
     }
 
+    #[operation(Computer, Internal)]
     pub(crate) fn await_arrivals(&mut self, sender: Sender<Arrivals>) -> Result<(), NodeError> {
         self.doorbell.recipients.get_or_insert_default();
         self.doorbell.listener = Some(sender);
@@ -183,14 +190,39 @@ impl Node {
         }
     }
 
+    /// The hub's response to a request of one of its workspaces.
+    ///
     /// Each workspace is a party of its own, with its own budgets.
+    #[operation(Computer, Internal)]
     pub(crate) async fn answer_hosted(
         &mut self,
-        params: AnswerHosted,
+        request: Bytes,
+        node: NodeId,
         sender: Sender<Cbor<Response>>,
     ) -> Result<(), NodeError> {
         self.doorbell.recipients.get_or_insert_default();
-        let from = Contact { node: params.node, group: Group::UNGROUPED };
-        self.answer_hub_call(&params.request.0, Some(from), sender, Requester::Workspace).await
+        let from = Contact { node, group: Group::UNGROUPED };
+        self.answer_hub_call(&request.0, Some(from), sender, Requester::Workspace).await
+    }
+
+    #[operation(Computer, Internal)]
+    fn set_hosted_node(&mut self, id: String, node: NodeId) -> Result<(), Error> {
+        self.change_register(|home| home.set_hosted_node(&id, node))
+    }
+
+    /// Registers a workspace and admits it as an employer, by an invitation if one is named.
+    #[operation(Computer, WithoutIndex)]
+    fn add_hosted(
+        &mut self,
+        hosted: Hosted,
+        code: Option<String>,
+        named: Option<Named>,
+    ) -> Result<(), Error> {
+        self.change_register(|home| home.add_hosted(&hosted, code.as_deref(), named.as_ref()))
+    }
+
+    #[operation(Computer, WithoutIndex)]
+    fn change_hosted(&mut self, id: String, change: HostedChange) -> Result<(), Error> {
+        self.change_register(|home| home.change_hosted(&id, change))
     }
 }

@@ -12,7 +12,7 @@ use super::{
     interview::Interview,
     retention::{ApplicationStatus, Retention},
 };
-use crate::api::{DeletionRow, InquiryRow, method::methods, rfc3339, schemas};
+use crate::api::{DeletionRow, InquiryRow, rfc3339, schemas};
 
 /// The delivery state of an outgoing item.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -105,17 +105,13 @@ impl fmt::Display for HubRefusal {
 #[derive(Default, Serialize, Deserialize)]
 pub struct ErasuresAtHub(pub BTreeMap<String, Timestamp>);
 
-methods! {
-    ListErasuresAtHub "list_erasures_at_hub" {} -> ErasuresAtHub => |home, _| home.erasures_at_hub();
-    /// Asks for the delivery state of inquiries, by number.
-    Track "track" (Vec<u64>) -> Tracked => |home, p| home.track(p);
-    /// Asks for the date of the backup that this home was restored from, while recipients unknown to it may hold data.
-    GetRecordGap "record_gap" () -> Option<Timestamp> => |home, p| home.record_gap(p);
-    /// Asks for unseen inquiries and unreported erasures.
-    ListEvents "list_events" () -> Vec<Event> where Computer => |home, p| home.events(p);
-    /// Records that the webhook accepted an event.
-    AcknowledgeEvent "acknowledge_event" (Id) -> () where Computer => |home, p| home.store.dequeue_erasure(p.0);
-}
+pub use crate::{
+    inquiry::{
+        delivery::{AcknowledgeEvent, ListEvents, Track},
+        routing::ListErasuresAtHub,
+    },
+    publication::consent::GetRecordGap,
+};
 
 impl DeletionRow {
     /// The `node` of the request to those whom a restored home does not know.

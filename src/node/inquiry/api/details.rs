@@ -9,17 +9,15 @@ use knackmesh_protocol::{
     letter::Letter,
     limits::{ATTACHMENT_BYTES_MAX, CONTACT_BYTES_MAX, HEADER_VALUE_BYTES_MAX, LETTER_TEXT_BYTES_MAX},
     signed::Signed,
-    summary::Summary,
     text::shown,
     time::Timestamp,
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{InquiryReport, InquiryRow, InquiryState, InviteOrder};
+use super::InquiryState;
 use crate::api::{
     Code, Error, Exit,
-    method::methods,
     party::{Party, Vouching},
     rfc3339, schemas,
 };
@@ -390,26 +388,12 @@ impl Directory {
     }
 }
 
-methods! {
-    GetOrganisation "get_organisation" { with_logo: bool } -> Option<OrganisationProfile>
-        => |home, p| home.read_organisation(p.with_logo);
-    SetOrganisation "set_organisation" { profile: OrganisationProfile } -> OrganisationProfile where Computer
-        => |home, p| home.set_organisation(p.profile);
-    GetDirectory "get_directory" {} -> Directory => |home, p| home.directory(p);
-    RecordWebsiteCheck "record_website_check" { did: String, check: WebsiteCheck } -> ()
-        => |home, p| home.store.inquiries.put_website_check(&p.did, &p.check);
-    /// Sends a request to the order's recipients, then to the holders of `summaries`.
-    SendRequests "send_requests" { order: InviteOrder, job: Job, summaries: Vec<Signed<Summary>> }
-        -> Vec<InquiryRow> where Computer => |home, p| home.inquire(&p.order, &p.job, &p.summaries);
-    SendReply "send_reply" { number: u64, reply: Acceptance } -> InquiryReport
-        => |home, p| home.recall_presentable(p.number).await.and_then(|()| home.accept(p.number, &p.reply));
-    CloseInquiries "close_inquiries" { numbers: Vec<u64>, last_message: String } -> Vec<u64> where Computer
-        => |home, p| home.close_inquiries(&p.numbers, &p.last_message);
-    GetStandings "get_standings" { numbers: Vec<u64> } -> Vec<Standing> => |home, p| home.standings(&p.numbers);
-    GetCv "get_cv" { number: u64 } -> Attachment => |home, p| home.received_cv(p.number);
-    /// Asks for the names that the credentials presented for an inquiry state for their issuers.
-    GetIssuerNames "get_issuer_names" { number: u64 } -> BTreeMap<String, String> => |home, p| home.presented_issuers(p.number);
-}
+pub use crate::inquiry::{
+    organisation::{GetDirectory, GetOrganisation, RecordWebsiteCheck, SetOrganisation},
+    presented::GetIssuerNames,
+    reply::{GetCv, SendReply},
+    request::{CloseInquiries, GetStandings, SendRequests},
+};
 
 #[cfg(test)]
 mod tests {

@@ -5,7 +5,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{InquiryRow, MatterRow, interview::Interview};
-use crate::api::{Code, hiring::CandidateState, method::methods, rfc3339, schemas};
+use crate::api::{Code, hiring::CandidateState, rfc3339, schemas};
 
 impl Code {
     /// A template has no name, is too long, or is one too many.
@@ -171,20 +171,10 @@ impl Template {
     }
 }
 
-methods! {
-    /// Sent or received ones, the latest first.
-    ListConversations "list_conversations" { sent: bool } -> Vec<Conversation> => |home, p| home.conversations(p.sent);
-    PageConversations "page_conversations" (ConversationQuery) -> ConversationPage where Computer
-        => |home, p| home.conversation_page(&p.0);
-    GetConversation "get_conversation" { number: u64 } -> Conversation where Computer => |home, p| home.conversation(p.number);
-    /// The pseudonyms that have conversations, but none about these jobs.
-    ListPeopleOutside "list_people_outside" { jobs: Vec<u64> } -> Vec<String> where Computer
-        => |home, p| home.conversation_index().and_then(|index| Ok(index.people_outside(&p.jobs)?));
-    ListTemplates "list_templates" {} -> Vec<Template> where Computer => |home, _| home.templates();
-    /// Adds or replaces a template; without a text it is deleted.
-    SetTemplate "set_template" { name: String, text: Option<String> } -> Vec<Template> where Computer
-        => |home, p| home.set_template(p);
-}
+pub use crate::inquiry::{
+    inbox::{GetConversation, ListConversations, ListTemplates, SetTemplate},
+    listing::{ListPeopleOutside, PageConversations},
+};
 
 #[cfg(test)]
 mod tests {

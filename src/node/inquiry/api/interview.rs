@@ -5,8 +5,7 @@ use knackmesh_protocol::{interview::Step, text::shown, time::Timestamp};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{InquiryReport, details::Attachment};
-use crate::api::{Code, Error, Exit, method::methods, rfc3339, schemas};
+use crate::api::{Code, Error, Exit, rfc3339, schemas};
 
 impl Code {
     /// The time of an interview is not readable or has passed, or its length or place is out of bounds.
@@ -89,13 +88,4 @@ impl Proposal {
     }
 }
 
-methods! {
-    ProposeInterview "interview_propose" { number: u64, proposal: Proposal } -> InquiryReport
-        => |home, p| home.propose_interview(p);
-    /// Accepts the proposal with this number, or else calls it off.
-    AnswerInterview "interview_answer" { number: u64, round: u32, accepts: bool, message: String } -> InquiryReport
-        => |home, p| home.answer_interview(p);
-    /// `title` and `cancelled` are the words for an interview, and `retention` leads the day by which an employer must delete the event.
-    GetCalendar "interview_calendar" { number: u64, title: String, cancelled: Option<String>, retention: String } -> Attachment
-        => |home, p| home.calendar(p);
-}
+pub use crate::inquiry::interview::{AnswerInterview, GetCalendar, ProposeInterview};

@@ -3,13 +3,12 @@
 use std::fmt;
 
 use knackmesh_protocol::{
-    decision::Decision, id::NodeId, interview::Step, key::PublicKey, terms::Availability, time::Timestamp,
+    decision::Decision, interview::Step, key::PublicKey, terms::Availability, time::Timestamp,
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::InquiryReport;
-use crate::api::{Code, jobs::PostingOptions, method::methods, rfc3339, schemas};
+use crate::api::{Code, jobs::PostingOptions, rfc3339, schemas};
 
 const DAY_MS: u64 = 24 * 3600 * 1000;
 
@@ -148,27 +147,18 @@ pub enum ApplicantMail {
     Impossible,
 }
 
-methods! {
-    RequestExtension "retention.request" { number: u64, until: Option<Availability> } -> InquiryReport where Computer
-        => |home, p| home.request_extension(p.number, p.until);
-    AgreeToExtension "retention.agree" { number: u64, until: Availability } -> InquiryReport
-        => |home, p| home.agree_to_extension(p.number, p.until);
-    /// Sets the employer's period for requests about a job.
-    SetKeepDays "retention.set_keep_days" { numbers: Vec<u64>, days: u32 } -> () where Computer
-        => |home, p| home.set_keep_days(&p.numbers, p.days);
-    /// The earliest first.
-    ListExpiring "retention.expiring" {} -> Vec<Expiring> where Computer => |home, _| home.expiring();
-    /// Until when an employer may keep anything that the owner has answered.
-    GetLastRetention "retention.last" {} -> Option<Timestamp> => |home, _| home.mailbox_needed_until();
-    ListUnreached "retention.unreached" {} -> Vec<Unreached> where Computer => |home, _| home.unreached();
-    SettleApplicantMail "retention.settle_mail" { inquiry: u64, letters: usize, mail: ApplicantMail } -> ()
-        where Computer, Internal => |home, p| home.settle_applicant_mail(&p);
-    /// When the last unread reply came that none of these hubs has e-mailed about.
-    GetUnannouncedReply "inquiry.unannounced_reply" { hubs: Vec<NodeId> } -> Option<Timestamp> where Computer, Internal
-        => |home, p| home.unannounced_reply(&p.hubs);
-    NoteAnnounced "inquiry.note_announced" { until: Timestamp } -> () where Computer, Internal
-        => |home, p| home.note_announced(p.until);
-    /// Asks a hub whether a member needs no e-mail from a workspace; `None` without a mailbox.
-    IsNotified "hosting.is_notified" { view: PublicKey } -> Option<bool> where Computer, Internal
-        => |home, p| home.hub_rules().is_notified(&home.store.mailboxes(), &p.view);
+#[derive(Clone, Serialize, Deserialize)]
+pub struct SettleApplicantMail {
+    pub inquiry: u64,
+    pub letters: usize,
+    pub mail: ApplicantMail,
 }
+
+pub use crate::{
+    inquiry::{
+        retention::{AgreeToExtension, ListExpiring, RequestExtension, SetKeepDays},
+        unreached::ListUnreached,
+        unread::{GetUnannouncedReply, IsNotified, NoteAnnounced},
+    },
+    publication::renewal::GetLastRetention,
+};

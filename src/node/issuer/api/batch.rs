@@ -4,7 +4,7 @@ use knackmesh_protocol::skill::Level;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{Error, IssueOrder, Issued, IssuedRow, Standing, method::methods, schemas};
+use crate::api::{Error, IssuedRow, Standing, schemas};
 
 /// What a batch issued into a folder, or would issue.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
@@ -127,8 +127,4 @@ pub struct Rejection {
     pub skill: Option<String>,
 }
 
-methods! {
-    /// Checks each order, and issues nothing.
-    CheckBadges "issuer.check_badges" { orders: Vec<IssueOrder> } -> Vec<Result<Issued, Rejection>> where Computer
-        => |home, p| home.check_badges(&p.orders);
-}
+pub use crate::issuer::issuance::CheckBadges;

@@ -1,13 +1,12 @@
 //! The e-mails that an issuer sends through its own SMTP relay.
 
-use knackmesh_protocol::{hub::HubAddress, share::ControlKey, time::Timestamp};
+use knackmesh_protocol::{hub::HubAddress, time::Timestamp};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    api::{Code, method::methods, rfc3339, schemas},
-    mail::MailSettings,
-    store::mails::{MailLanguage, MailStage},
+    api::{Code, rfc3339, schemas},
+    store::mails::MailLanguage,
 };
 
 impl Code {
@@ -120,40 +119,19 @@ pub struct CodeHub {
     pub is_member: bool,
 }
 
-methods! {
-    ListCodeHubs "list_code_hubs" {} -> Vec<CodeHub> where Computer => |home, _| home.code_hubs();
-    /// With the end of its collection code.
-    GetPickupRecipient "get_pickup_recipient" { number: u64 } -> (Recipient, Timestamp) where Computer
-        => |home, p| home.pickup_recipient(p.number);
-    /// `None` if that personal link needs no proof.
-    GetLinkRecipient "get_link_recipient" { control: ControlKey } -> Option<Recipient> where Computer
-        => |home, p| home.link_recipient(p.control);
-    CountLinkCode "count_link_code" { control: ControlKey } -> bool where Computer
-        => |home, p| home.count_link_code(p.control);
-    TieEarlierLinks "tie_earlier_links" {} -> Option<Vec<u64>> where Computer => |home, _| home.tie_earlier_links();
-    FinishTying "finish_tying" {} -> () where Computer => |home, _| home.finish_tying();
-    /// Some of those that have not left, by key.
-    ListNotices "issuer.notices" {} -> Vec<(String, Notice)> where Computer, Internal => |home, _| home.due_notices();
-    /// Deletes one, unless one of another kind has replaced it.
-    SettleNotice "issuer.settle_notice" { key: String, kind: NoticeKind } -> () where Computer, Internal
-        => |home, p| home.settle_notice(&p.key, p.kind);
-    /// The task that is due, else when the next one is.
-    TakeAddressTask "take_address_task" {} -> Result<AddressTask, Option<Timestamp>> where Computer
-        => |home, _| home.take_address_task();
-    FinishAddressTask "finish_address_task" { number: u64, is_code: bool } -> () where Computer
-        => |home, p| home.finish_address_task(p.number, p.is_code);
-    GetRelay "get_relay" {} -> Option<MailSettings> where Computer => |home, _| home.mail_relay();
-    SetRelay "set_relay" { relay: Option<MailSettings> } -> () where Computer => |home, p| home.set_mail_relay(p.relay);
-    /// Queues those that are new or have failed; with `again`, all. Returns how many are queued.
-    QueueMails "queue_mails" { numbers: Vec<u64>, is_german: MailLanguage, again: bool } -> u64 where Computer
-        => |home, p| home.queue_mails(p);
-    /// Queues an e-mail to each holder whose certificate expires soon.
-    QueueExpiryMails "queue_expiry_mails" {} -> () where Computer, Internal => |home, _| home.queue_expiry_mails();
-    /// The pickup whose e-mail is due, and its language.
-    NextMail "next_mail" {} -> Option<(u64, MailLanguage)> where Computer => |home, _| home.next_mail();
-    /// When the first queued e-mail is due.
-    GetMailDue "mail_due" {} -> Option<Timestamp> where Computer, Internal => |home, _| home.next_mail_at();
-    /// Moves an e-mail on, and says whether it was at `from`. Moving it back to the queue pauses the queue, unless it waits `alone`.
-    SettlePickupMail "settle_pickup_mail" { number: u64, from: MailStage, to: MailStage, problem: Option<String>, alone: Option<bool> }
-        -> bool where Computer => |home, p| home.settle_pickup_mail(p);
+/// Queues those that are new or have failed; with `again`, all. Returns how many are queued.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct QueueMails {
+    pub numbers: Vec<u64>,
+    pub is_german: MailLanguage,
+    pub again: bool,
 }
+
+pub use crate::issuer::{
+    addresses::{
+        CountLinkCode, FinishAddressTask, FinishTying, GetLinkRecipient, GetPickupRecipient, ListCodeHubs,
+        TakeAddressTask, TieEarlierLinks,
+    },
+    mailing::{GetMailDue, GetRelay, NextMail, QueueExpiryMails, SetRelay, SettlePickupMail},
+    notices::{ListNotices, SettleNotice},
+};

@@ -2,8 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::api::{SignOrder, method::methods};
-
 /// What a name stands for in this home.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct NamedCredential {
@@ -13,10 +11,4 @@ pub struct NamedCredential {
     pub text: Option<String>,
 }
 
-methods! {
-    /// One answer for each name, in order.
-    FindSigned "issuer.find_signed" { names: Vec<String> } -> Vec<NamedCredential> where Computer
-        => |home, p| home.find_signed(&p.names);
-    /// Signs the document with the name's `id`, unless that was done before, and returns the credential.
-    SignOnce "issuer.sign_once" { name: String, order: SignOrder } -> String where Computer => |home, p| home.sign_once(p);
-}
+pub use crate::issuer::once::{FindSigned, SignOnce};

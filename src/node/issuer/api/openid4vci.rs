@@ -8,7 +8,7 @@ use knackmesh_protocol::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{Code, Error, StatusListRow, method::methods};
+use crate::api::Code;
 
 impl Code {
     /// A text is no link for a wallet, or a damaged one.
@@ -98,16 +98,10 @@ pub struct KeyProof {
     pub client_id: Option<String>,
 }
 
-methods! {
-    GetOffered "get_offered_pickup" { id: String } -> Offered where Computer => |home, p| home.offered(&p.id);
-    AskForAddressCode "ask_for_address_code" { id: String } -> () where Computer
-        => |home, p| home.ask_for_address_code(&p.id);
-    /// A wrong code is the inner error, since the attempt has to be committed.
-    CheckPin "check_pickup_pin" { id: String, pin: Option<String> } -> Result<(), Error> where Computer
-        => |home, p| home.check_pin(p);
-    HandOverToWallet "hand_over_to_wallet" { claim: WalletClaim } -> String where Computer
-        => |home, p| home.hand_over_to_wallet(p.claim);
-    /// Apart from `SignStatusLists`, whose callers read every row as a bitstring list.
-    ListTokenStatusLists "list_token_status_lists" {} -> Vec<StatusListRow> where Computer => |home, _| home.token_status_lists();
-    SignKeyProof "sign_key_proof" { proof: KeyProof } -> String where Computer => |home, p| home.sign_key_proof(&p.proof);
-}
+pub use crate::{
+    issuer::{
+        openid4vci::{AskForAddressCode, CheckPin, GetOffered, HandOverToWallet},
+        register::ListTokenStatusLists,
+    },
+    wallet::openid::SignKeyProof,
+};

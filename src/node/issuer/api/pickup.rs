@@ -7,9 +7,8 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::api::{
-    Code, Error, Exit, IssuedPage, Standing,
+    Code, Error, Exit, Standing,
     issuer::{batch::SkipReason, mailing::MailDelivery},
-    method::methods,
     openid4vci::WalletLinks,
     rfc3339, schemas,
     share::{CheckLink, Employment, WorkEvidence},
@@ -468,34 +467,39 @@ pub fn refusal_of(handover: &Handover) -> Error {
 }
 
 // `addresses` are those of the own node, for codes; without any, no code is returned.
-methods! {
-    /// Stores nothing. The flag of each result says whether the person has any pickup of this achievement.
-    CheckPickups "check_pickups" { certificates: Vec<Certificate>, award_revoked: bool }
-        -> Vec<Result<(Prepared, bool), Error>> where Computer => |home, p| home.check_pickups(p);
-    CreatePickups "create_pickups" { certificates: Vec<Certificate>, award_revoked: bool, addresses: Vec<String> }
-        -> Vec<Prepared> where Computer, Capacity => |home, p| home.create_pickups(p);
-    ListPickups "list_pickups" { filter: PickupFilter } -> PickupPage where Computer => |home, p| home.list_pickups(&p.filter);
-    ListClasses "list_pickup_classes" { skip: u64, most: u64 } -> Vec<Class> where Computer => |home, p| home.pickup_classes(p);
-    GetPickups "get_pickups" { numbers: Vec<u64>, addresses: Vec<String> } -> Vec<Pickup> where Computer
-        => |home, p| home.get_pickups(p);
-    ResendPickup "resend_pickup" { number: u64, email: Option<String>, code_valid_for_ms: Option<u64>, addresses: Vec<String> }
-        -> Pickup where Computer, Capacity => |home, p| home.resend_pickup(p);
-    CorrectName "correct_pickup_name" { number: u64, name: String } -> () where Computer
-        => |home, p| home.correct_name(p.number, &p.name);
-    AddCheckLinks "add_check_links" { numbers: Vec<u64>, renew: bool } -> () where Computer
-        => |home, p| home.add_check_links(&p.numbers, p.renew);
-    RevokePickup "revoke_pickup" { number: u64, reason: Option<String> } -> PickupRow where Computer
-        => |home, p| home.revoke_pickup(p);
-    ErasePickup "erase_pickup" { number: u64 } -> PickupRow where Computer => |home, p| home.erase_pickup(p.number);
-    /// Credentials that were issued without a pickup, newest first. `next` is the `before` of the following page.
-    ListIssuedDirectly "list_issued_directly" { text: String, before: Option<u64>, most: usize } -> IssuedPage where Computer
-        => |home, p| home.issued_directly(p);
-    /// The URL of an issued credential's revocation list.
-    GetStatusUrl "get_status_url" { id: String } -> Option<String> where Computer => |home, p| home.status_url_of(&p.id);
-    SetStatusUrl "set_status_url" { url: Option<String> } -> () where Computer => |home, p| home.set_status_url(p.url);
-    ListCollections "list_collections" {} -> Vec<KeptCollection> => |home, p| home.collections(p);
-    /// Without `kept`, forgets it.
-    SetCollection "set_collection" { id: String, kept: Option<KeptCollection> } -> () => |home, p| home.set_collection(p);
-    /// Records that a hub has taken the claim for a waiting code.
-    NoteCollectionAtHub "note_collection_at_hub" { id: String } -> () => |home, p| home.note_collection_at_hub(&p.id);
+#[derive(Clone, Serialize, Deserialize)]
+pub struct CreatePickups {
+    pub certificates: Vec<Certificate>,
+    pub award_revoked: bool,
+    pub addresses: Vec<String>,
 }
+
+#[derive(Clone, Serialize, Deserialize)]
+pub struct GetPickups {
+    pub numbers: Vec<u64>,
+    pub addresses: Vec<String>,
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+pub struct ResendPickup {
+    pub number: u64,
+    pub email: Option<String>,
+    pub code_valid_for_ms: Option<u64>,
+    pub addresses: Vec<String>,
+}
+
+/// Without `kept`, forgets it.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct SetCollection {
+    pub id: String,
+    pub kept: Option<KeptCollection>,
+}
+
+pub use crate::issuer::{
+    check_links::AddCheckLinks,
+    collections::{ListCollections, NoteCollectionAtHub},
+    issuance::SetStatusUrl,
+    pickups::{CheckPickups, ErasePickup, ListClasses, ListPickups, RevokePickup},
+    register::{GetStatusUrl, ListIssuedDirectly},
+    versions::CorrectName,
+};

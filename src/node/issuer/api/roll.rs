@@ -1,11 +1,11 @@
 //! The member roll in an association's workspace.
 
-use knackmesh_protocol::{skill::SkillId, text::shown, time::Timestamp, vocabulary::licence};
+use knackmesh_protocol::{skill::SkillId, text::shown, vocabulary::licence};
 use serde::{Deserialize, Serialize};
 
 pub use crate::store::roll::{Member, RollRecord};
 use crate::{
-    api::{Code, method::methods},
+    api::Code,
     language::{Language, Translate},
 };
 
@@ -78,19 +78,6 @@ pub struct RollSummary {
     pub totals: Vec<(String, [u64; 4])>,
 }
 
-methods! {
-    GetRollSummary "roll.summary" {} -> RollSummary where Computer => |home, _| home.roll_summary();
-    /// Entries after an id, and where the next page begins. The last page adds the confirmations made on request.
-    ListRoll "roll.list" { subject: String, after: u64 } -> (Vec<RollEntry>, Option<u64>) where Computer
-        => |home, p| home.list_roll(&p.subject, p.after);
-    FindInRoll "roll.find" { email: String } -> Vec<RollRecord> where Computer => |home, p| home.find_in_roll(&p.email);
-    /// When entries lapse within the warning period, and how many.
-    ListLapses "roll.lapses" {} -> Vec<(Timestamp, u64)> where Computer => |home, _| home.roll_lapses();
-    /// Signs nothing. It is refused unless the roll has this revision, which it raises by one.
-    WriteRoll "roll.write" { subject: String, revision: u64, terms: RollTerms, members: Vec<(RollTarget, Member)> }
-        -> () where Computer, Capacity => |home, p| home.write_roll(p);
-    /// Enters the confirmations that earlier releases made from lists.
-    AdoptConfirmations "roll.adopt" {} -> () where Computer => |home, _| home.adopt_confirmations();
-    /// Brings some due pickups in line with their entries, and returns when the next is due.
-    ReconcileRoll "roll.reconcile" {} -> Option<Timestamp> where Computer => |home, _| home.reconcile_roll();
-}
+pub use crate::issuer::roll::{
+    AdoptConfirmations, FindInRoll, GetRollSummary, ListLapses, ListRoll, ReconcileRoll, WriteRoll,
+};

@@ -28,6 +28,7 @@ use crate::{
     },
 };
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// Where new status entries go in place of those below `base`. A hub freezes the folder of a replaced key.
     pub(crate) fn current_status_url(&self, base: String) -> Result<String, Error> {
@@ -58,6 +59,8 @@ impl OpenHome {
         Ok(pickups.list(&PickupQuery::default(), 0, 1)?.0.pop().map_or(0, |newest| newest.number))
     }
 
+    /// Signs some entries of a reviewed register again, and says whether more wait.
+    #[operation(Computer)]
     pub(crate) fn sign_again(&mut self, most: u64) -> Result<bool, Error> {
         let mut state = self.replacement()?;
         if !state.is_reviewed || state.is_complete() {

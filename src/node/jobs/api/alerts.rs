@@ -9,8 +9,6 @@ use knackmesh_protocol::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{carried::Bytes, method::methods};
-
 /// Where an alert's unsubscribe link leads on the hub's site. Its token follows.
 pub const STOP_ALERT_PATH: &str = "/alerts/stop";
 
@@ -52,13 +50,7 @@ pub struct DueAlerts {
     pub next: Option<Timestamp>,
 }
 
-methods! {
-    ListDueAlerts "hub.list_due_alerts" {} -> DueAlerts where Computer, Internal => |node, _| node.list_due_alerts();
-    /// Queues a member's weekly e-mail, if it has anything new.
-    SettleAlert "hub.settle_alert" { member: PublicKey, endings: Vec<String> } -> () where Computer, Internal
-        => |node, p| node.settle_alert(p);
-    /// Says whether the token belongs to an alert, and with `acts` ends that.
-    StopAlert "hub.stop_alert" { token: String, acts: bool } -> bool where Computer => |node, p| node.stop_alert(&p);
-    /// Takes postings that a hub has sent apart from its list.
-    TakePostings "take_postings" { items: Vec<Bytes> } -> () => |node, p| node.take_postings(&p.items).await;
-}
+pub use crate::{
+    hub::node::alerts::{ListDueAlerts, SettleAlert, StopAlert},
+    jobs::node::postings::TakePostings,
+};

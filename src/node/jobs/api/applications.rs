@@ -1,7 +1,7 @@
 //! Applications to posted jobs, at the applicant and at the employer.
 
 use knackmesh_protocol::{
-    application::{Applied, Apply, Complete},
+    application::{Applied, Complete},
     id::{Id, NodeId},
     inquiry::{Inquiry, Job, Undertaking},
     key::{Did, PublicKey},
@@ -15,11 +15,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::api::{
     ShowableRow,
-    inquiry::{
-        details::{Acceptance, Attachment},
-        retention::ApplicationStatus,
-    },
-    method::methods,
+    inquiry::{details::Attachment, retention::ApplicationStatus},
     rfc3339, schemas,
 };
 
@@ -139,28 +135,13 @@ pub struct SettleApplication {
     pub has_cv: bool,
 }
 
-methods! {
-    /// Asks what an application would give. No certificate is marked as asked for.
-    PreviewApplication "preview_application" (Vacancy) -> ApplicationPreview => |home, p| home.preview_application(p.0).await;
-    /// Stores an application to be sent.
-    QueueApplication "queue_application" { vacancy: Vacancy, reply: Acceptance, seen: Option<Id> } -> ApplicationRow
-        => |home, p| home.queue_application(p).await;
-    /// Asks for the home's applications, newest first.
-    ListApplications "list_applications" { only_waiting: bool } -> Vec<ApplicationRow>
-        => |home, p| home.applications(p.only_waiting);
-    /// Asks what to send for a waiting application, and where. One that has waited too long is given up.
-    GetApplication "get_application" (PublicKey) -> Option<(NodeId, Apply)> => |home, p| home.application_to_send(&p.0);
-    GetCompleteApplication "get_complete_application" (PublicKey) -> Option<Sending>
-        => |home, p| home.complete_application(&p.0);
-    SettleApplication "settle_application" _ -> () => |home, p| home.settle_application(p);
-    /// Records that a hub has taken a waiting application.
-    NoteApplicationAtHub "note_application_at_hub" (PublicKey) -> () => |home, p| home.note_application_at_hub(&p.0);
-    /// Deletes an application that was not sent.
-    CancelApplication "cancel_application" (PublicKey) -> ApplicationRow => |home, p| home.cancel_application(&p.0);
-    /// Asks for the applicants to a posting, or to all.
-    ListApplicants "list_applicants" { posting: Option<PublicKey> } -> Vec<Applicant> where Computer
-        => |home, p| home.applicants(p.posting);
-}
+pub use crate::jobs::{
+    applicants::ListApplicants,
+    applications::{
+        CancelApplication, GetApplication, GetCompleteApplication, ListApplications, NoteApplicationAtHub,
+        PreviewApplication, QueueApplication,
+    },
+};
 
 /// Whether the inquiry that answers an application is still accepted. Employers listen for twice as long.
 pub fn is_in_time(inquiry: &Inquiry) -> bool {

@@ -10,7 +10,7 @@ use knackmesh_protocol::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{Code, method::methods};
+use crate::api::Code;
 
 impl Code {
     /// The course is not posted, or takes no enrolments through the network.
@@ -132,19 +132,15 @@ pub struct ResultReceipt {
     pub pickup: Option<u64>,
 }
 
-methods! {
-    ListEnrolments "enrolments.list" {} -> Vec<Enrolment> => |home, _| home.enrolments();
-    /// Checks and keeps a new enrolment, in place of one in the same course that has ended.
-    AddEnrolment "enrolments.add" (Enrolment) -> () => |home, p| home.add_enrolment(p.0);
-    /// Replaces the enrolment in a course, or deletes it, unless its state is no longer `from`.
-    ChangeEnrolment "enrolments.change" { course: PublicKey, from: EnrolmentState, to: Option<Enrolment> } -> ()
-        where WithoutIndex => |node, p| node.own.change_enrolment(p).inspect(|()| node.tell_change());
-    ListEnrolledClasses "enrolments.classes" {} -> Vec<EnrolledClass> where Computer => |home, _| home.enrolled_classes();
-    CountOpenEnrolments "enrolments.count" {} -> usize where Computer => |home, _| home.open_enrolments();
-    /// Records a result for those of these students who have none.
-    /// Output: The numbers of the new pickups.
-    MarkResults "enrolments.mark" { students: Vec<Id>, passed: bool } -> Vec<u64> where Computer, Capacity
-        => |home, p| home.mark_results(&p.students, p.passed);
-    RecordResults "enrolments.record" (Vec<NewResult>) -> Vec<ResultReceipt> where Computer, Capacity
-        => |home, p| home.record_results(&p.0);
+/// Replaces the enrolment in a course, or deletes it, unless its state is no longer `from`.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct ChangeEnrolment {
+    pub course: PublicKey,
+    pub from: EnrolmentState,
+    pub to: Option<Enrolment>,
 }
+
+pub use crate::{
+    issuer::classes::{CountOpenEnrolments, ListEnrolledClasses, MarkResults, RecordResults},
+    jobs::enrolments::{AddEnrolment, ListEnrolments},
+};

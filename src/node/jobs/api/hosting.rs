@@ -1,11 +1,7 @@
 //! Postings at hubs: how the home's own stand there, what a hub lists, and the hub's job board.
 
 use knackmesh_protocol::{
-    hub::{
-        moderation::Partner,
-        postings::{Hosted, Hosting, suits_board},
-        request::Action,
-    },
+    hub::postings::{Hosted, suits_board},
     id::NodeId,
     key::{Did, PublicKey},
     notice::Announced,
@@ -17,13 +13,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::postings::Listing;
-use crate::api::{
-    Code, Error, Exit,
-    carried::{Bytes, Cbor},
-    method::methods,
-    party::Party,
-    rfc3339, schemas,
-};
+use crate::api::{Code, Error, Exit, party::Party, rfc3339, schemas};
 
 impl Code {
     /// A posting is saved, but the hub through which the home is reached does not have it.
@@ -311,35 +301,13 @@ pub struct ListCursor {
     pub has_failed: bool,
 }
 
-methods! {
-    ListHostingDuties "list_hosting_duties" {} -> HostingDuties => |home, _| home.hosting_duties();
-    /// A hosting for each of these postings that is open.
-    SignHostings "sign_hostings" { postings: Vec<PublicKey>, owner: PublicKey } -> Vec<Cbor<Hosting>> where Computer
-        => |home, p| home.sign_hostings(&p.postings, p.owner);
-    /// The order that ends a hosting. `None` if the hub should have the posting.
-    SignUnhosting "sign_unhosting" { hub: NodeId, version: Version } -> Option<Cbor<Action>> where Computer
-        => |home, p| home.sign_unhosting(&p.hub, p.version);
-    NoteHosting "note_hosting" { receipts: Vec<HostingReceipt>, withdrawn: Vec<PublicKey> } -> () where Computer
-        => |home, p| home.note_hosting(p);
-    SetOnBoard "set_on_board" { posting: PublicKey, is_on: bool } -> () where Computer
-        => |home, p| home.set_on_board(p.posting, p.is_on);
-    ListCursors "list_cursors" {} -> Vec<ListCursor> => |home, _| home.list_cursors();
-    /// Keeps encoded `NoticeItem`s, and then the cursor.
-    TakeListed "take_listed" { items: Vec<Bytes>, cursor: ListCursor } -> () where WithoutIndex
-        => |node, p| node.take_listed(p).await;
-    ListHostedPostings "hub.list_hosted_postings" { after: Option<PublicKey> } -> Vec<HostedPostingRow> where Computer
-        => |node, p| node.list_hosted_postings(p.after);
-    RemoveHostedPosting "hub.remove_hosted_posting" { posting: PublicKey } -> () where Computer
-        => |node, p| node.remove_hosted_posting(p.posting).await;
-    GetBoardPage "hub.get_board_page" { after: Option<PublicKey> } -> BoardPage where Computer => |node, p| node.board_page(p.after);
-    GetPartnerJobs "hub.get_partner_jobs" { after: Option<(PublicKey, PublicKey)> } -> PartnerJobs where Computer
-        => |node, p| node.partner_jobs(p.after);
-    /// When each partner's board is to be read.
-    ListPartnerBoards "hub.list_partner_boards" {} -> Vec<(Partner, Timestamp)> where Computer, Internal
-        => |node, _| node.partner_boards_due();
-    /// Without `jobs`, the partner did not answer.
-    NotePartnerBoard "hub.note_partner_board" { hub: PublicKey, jobs: Option<Vec<PublicKey>> } -> () where Computer, Internal
-        => |node, p| node.note_partner_board(p.hub, p.jobs.as_deref());
-    GetBoardRevision "hub.get_board_revision" {} -> BoardRevision where Computer => |node, _| node.board_revision();
-    GetBoardJob "hub.get_board_job" { posting: PublicKey } -> Option<BoardJob> where Computer => |node, p| node.board_job(p.posting);
-}
+pub use crate::{
+    hub::node::{
+        postings::{GetBoardJob, GetBoardPage, GetBoardRevision, ListHostedPostings, RemoveHostedPosting},
+        syndication::{GetPartnerJobs, ListPartnerBoards, NotePartnerBoard},
+    },
+    jobs::{
+        hosting::{ListCursors, ListHostingDuties, NoteHosting, SetOnBoard, SignHostings, SignUnhosting},
+        node::postings::TakeListed,
+    },
+};

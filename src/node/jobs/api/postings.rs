@@ -1,10 +1,9 @@
 //! Postings with their details: posting, renewing and listing them.
 
 use knackmesh_protocol::{
-    id::Id,
     key::{Did, PublicKey},
     limits::{KEEP_DAYS_MIN, POSTING_OPEN_MS, RETENTION_DAYS_MAX},
-    notice::{Announced, Notice},
+    notice::Notice,
     place::{Hours, Town},
     posting::Details,
     role::Pay,
@@ -16,9 +15,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{ApplicationState, NoticeRow, PostingAtHub};
-use crate::api::{
-    Code, Error, Exit, inquiry::retention::ApplicationStatus, method::methods, rfc3339, schemas,
-};
+use crate::api::{Code, Error, Exit, inquiry::retention::ApplicationStatus, rfc3339, schemas};
 
 /// How jobs or courses are posted.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -246,23 +243,8 @@ impl Listing {
     }
 }
 
-methods! {
-    /// Posts jobs or courses with details.
-    /// Output: The postings, and whether a node runs.
-    Post "post" { contents: Vec<Announced>, options: PostingOptions } -> (Vec<Listing>, bool) where Computer, WithoutIndex
-        => |node, p| node.post_with_details(p);
-    /// Withdraws a posting, unless it has ended.
-    WithdrawPosting "withdraw_posting" (PublicKey) -> () where Computer, WithoutIndex => |node, p| node.withdraw_posting(p.0);
-    /// Renews the postings that are due.
-    /// Output: When the next one is due.
-    RenewPostings "renew_postings" () -> Option<Timestamp> where Computer, WithoutIndex, Internal => |node, _| node.tend_postings().await;
-    /// Asks for the home's open postings.
-    ListOwnPostings "list_own_postings" () -> Vec<Listing> => |home, _| home.own_postings();
-    /// Asks for a page of all postings.
-    ListPostings "list_postings" { skip: usize, most: usize } -> Vec<Listing> where WithoutIndex
-        => |node, p| node.listings(p.skip, p.most);
-    /// Asks for the text of an own posting, or one that was fetched, by its digest.
-    GetStoredAdvert "get_stored_advert" (Id) -> Option<String> => |home, p| home.stored_advert(p.0);
-    /// Keeps a text that was fetched and checked against its digest.
-    StoreAdvert "store_advert" { digest: Id, text: String } -> () => |home, p| home.store.add_fetched_advert(p.digest, &p.text);
-}
+pub use crate::jobs::{
+    hosting::ListOwnPostings,
+    node::postings::{ListPostings, Post, RenewPostings, WithdrawPosting},
+    postings::{GetStoredAdvert, StoreAdvert},
+};

@@ -11,7 +11,6 @@ use knackmesh_protocol::{
 use serde::{Deserialize, Serialize};
 
 use super::postings::Listing;
-use crate::api::method::methods;
 
 /// The most postings in one answer.
 pub const PAGE: usize = 1000;
@@ -115,14 +114,12 @@ pub(crate) fn text_digest(text: &str) -> u64 {
 }
 
 // `None` stands for a node that lacks the client's vocabulary.
-methods! {
-    /// Asks for a part of a selection, of at most [`PAGE`] postings.
-    SelectPostings "select_postings" { selection: Selection, skip: usize, most: usize } -> Option<Selected>
-        => |postings, p| postings.select(p);
-    /// Asks for the demand of vouched jobs, and for that of recognised organisations.
-    CountDemand "count_demand" { seeker: Seeker } -> Option<[DemandCounts; 2]>
-        => |postings, p| postings.demand(&p.seeker);
-    /// Asks for the [`job_digest`] of each job that others posted.
-    ListJobDigests "list_job_digests" {} -> Vec<u64> where WithoutIndex
-        => |node, _| node.posting_index.of(&node.notices).job_digests(&node.own);
+/// Asks for a part of a selection, of at most [`PAGE`] postings.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct SelectPostings {
+    pub selection: Selection,
+    pub skip: usize,
+    pub most: usize,
 }
+
+pub use crate::jobs::{index::stored::CountDemand, node::postings::ListJobDigests};

@@ -5,14 +5,11 @@ mod encoding;
 use std::str::FromStr;
 
 use knackmesh_protocol::{
-    hub::trends::{TrendQuery, Trends},
     skill::SkillId,
     terms::{Availability, Region},
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-
-use crate::api::method::methods;
 
 /// Each of the two periods needs this many employers before any change is judged.
 pub const EMPLOYERS_MIN: usize = 20;
@@ -241,16 +238,16 @@ pub struct PostingImport {
     pub skipped: Vec<String>,
 }
 
-methods! {
-    /// Adds postings from files to the weekly counts.
-    CountImported "count_imported_postings" { jobs: Vec<DatedJob> } -> Vec<Counted> where Computer
-        => |home, p| home.count_imported(p.jobs, crate::clock::today());
-    /// Deletes the counts of all imported postings.
-    ForgetImported "forget_imported_postings" {} -> () where Computer => |home, _| home.forget_imported();
-    /// Asks the hub that this home runs.
-    GetHubTrends "get_hub_trends" { query: TrendQuery } -> Trends where Computer, WithoutIndex
-        => |node, p| node.report_trends(p.query, None);
-    /// Without a source: the trusted employers or the imported files, whichever has more employers.
-    GetTrends "get_trends" { since: Availability, region: Option<Region>, source: Option<TrendSource>, top: usize }
-        -> TrendReport where Computer => |home, p| home.trends(&p, crate::clock::today());
+/// Without a source: the trusted employers or the imported files, whichever has more employers.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct GetTrends {
+    pub since: Availability,
+    pub region: Option<Region>,
+    pub source: Option<TrendSource>,
+    pub top: usize,
 }
+
+pub use crate::{
+    hub::node::trends::GetHubTrends,
+    jobs::trends::{CountImported, ForgetImported},
+};

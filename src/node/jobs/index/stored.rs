@@ -30,12 +30,16 @@ pub(crate) enum PostingSource<'a> {
     Store(&'a OpenHome, &'a mut Option<StoredPostings>),
 }
 
+#[knackmesh_macros::operations]
 impl<'a> PostingSource<'a> {
+    #[operation(name = SelectPostings)]
     pub fn select(self, asked: &SelectPostings) -> Result<Option<Selected>, Error> {
         let (home, postings) = self.open(asked.selection.seeker())?;
         postings.select(home, asked)
     }
 
+    /// Asks for the demand of vouched jobs, and for that of recognised organisations.
+    #[operation(name = CountDemand)]
     pub fn demand(self, seeker: &Seeker) -> Result<Option<[DemandCounts; 2]>, Error> {
         let (home, postings) = self.open(Some(seeker))?;
         postings.demand(home, seeker)

@@ -8,9 +8,13 @@ use knackmesh_protocol::{
 };
 use tracing::warn;
 
-use crate::clock::now;
 use crate::node::Node;
+use crate::{
+    api::{Error, jobs::enrolments::ChangeEnrolment},
+    clock::now,
+};
 
+#[knackmesh_macros::operations]
 impl Node {
     /// The response to an application.
     pub(crate) fn application(
@@ -48,5 +52,10 @@ impl Node {
             self.tell_change();
         }
         Ok(answer)
+    }
+
+    #[operation(WithoutIndex)]
+    fn change_enrolment(&mut self, params: ChangeEnrolment) -> Result<(), Error> {
+        self.own.change_enrolment(params).inspect(|()| self.tell_change())
     }
 }

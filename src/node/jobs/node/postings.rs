@@ -1,6 +1,6 @@
 //! Notices at a node: what others announce is kept and passed on, what the owner announces is durable before it leaves.
 
-mod reposting;
+pub(crate) mod reposting;
 
 use knackmesh_protocol::{
     advert::{self, GetAdvert},
@@ -19,15 +19,17 @@ use knackmesh_protocol::{
 };
 use tracing::warn;
 
-use crate::node::{Node, NodeError};
+use crate::{
+    api::jobs::hosting::ListCursor,
+    node::{Node, NodeError},
+};
 use crate::{
     api::{
         Code, Error, Exit, NoticeRow,
         carried::Bytes,
         jobs::{
             Posted,
-            hosting::TakeListed,
-            postings::{Listing, Post, PostingOptions},
+            postings::{Listing, PostingOptions},
         },
     },
     clock::now,
@@ -39,6 +41,7 @@ use crate::{
 /// The highest bit that is set in the tokens of requests about notices.
 const NOTICES: u64 = 1 << 59;
 
+#[knackmesh_macros::operations]
 impl Node {
     /// Takes up what the owner had announced before the start.
     pub(crate) fn resume_notices(&mut self) -> Result<(), StoreError> {
@@ -50,6 +53,7 @@ impl Node {
     }
 
     /// Announces roles and offers for as long as `lease_ms`, each in the place of what has its title.
+    #[operation(WithoutIndex)]
     pub(crate) fn announce(&mut self, contents: Vec<Announced>, lease_ms: u64) -> Result<Posted, Error> {
         self.own.require_trusted_clock()?;
         let at = now();
@@ -65,10 +69,13 @@ impl Node {
         Ok(Posted { notices, announced: self.network.is_some() })
     }
 
-    /// Posts jobs and courses with their details.
+    /// Posts jobs or courses with details.
+    /// Output: The postings, and whether a node runs.
+    #[operation(name = Post, Computer, WithoutIndex)]
     pub(crate) fn post_with_details(
         &mut self,
-        Post { contents, mut options }: Post,
+        contents: Vec<Announced>,
+        mut options: PostingOptions,
     ) -> Result<(Vec<Listing>, bool), Error> {
         self.own.require_trusted_clock()?;
         let at = now();
@@ -116,6 +123,7 @@ impl Node {
     }
 
     /// Moves a posting's closing date to the default of a new one, and returns its end. Its terms stay, as in an edit.
+    #[operation(Computer, WithoutIndex)]
     pub(crate) fn extend_posting(&mut self, key: &str) -> Result<Timestamp, Error> {
         let (at, usual) = (now(), PostingOptions::usual_closing_date());
         let mut own = self.open_notices(at)?;
@@ -197,7 +205,11 @@ impl Node {
         Ok(own.notices.iter().filter_map(OwnNotice::renews_at).min())
     }
 
+    /// Renews the postings that are due.
+    /// Output: When the next one is due.
+    ///
     /// Renews the postings. While its hub bars a workspace they count as withdrawn, and afterwards they are signed again.
+    #[operation(name = RenewPostings, tuple, Computer, WithoutIndex, Internal)]
     pub(crate) async fn tend_postings(&mut self) -> Result<Option<Timestamp>, Error> {
         let next = self.renew_postings()?;
         if self.host.is_none() && self.is_hosted {
@@ -279,7 +291,10 @@ impl Node {
         Ok(notice)
     }
 
+    /// `names` are titles or the beginnings of ids. `of_roles` limits titles to those of jobs, or of courses.
+    ///
     /// Ends notices of the owner's, by their titles or the beginnings of their ids.
+    #[operation(name = Unannounce, WithoutIndex)]
     pub(crate) fn withdraw_notices(
         &mut self,
         names: &[String],
@@ -301,6 +316,8 @@ impl Node {
         Ok(ended.iter().map(|own| NoticeRow::new(&own.notice, true)).collect())
     }
 
+    /// Withdraws a posting, unless it has ended.
+    #[operation(tuple, Computer, WithoutIndex)]
     pub(crate) fn withdraw_posting(&mut self, key: PublicKey) -> Result<(), Error> {
         self.end_notices(|own| own.key() == key).map(drop)
     }
@@ -326,15 +343,17 @@ impl Node {
         Ok(ended)
     }
 
+    /// Keeps encoded `NoticeItem`s, and then the cursor.
+    ///
     /// Keeps what a hub has listed. The cursor moves only once that is on the disk.
-    pub(crate) async fn take_listed(
-        &mut self,
-        TakeListed { items, cursor }: TakeListed,
-    ) -> Result<(), Error> {
+    #[operation(WithoutIndex)]
+    pub(crate) async fn take_listed(&mut self, items: Vec<Bytes>, cursor: ListCursor) -> Result<(), Error> {
         self.take_postings(&items).await?;
         self.own.set_list_cursor(cursor)
     }
 
+    /// Takes postings that a hub has sent apart from its list.
+    #[operation]
     pub(crate) async fn take_postings(&mut self, items: &[Bytes]) -> Result<(), Error> {
         for item in items.iter().filter_map(|Bytes(item)| NoticeItem::decode(item).ok()) {
             self.notices.learn(now(), &item);
@@ -346,6 +365,8 @@ impl Node {
         Ok(())
     }
 
+    /// Asks for a page of all postings.
+    #[operation(name = ListPostings, WithoutIndex)]
     pub(crate) fn listings(&self, skip: usize, most: usize) -> Result<Vec<Listing>, Error> {
         let own = self.own.own_posting_ids()?;
         let listings = self.notices.alive(now(), skip, most).filter_map(|item| match item {
@@ -437,6 +458,12 @@ impl Node {
         if let Err(error) = kept {
             warn!(%error, "a posting was not saved, and will be lost on restart");
         }
+    }
+
+    /// Asks for the [`job_digest`] of each job that others posted.
+    #[operation(WithoutIndex)]
+    fn list_job_digests(&mut self) -> Result<Vec<u64>, Error> {
+        self.posting_index.of(&self.notices).job_digests(&self.own)
     }
 }
 

@@ -1,7 +1,5 @@
 //! What the owner's credentials mean for the profile: their titles, and levels below the owner's own.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use knackmesh_protocol::{
     skill::{Level, SkillId},
     vocabulary::licence,
@@ -9,7 +7,7 @@ use knackmesh_protocol::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{method::methods, schemas};
+use crate::api::schemas;
 
 /// Which level of a skill is published where its credential states a lower one than the profile.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
@@ -54,12 +52,4 @@ pub(crate) fn title_among<'t>(claim: &SkillId, titles: impl IntoIterator<Item = 
         .find(|title| is_named && licence::credential_id(title).as_ref() == Some(claim))
 }
 
-methods! {
-    /// Asks for the titles of the owner's credentials that these claims name.
-    GetTitles "publication.titles" (BTreeSet<SkillId>) -> BTreeMap<SkillId, String> => |home, p| home.titles(p.0).await;
-    /// Asks for every [`LevelChoice`].
-    GetLevelChoices "publication.level_choices" () -> Vec<LevelChoice> => |home, _| home.level_choices().await;
-    /// Asks for the skills whose self-declared level the owner prefers. It verifies nothing.
-    GetOwnLevels "publication.own_levels" () -> BTreeSet<SkillId> => |home, _| home.own_levels();
-    ChooseLevel "publication.choose_level" _ -> () => |home, p| home.choose_level(&p);
-}
+pub use crate::publication::certified::{GetLevelChoices, GetOwnLevels, GetTitles};

@@ -7,7 +7,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    api::{method::methods, publication::report::ErasureReport, rfc3339, schemas},
+    api::{rfc3339, schemas},
     store::{Act, Shared},
 };
 
@@ -115,16 +115,7 @@ pub struct DeletionRow {
     pub trouble: Option<String>,
 }
 
-methods! {
-    /// Newest first. With `shown`, only what was shown to somebody by name.
-    ListConsents "consent.list" { most: usize, shown: bool } -> Vec<ConsentRow> => |home, p| home.consents(p.most, p.shown);
-    /// One entry, with its signed record.
-    GetConsent "consent.get" { number: u64 } -> ConsentRow => |home, p| home.consent(p.number);
-    /// Ends the consent to what was shown. `from` is an entry's number or a DID; without it, every recipient is meant.
-    RequestErasure "consent.request_erasure" { from: Option<String> } -> ErasureReport
-        => |home, p| home.recall_shown(p.from.as_deref());
-    /// Asks every connected node too, since a restored home may not know all recipients.
-    RequestUnrecordedErasure "consent.request_unrecorded_erasure" {} -> () where WithoutIndex
-        => |node, _| node.own.request_erasure_of_unrecorded(node.peer.peers());
-    ListDeletions "consent.deletions" {} -> DeletionsReport => |home, _| home.deletions();
-}
+pub use crate::publication::{
+    consent::{GetConsent, ListConsents, ListDeletions, RequestErasure},
+    node::RequestUnrecordedErasure,
+};

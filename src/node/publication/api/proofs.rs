@@ -1,7 +1,6 @@
 //! The copies that a home fetches from its issuers, and whose copies its owner publishes as proofs.
 
 use knackmesh_protocol::{
-    consent::Present,
     hub::HubAddress,
     id::{Id, NodeId},
     key::{Did, PublicKey},
@@ -10,7 +9,7 @@ use knackmesh_protocol::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{ClaimsOrder, Code, PreviewReport, ProofsOrder, method::methods};
+use crate::api::{Code, PreviewReport};
 
 impl Code {
     /// No credential of this home is of an issuer with that name or DID, or those of several are.
@@ -88,18 +87,11 @@ pub struct Uncopied {
     pub may_dial: bool,
 }
 
-methods! {
-    PreviewProofs "publication.preview" { present: Option<Present>, proofs: ProofsOrder, claims: ClaimsOrder, issuers: Issuers }
-        -> OfferedPreview => |home, p| Box::pin(home.offered_preview(p.present, p.proofs, &p.claims, &p.issuers)).await;
-    /// Says whose copies the next publications have.
-    ChooseIssuers "publication.choose_issuers" { named: Vec<String> } -> () => |home, p| home.choose_issuers(&p.named);
-    /// Chooses one more issuer, and leaves the decisions on the others as they are.
-    AddIssuer "publication.add_issuer" (Did) -> () => |home, p| home.add_issuer(p.0);
-    ListUncopied "copies.list_missing" {} -> Vec<Uncopied> => |home, _| home.uncopied();
-    /// Remembers where a credential was collected.
-    NoteSource "copies.note_source" { id: Id, topic: Id, source: Source } -> () => |home, p| home.note_source(p);
-    /// Keeps an issuer's copies. Without any, it is not asked again.
-    KeepCopies "copies.keep" { id: Id, texts: Vec<String> } -> () => |home, p| Box::pin(home.keep_copies(p)).await;
-    /// Whether this home answers requests for copies that are addressed to its DID.
-    GetIssuesCopies "copies.is_issuer" {} -> bool => |home, _| home.issues_copies();
-}
+pub use crate::{
+    issuer::copies::GetIssuesCopies,
+    publication::{
+        draft::PreviewProofs,
+        offers::{AddIssuer, ChooseIssuers},
+    },
+    wallet::copies::{KeepCopies, ListUncopied, NoteSource},
+};

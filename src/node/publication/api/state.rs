@@ -10,7 +10,7 @@ use knackmesh_protocol::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{StatusReport, hub::series::HubReceipt, method::methods, rfc3339, schemas};
+use crate::api::{StatusReport, hub::series::HubReceipt, rfc3339, schemas};
 
 /// What is published, and the state of its lease.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
@@ -174,15 +174,11 @@ pub struct Renewal {
     pub is_possible: bool,
 }
 
-methods! {
-    GetRenewal "publication.renewal" {} -> Renewal => |home, _| home.renewal();
-    /// What a renewal would publish.
-    PreviewRenewal "publication.preview_renewal" {} -> Option<Content> => |node, _| Box::pin(node.preview_renewal()).await;
-    /// Signs the last series again. False if that needs a review.
-    Renew "publication.renew" {} -> bool => |node, _| Box::pin(node.renew_series()).await;
-    RenewAtEveryVisit "publication.renew_at_every_visit" { is_on: bool } -> () => |home, p| home.renew_at_every_visit(p.is_on);
-    /// The claims for which the draft has no room.
-    ListOverLimit "publication.over_limit" {} -> Vec<SkillId> => |home, _| Box::pin(home.claims_over_limit()).await;
-    /// Asks for the [`PublicationState`].
-    GetPublication "publication.get" () -> PublicationState => |home, p| home.publication_state(p);
-}
+pub use crate::{
+    hub::node::series::{PreviewRenewal, Renew},
+    publication::{
+        draft::ListOverLimit,
+        renewal::{GetRenewal, RenewAtEveryVisit},
+        state::GetPublication,
+    },
+};

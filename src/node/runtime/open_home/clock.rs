@@ -8,7 +8,9 @@ use crate::{
     store::StoreError,
 };
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    #[operation(name = GetTrustedTime, Computer)]
     pub(crate) fn trusted_time(&self) -> Result<TrustedTime, StoreError> {
         self.store.trusted_time(&self.home)
     }

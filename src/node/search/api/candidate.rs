@@ -16,11 +16,10 @@ use knackmesh_protocol::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{QueryOrder, confirmation, report};
+use super::{confirmation, report};
 use crate::api::{
     ChecksRow, ClaimRow, ClockRow, CoverageRow, FetchedRow, WithheldRow,
-    hub::search::{HubAnswers, HubSearch},
-    method::methods,
+    hub::search::HubSearch,
     place::{self, AreaAndHours},
     rfc3339, schemas,
 };
@@ -160,11 +159,7 @@ pub struct Distance {
     pub from: String,
 }
 
-methods! {
-    /// Runs a query, which becomes the last query.
-    RunSearch "search.run" { order: QueryOrder, hubs: Option<HubAnswers> } -> SearchReport where Computer
-        => |node, p, sender| node.run_search(p, sender);
-}
+pub use crate::runtime::requests::RunSearch;
 
 /// Whether a line of a score shows that somebody does the work, or meets another part of the query.
 fn shows_fit(line: &ScoreLine) -> bool {

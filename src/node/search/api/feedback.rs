@@ -4,7 +4,6 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::candidate::Candidate;
-use crate::api::method::methods;
 
 /// A change to the feedback on the last query. The default changes nothing.
 #[derive(Clone, Debug, Default, Serialize, Deserialize, JsonSchema)]
@@ -51,8 +50,4 @@ pub struct Resorted {
     pub adjustment: i64,
 }
 
-methods! {
-    /// Changes the feedback, and re-sorts the last query's results.
-    GiveFeedback "search.feedback" { feedback: Feedback } -> FeedbackReport where Computer
-        => |home, p| home.give_feedback(&p.feedback);
-}
+pub use crate::search::feedback::GiveFeedback;

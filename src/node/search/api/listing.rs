@@ -2,11 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::{
-    QueryOrder,
-    candidate::{Candidate, SearchReport},
-};
-use crate::api::{carried::Bytes, hub::search::HubAnswers, jobs::Advert, method::methods};
+use super::candidate::SearchReport;
+use crate::api::carried::Bytes;
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Listing {
@@ -46,24 +43,16 @@ pub enum Presence {
     Unknown,
 }
 
-methods! {
-    /// Runs a query, which becomes the last query. With an advert, those who match it come first.
-    ListResults "search.list" { order: QueryOrder, hubs: Option<HubAnswers>, advert: Option<Advert> } -> Listing where Computer
-        => |node, p, sender| node.list_results(p, sender);
-    /// Has the results of the last query judged by this advert from now on.
-    RememberAdvert "search.remember_advert" { advert: Advert } -> () where Computer => |home, p| home.remember_advert(&p.advert);
-    /// One for each pseudonym.
-    ListPresence "search.presence" { views: Vec<String> } -> Vec<Presence> where Computer => |node, p| node.presence(p).await;
-    /// The pseudonyms that a query finds now, and whether some may be missing. No holder is asked, and the last query stays.
-    ListLeads "search.leads" { order: QueryOrder, hubs: Option<HubAnswers> } -> (Vec<String>, bool) where Computer
-        => |node, p, sender| node.list_leads(p, sender);
-    /// Fetches the status lists that are due for these entries into the cache.
-    RefreshResults "search.refresh_results" { entries: Vec<Entry> } -> bool where Computer, WithoutIndex
-        => |node, p, sender| node.refresh_results(&p.entries, sender).await;
-    /// The same for the shortlist.
-    RefreshShortlist "search.refresh_shortlist" {} -> bool where Computer, WithoutIndex
-        => |node, _, sender| node.refresh_shortlist(sender).await;
-    /// Explains entries of a listing, without their score statements.
-    ExplainResults "search.explain_results" { scoring: Bytes, entries: Vec<Entry> } -> Vec<Candidate> where Computer
-        => |home, p| home.explain_entries(p);
+/// One for each pseudonym.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct ListPresence {
+    pub views: Vec<String>,
 }
+
+pub use crate::{
+    runtime::{
+        obtaining::{RefreshResults, RefreshShortlist},
+        requests::{ListLeads, ListResults},
+    },
+    search::{last_query::RememberAdvert, listing::ExplainResults},
+};

@@ -7,7 +7,6 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::api::{
-    method::methods,
     party::{Party, caveats::IssuerCaveat},
     rfc3339, schemas,
 };
@@ -106,10 +105,4 @@ impl ClaimProof {
     }
 }
 
-methods! {
-    HasPresentations "proofs.has_presentations" {} -> bool where Computer, Internal
-        => |home, _| home.store.inquiries.presented_numbers().map(|all| !all.is_empty());
-    /// Fetches the status lists of a saved job's matches, or else of what was presented in conversations, into the cache.
-    /// Returns whether any was due.
-    RefreshProofs "proofs.refresh" { job: Option<u64> } -> bool where Computer => |node, p, sender| node.refresh_proofs(p.job, sender).await;
-}
+pub use crate::{runtime::obtaining::RefreshProofs, search::proofs::HasPresentations};

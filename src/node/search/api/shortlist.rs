@@ -4,7 +4,7 @@ use knackmesh_protocol::{ranking::Term, time::Timestamp};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{ChecksRow, SkillRow, method::methods, rfc3339, schemas};
+use crate::api::{ChecksRow, SkillRow, rfc3339, schemas};
 
 /// Somebody on the shortlist.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
@@ -64,13 +64,4 @@ pub struct ScoreFile {
     pub summary: String,
 }
 
-methods! {
-    ListShortlist "shortlist.list" {} -> Vec<ListedRow> => |node, _| node.shortlist_after(|_| Ok(()));
-    /// Adds people who proved a skill in the last query.
-    ShortlistRanks "shortlist.add" { ranks: Vec<usize>, note: String } -> Vec<ListedRow>
-        => |node, p| node.shortlist_after(|home| p.ranks.iter().try_for_each(|rank| home.list_found(*rank, &p.note)));
-    ShortlistAccepted "shortlist.add_accepted" { inquiry: u64, note: String } -> Vec<ListedRow>
-        => |node, p| node.shortlist_after(|home| home.shortlist_accepted(p.inquiry, &p.note));
-    RemoveFromShortlist "shortlist.remove" { number: u64 } -> Vec<ListedRow>
-        => |node, p| node.shortlist_after(|home| home.remove_from_shortlist(p.number));
-}
+pub use crate::search::node::{ListShortlist, RemoveFromShortlist, ShortlistAccepted, ShortlistRanks};

@@ -54,6 +54,7 @@ pub(crate) fn standing_of(held: &Held, award: &Credential) -> Option<Standing> {
     })
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// Does what is left to do once a contract is complete: the sponsor awards, and a member takes in what it was awarded.
     pub(crate) fn conclude(&mut self, contract: Id) -> Result<(), Error> {
@@ -183,6 +184,8 @@ impl OpenHome {
         Ok(())
     }
 
+    /// The texts of the owner's awards that have a status.
+    #[operation(name = ListRevocableAwards)]
     pub(crate) fn revocable_awards(&self) -> Result<Vec<String>, Error> {
         let mut texts = Vec::new();
         for id in self.award_lists()?.keys() {

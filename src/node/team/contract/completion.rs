@@ -19,10 +19,12 @@ fn refused(message: impl Into<String>, hint: &str) -> Error {
     Error::new(Exit::Refused, message.into(), hint).with_code(Code::CONTRACT_STEP_REFUSED)
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// A result that was stated stays.
-    pub(crate) async fn finish_team(&mut self, name: &str) -> Result<Option<ContractReport>, Error> {
-        let (contract, held) = self.having(name).await?;
+    #[operation(name = FinishContract)]
+    pub(crate) async fn finish_team(&mut self, contract: &str) -> Result<Option<ContractReport>, Error> {
+        let (contract, held) = self.having(contract).await?;
         self.check_sponsor(&held)?;
         if held.result().is_none() {
             self.declare(&held, ResultOrder::default())?;
@@ -31,15 +33,16 @@ impl OpenHome {
     }
 
     /// Replaces an earlier result, until the members have agreed to one.
+    #[operation(Computer)]
     pub(crate) async fn state_result(
         &mut self,
-        name: &str,
-        order: ResultOrder,
+        contract: &str,
+        result: ResultOrder,
     ) -> Result<ContractReport, Error> {
-        let (_, held) = self.having(name).await?;
+        let (_, held) = self.having(contract).await?;
         self.check_sponsor(&held)?;
-        self.declare(&held, order)?;
-        self.report_on(name).await
+        self.declare(&held, result)?;
+        self.report_on(contract).await
     }
 
     fn declare(&mut self, held: &Held, order: ResultOrder) -> Result<(), Error> {
@@ -79,9 +82,14 @@ impl OpenHome {
         self.say(contract, &[result.sign(&self.identity.root).map_err(refusal)?])
     }
 
-    pub(crate) async fn agree_to_result(&mut self, name: &str, result: Id) -> Result<ContractReport, Error> {
-        self.agree(name, Some(result)).await?;
-        self.report_on(name).await
+    #[operation]
+    pub(crate) async fn agree_to_result(
+        &mut self,
+        contract: &str,
+        result: Id,
+    ) -> Result<ContractReport, Error> {
+        self.agree(contract, Some(result)).await?;
+        self.report_on(contract).await
     }
 
     /// `read` is the result that the owner was shown. A caller that knows no results names none, and so agrees to none.

@@ -44,7 +44,9 @@ pub(crate) fn why_in_words(why: Option<Why>) -> &'static str {
     }
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    #[operation(name = ListContracts)]
     pub(crate) fn contract_rows(&self) -> Result<Vec<ContractRow>, Error> {
         let mut rows = Vec::new();
         for (contract, _) in self.store.teams.all()? {
@@ -56,6 +58,7 @@ impl OpenHome {
         Ok(rows)
     }
 
+    #[operation(name = GetStaffing)]
     pub(crate) fn staffing(&self, contract: Id) -> Result<Staffing, Error> {
         let mut staffing = Staffing::default();
         let Some(held) = self.held(contract)? else { return Ok(staffing) };
@@ -83,6 +86,7 @@ impl OpenHome {
         Ok(staffing)
     }
 
+    #[operation(name = GetCompletion)]
     pub(crate) fn completion(&self, contract: Id) -> Result<Completion, Error> {
         let Some(held) = self.held(contract)? else { return Ok(Completion::default()) };
         let result = held.result().map(|result| StatedResult {

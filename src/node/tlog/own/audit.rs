@@ -9,12 +9,16 @@ use knackmesh_protocol::{
     text::shown,
 };
 
-use super::{Logged, OpenHome, frontier_of, padding, signer_seed};
-use crate::store::Placed;
+use super::{OpenHome, frontier_of, padding, signer_seed};
+use crate::{api::Error, store::Placed};
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    /// Returns what is wrong, and how many entries are neither padding nor recorded here.
+    ///
     /// Whether the entries are those that were signed, and of what is kept with them.
-    pub(crate) fn check_log(&self) -> Logged<(Vec<String>, usize)> {
+    #[operation(Computer)]
+    pub(crate) fn check_log(&self) -> Result<(Vec<String>, usize), Error> {
         let own = self.own_log()?;
         let signer = self.log_signer(&own)?;
         let mut wrong = Vec::new();
@@ -62,7 +66,7 @@ impl OpenHome {
     }
 
     /// Credentials whose revocation has an entry, and that the status lists would call good; in words.
-    fn revocations_taken_back(&self) -> Logged<Vec<String>> {
+    fn revocations_taken_back(&self) -> Result<Vec<String>, Error> {
         let (mut wrong, mut from) = (Vec::new(), 0);
         loop {
             let records = self.store.issued.records(from, ISSUED_ROWS_MAX)?;

@@ -9,7 +9,7 @@ use knackmesh_protocol::{
     time::Timestamp,
 };
 
-use super::{HEAD, Logged, OpenHome, damaged, frontier_of, goes_on, now, policy_of, usage};
+use super::{HEAD, OpenHome, damaged, frontier_of, goes_on, now, policy_of, usage};
 use crate::{
     api::{Error, Exit},
     home::write_new,
@@ -17,9 +17,13 @@ use crate::{
     store::{OwnLog, Placed},
 };
 
+#[knackmesh_macros::operations]
 impl OpenHome {
+    /// Takes over the next entries of the newest checkpoint, which this home lacks.
+    ///
     /// Takes over the next entries of a state that the log signed. What was pending here and is among them has its place again.
-    pub(crate) fn recover(&mut self, state: &str, piece: &Piece) -> Logged<()> {
+    #[operation(name = RecoverLog, Computer)]
+    pub(crate) fn recover(&mut self, state: &str, piece: &Piece) -> Result<(), Error> {
         let own = self.own_log()?;
         goes_on(&own)?;
         let key: VerifierKey = own.key.parse().map_err(damaged)?;
@@ -57,7 +61,8 @@ impl OpenHome {
     }
 
     /// The last state that enough cosigners had signed at an instant.
-    pub(crate) fn cosigned_before(&self, at: Timestamp) -> Logged<Option<String>> {
+    #[operation(name = GetCosignedBefore, tuple, Computer)]
+    pub(crate) fn cosigned_before(&self, at: Timestamp) -> Result<Option<String>, Error> {
         let own = self.own_log()?;
         let (policy, mut size) = (policy_of(&own)?, own.size + 1);
         while let Some(text) = self.store.log.state_below(own.number, size)? {
@@ -71,8 +76,9 @@ impl OpenHome {
         Ok(None)
     }
 
-    /// Ends the log, and has its disavowal told to other nodes.
-    pub(crate) fn disavow(&mut self, disavowal: &str) -> Logged<()> {
+    /// Ends the log by this disavowal, and tells it to other nodes.
+    #[operation(name = DisavowLog, tuple, Computer)]
+    pub(crate) fn disavow(&mut self, disavowal: &str) -> Result<(), Error> {
         let own = self.own_log()?;
         let rumour = Rumour::read(&format!("{}\n{disavowal}", own.key)).map_err(|e| usage(&e))?;
         self.store.log.set_own(&OwnLog { is_disavowed: true, ..own })?;

@@ -15,7 +15,7 @@ use knackmesh_protocol::{
     wire,
 };
 
-use super::{Logged, OpenHome, damaged, now, random, usage};
+use super::{OpenHome, damaged, now, random, usage};
 use crate::{
     api::{Error, Exit},
     home::{HomeError, private_dir},
@@ -26,20 +26,22 @@ use crate::{
 /// The file with its key and its name, in the folder of the log.
 const COSIGNER: &str = "cosigner";
 
+#[knackmesh_macros::operations]
 impl OpenHome {
-    /// Says who this home is as a cosigner, and signs `log` from now on.
+    /// Witnesses `log` from now on, if there is one. Returns this home's key as a witness, and its node.
+    #[operation(name = WitnessLog, Computer)]
     pub(crate) fn cosign_from_now(
         &mut self,
         log: Option<&str>,
         name: Option<&str>,
         copy: bool,
-    ) -> Logged<(String, NodeId)> {
+    ) -> Result<(String, NodeId), Error> {
         let cosigner = self.cosigner(name)?.key().to_string();
         log.map_or(Ok(()), |log| self.take_on(log, copy))?;
         Ok((cosigner, self.identity.node_id.clone()))
     }
 
-    fn take_on(&mut self, log: &str, copy: bool) -> Logged<()> {
+    fn take_on(&mut self, log: &str, copy: bool) -> Result<(), Error> {
         let log: VerifierKey = log.parse().map_err(|e| usage(&e))?;
         if log.is_cosigner() {
             return Err(usage(&LogError::Malformed("this is a witness key, not a log's key")));
@@ -60,7 +62,7 @@ impl OpenHome {
 
     /// This home as a cosigner: its name and its key are made when it first cosigns, and are in no backup. One that was restored has
     /// forgotten what it signed, and needs another key.
-    fn cosigner(&self, name: Option<&str>) -> Logged<Signer> {
+    fn cosigner(&self, name: Option<&str>) -> Result<Signer, Error> {
         let path = self.home.log().join(COSIGNER);
         match self.home.read_secret_text(&path) {
             Ok(kept) => {
@@ -86,7 +88,8 @@ impl OpenHome {
     }
 
     /// Answers anybody. All that it tells is public, and all that it keeps was signed by a log.
-    pub(crate) fn answer_call(&mut self, call: Call) -> Logged<Answer> {
+    #[operation(name = AnswerLog, tuple, Computer)]
+    pub(crate) fn answer_call(&mut self, call: Call) -> Result<Answer, Error> {
         Ok(match call {
             Call::Cosign(request) => match self.cosign(&request)? {
                 Ok(line) => Answer::Said { status: 200, body: line },
@@ -108,7 +111,7 @@ impl OpenHome {
         })
     }
 
-    fn held_of(&self, log: &str) -> Logged<Answer> {
+    fn held_of(&self, log: &str) -> Result<Answer, Error> {
         let name = log.split('+').next().unwrap_or_default();
         let Some(known) = self.store.log.cosigned(name)?.filter(|known| known.key == log) else {
             return Ok(Answer::said(404, NotCosigned::UnknownLog(shown(name))));
@@ -118,7 +121,7 @@ impl OpenHome {
     }
 
     /// Adds to a copy what leads to the state that was cosigned last.
-    fn keep_piece(&mut self, log: &str, piece: &Piece) -> Logged<Answer> {
+    fn keep_piece(&mut self, log: &str, piece: &Piece) -> Result<Answer, Error> {
         let (Answer::Held { state: Some(state), .. }, Some(copy)) =
             (self.held_of(log)?, self.store.log.copied(log)?)
         else {
@@ -146,7 +149,7 @@ impl OpenHome {
     }
 
     /// Signs the state of a log that this home cosigns. The whole signed state is on the disk before.
-    fn cosign(&mut self, request: &str) -> Logged<Result<String, NotCosigned>> {
+    fn cosign(&mut self, request: &str) -> Result<Result<String, NotCosigned>, Error> {
         let submission = match Submission::parse(request) {
             Ok(submission) => submission,
             Err(e) => return Ok(Err(e)),
@@ -186,5 +189,11 @@ impl OpenHome {
         self.store.log.set_cosigned(&name, &Cosigned { key: known.key, state: Some(state.to_string()) })?;
         self.store.flush()?;
         Ok(Ok(state.cosign(&cosigner, now())))
+    }
+
+    /// The newest checkpoint of another's log of which the mirror has all entries.
+    #[operation(Computer)]
+    fn get_mirrored_checkpoint(&mut self, log: String) -> Result<Option<String>, Error> {
+        Ok(self.store.log.copied(&log).map(|copy| copy.and_then(|copy| copy.state))?)
     }
 }

@@ -7,7 +7,7 @@ use knackmesh_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
-use crate::api::{Error, Exit, method::methods, rfc3339};
+use crate::api::{Error, Exit, rfc3339};
 
 /// A trust anchor, as it is stored and listed.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -72,8 +72,4 @@ impl AnchorRow {
         anchor.any_subject = self.any_subject;
         Ok(anchor)
     }
-}
-
-methods! {
-    Anchors "trust.anchors" _ -> Vec<AnchorRow> => |home, p| home.anchors(p);
 }

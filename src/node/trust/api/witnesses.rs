@@ -3,7 +3,7 @@
 use knackmesh_protocol::{key::Did, time::Timestamp};
 use serde::{Deserialize, Serialize};
 
-use crate::api::{PresentedReport, method::methods};
+use crate::api::PresentedReport;
 
 /// The witnesses that count wherever this home verifies a credential.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -31,11 +31,4 @@ impl PresentedReport {
     }
 }
 
-methods! {
-    Witnesses "trust.witnesses" _ -> Option<WitnessPolicy> => |home, p| home.witnesses(p);
-    /// Asks for the texts of the credentials that were presented for an inquiry.
-    GetPresented "inquiry.presented" { inquiry: u64 } -> Vec<String> => |home, p| home.presented_texts(p.inquiry);
-    /// Asks for the texts of the published proofs of those credentials.
-    GetPublishedBeside "inquiry.published_beside" { inquiry: u64 } -> Vec<String> where Computer
-        => |home, p| home.published_beside(p.inquiry).map(|all| all.iter().map(|one| one.text().to_owned()).collect::<Vec<_>>());
-}
+pub use crate::inquiry::presented::{GetPresented, GetPublishedBeside};

@@ -4,7 +4,7 @@ use knackmesh_protocol::skill::SkillId;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{Code, method::methods};
+use crate::api::Code;
 
 impl Code {
     /// A photo or a scan needs the `tesseract` program, which is not installed.
@@ -39,8 +39,4 @@ pub struct PaperRow {
     pub expired: bool,
 }
 
-methods! {
-    /// Adds certificates to the profile, each in place of one of its title, and lists all.
-    DeclarePapers "declare_papers" { certificates: Vec<PaperCertificate> } -> Vec<PaperRow>
-        => |home, p| home.declare_papers(p.certificates);
-}
+pub use crate::wallet::paper::DeclarePapers;

@@ -98,8 +98,4 @@ impl CredentialRow {
     }
 }
 
-crate::api::method::methods! {
-    /// The text of the credential with this id; `None` if the wallet has none.
-    GetCredentialText "credential_text" { id: knackmesh_protocol::id::Id } -> Option<String>
-        => |home, p| home.credential_text(&p.id);
-}
+pub use crate::wallet::export::GetCredentialText;

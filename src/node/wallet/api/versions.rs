@@ -1,14 +1,9 @@
 //! The current versions of collected credentials, and the names that their issuers have checked.
 
-use knackmesh_protocol::{
-    id::{Id, NodeId},
-    key::PublicKey,
-    reissue::{Reissue, Update},
-    time::Timestamp,
-};
+use knackmesh_protocol::{id::Id, key::PublicKey, reissue::Reissue, time::Timestamp};
 use serde::{Deserialize, Serialize};
 
-use crate::api::{method::methods, publication::proofs::Source};
+use crate::api::publication::proofs::Source;
 
 /// A request to one issuer.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -38,11 +33,4 @@ pub struct OwnName {
     pub credential: String,
 }
 
-methods! {
-    /// The requests to issuers who have not answered within `age_ms`.
-    ListVersionChecks "versions.list_checks" { age_ms: u64 } -> VersionChecks => |home, p| home.version_checks(p.age_ms);
-    /// Keeps an answer, and says whether a credential was replaced.
-    KeepUpdates "versions.keep" { from: NodeId, request: Reissue, updates: Vec<Update> } -> bool
-        => |home, p| Box::pin(home.keep_updates(p)).await;
-    ListOwnNames "versions.list_names" {} -> Vec<OwnName> => |home, _| home.own_names();
-}
+pub use crate::wallet::versions::{KeepUpdates, ListOwnNames, ListVersionChecks};

@@ -1,15 +1,11 @@
 //! The owner's own job titles, keywords and introduction.
 
 use knackmesh_protocol::{
-    credential::cv::Review,
-    id::Id,
-    keywords::{OwnWords, OwnWordsError},
-    limits::PROFILE_DECLINED_MAX,
-    summary::{Introduction, IntroductionError},
+    id::Id, keywords::OwnWordsError, limits::PROFILE_DECLINED_MAX, summary::IntroductionError,
 };
 use serde::{Deserialize, Serialize};
 
-use crate::api::{Code, Error, Exit, method::methods};
+use crate::api::{Code, Error, Exit};
 
 impl Code {
     /// A job title or keyword is too long, or has characters that are not allowed.
@@ -46,20 +42,17 @@ fn digest(text: &str) -> u32 {
     u32::from_le_bytes([a, b, c, d])
 }
 
-methods! {
-    /// Reads a CV's text with the tables that a running node has loaded. `None` if its vocabulary has another digest.
-    ReviewCv "profile.review_cv" { text: String, year: Option<u16>, vocabulary: Id } -> Option<Review> where Computer, WithoutIndex
-        => |node, p, sender| node.review_cv(p, sender);
-    /// The own words.
-    GetOwnWords "profile.words.get" {} -> OwnWords => |home, _| home.own_words();
-    /// Replaces them.
-    SetOwnWords "profile.words.set" { words: OwnWords } -> OwnWords => |home, p| home.set_own_words(p.words);
-    GetDeclined "profile.declined.get" {} -> Declined => |home, _| home.declined_entries();
-    SetDeclined "profile.declined.set" { declined: Declined } -> () => |home, p| home.set_declined_entries(&p.declined);
-    GetIntroduction "profile.introduction.get" {} -> Introduction => |home, _| home.introduction();
-    SetIntroduction "profile.introduction.set" { introduction: Introduction } -> ()
-        => |home, p| home.set_introduction(&p.introduction);
+/// Reads a CV's text with the tables that a running node has loaded. `None` if its vocabulary has another digest.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct ReviewCv {
+    pub text: String,
+    pub year: Option<u16>,
+    pub vocabulary: Id,
 }
+
+pub use crate::publication::words::{
+    GetDeclined, GetIntroduction, GetOwnWords, SetDeclined, SetIntroduction, SetOwnWords,
+};
 
 impl From<IntroductionError> for Error {
     fn from(error: IntroductionError) -> Error {

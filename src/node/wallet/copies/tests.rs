@@ -40,7 +40,7 @@ async fn an_answer_to_a_request_from_before_the_source_was_noted_loses_no_copies
         let early = holder.uncopied().unwrap().pop().unwrap();
         let source =
             Source { node: school.identity.node_id.clone(), addresses: Vec::new(), hubs: Vec::new() };
-        holder.note_source(NoteSource { id: early.id, topic: secret.id(), source }).unwrap();
+        holder.note_source(early.id, secret.id(), source).unwrap();
         let mut answer = |topic| {
             let key = copy::key(&holder.identity.view, topic).public();
             match school.copies_for(&GetCopies::new(key, Original::Credential(early.text.clone())), &did) {
@@ -57,7 +57,7 @@ async fn an_answer_to_a_request_from_before_the_source_was_noted_loses_no_copies
                 "own" => own.clone(),
                 _ => Vec::new(),
             };
-            holder.keep_copies(KeepCopies { id: early.id, texts }).await.unwrap();
+            holder.keep_copies(early.id, texts).await.unwrap();
             has_own |= name == "own";
             let kept = holder.fetched_copies().unwrap().remove(&early.id).unwrap().texts;
             assert_eq!(kept, has_own.then(|| own.clone()), "{order}: after {name}");

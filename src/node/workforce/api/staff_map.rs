@@ -5,14 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use knackmesh_protocol::{
     id::Id,
     key::PublicKey,
-    staff_map::{Receipt, StatusTicket},
+    staff_map::Receipt,
     time::Timestamp,
     wire,
     workforce::{Claim, Row},
 };
 use serde::{Deserialize, Serialize};
-
-use crate::api::{carried::Bytes, method::methods};
 
 /// The screen of the phone app that an employer's link opens.
 pub const CONSENT_PATH: &str = "/staff-consent";
@@ -121,30 +119,10 @@ impl Participation {
     }
 }
 
-methods! {
-    /// The fragment of the link, for the hub with this key. `None` while the organisation has no name.
-    GetStaffCode "staff_map.code" { hub: PublicKey } -> Option<String> where Computer => |home, p| home.staff_code(p.hub);
-    ChangeStaffMap "staff_map.change" (StaffChange) -> () where Computer => |home, p| home.change_staff_map(p.0);
-    CountStaff "staff_map.count" { pools: bool } -> StaffCounts where Computer => |home, p| home.count_staff(p.pools);
-    /// The status tickets to ask the hub about, each with its hash.
-    ListDueTickets "staff_map.tickets" {} -> Vec<(Id, StatusTicket)> where Computer => |home, _| home.due_tickets();
-    /// Records whether each is revoked, where the hub knew.
-    NoteTickets "staff_map.note_tickets" { answers: Vec<(Id, Option<bool>)> } -> () where Computer
-        => |home, p| home.note_tickets(&p.answers);
-    EraseExpiredStaff "staff_map.erase_expired" {} -> () where Computer, Internal => |home, _| home.erase_expired_staff();
-
-    HasStaffConsents "staff_consent.any" {} -> bool => |home, _| home.has_staff_consents();
-    ListStaffConsents "staff_consent.list" {} -> Vec<Participation> => |home, _| home.participations();
-    GetCountable "staff_consent.countable" { code: String } -> Countable => |home, p| home.countable(&p.code).await;
-    /// Gives, changes or renews a consent, and returns its end.
-    GiveStaffConsent "staff_consent.give" { code: String, selection: Selection } -> Timestamp
-        => |home, p| home.give_staff_consent(&p.code, p.selection).await;
-    /// Ends the consent to one employer, or to all.
-    EndStaffConsent "staff_consent.end" { employer: Option<PublicKey> } -> () => |home, p| home.end_staff_consent(p.employer);
-    /// Brings the consents up to the wallet, and returns each with its request.
-    RefreshStaffConsents "staff_consent.refresh" {} -> Vec<(Participation, Bytes)>
-        => |home, _| home.refresh_staff_consents().await;
-    /// Records the answer to the request with this hash.
-    NoteStaffReceipt "staff_consent.receipt" { request: Id, receipt: Receipt } -> ()
-        => |home, p| home.note_staff_receipt(p.request, p.receipt);
-}
+pub use crate::workforce::{
+    staff_consents::{
+        EndStaffConsent, GetCountable, GiveStaffConsent, HasStaffConsents, ListStaffConsents,
+        NoteStaffReceipt, RefreshStaffConsents,
+    },
+    staff_map::{ChangeStaffMap, CountStaff, EraseExpiredStaff, GetStaffCode, ListDueTickets, NoteTickets},
+};

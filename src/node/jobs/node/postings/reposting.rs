@@ -21,8 +21,12 @@ use crate::{
     system::IS_BROWSER_BUILD,
 };
 
+#[knackmesh_macros::operations]
 impl Node {
+    /// Brings the store up to date with keys that were replaced while the home was closed.
+    ///
     /// Does nothing unless the keys were replaced since it last ran.
+    #[operation(Computer, WithoutIndex)]
     pub(crate) fn adopt_keys(&mut self) -> Result<(), Error> {
         let generation = self.own.former.len();
         if IS_BROWSER_BUILD || generation == 0 || self.own.replacement()?.generation == generation {
