@@ -117,25 +117,23 @@ impl Raw {
         let any = |parts: Vec<&Expr>| -> Option<Box<dyn Search>> {
             let mut terms = Vec::new();
             for part in parts {
-                let Expr::Skill(skill) = part else { return None };
+                let skill = part.claims()?;
                 let skills = (skill.max == Level::MAX).then_some(&skill.any_of)?;
                 terms.extend(skills.iter().map(|id| term(self.fields.grade(id, skill.min))));
             }
             Some(Box::new(BooleanQuery::union(terms)))
         };
         match expr {
-            Expr::Skill(_) => any(vec![expr]),
+            Expr::Skill(_) | Expr::Job(_) => any(vec![expr]),
             Expr::Or(parts) => any(parts.iter().collect()),
             Expr::And(parts) => {
                 let parts = parts.iter().map(|part| self.translate(part)).collect::<Option<_>>()?;
                 Some(Box::new(BooleanQuery::intersection(parts)))
             }
-            // A filter by area is "not outside all of these".
-            Expr::Not(outside) => {
-                let Expr::And(lists) = &**outside else { return None };
+            Expr::Within(within) => {
                 let areas =
-                    lists.iter().map(|list| if let Expr::Not(areas) = list { Some(&**areas) } else { None });
-                Some(Box::new(ConstScoreQuery::new(any(areas.collect::<Option<_>>()?)?, 0.0)))
+                    BooleanQuery::union(within.areas().map(|area| term(self.fields.area(area))).collect());
+                Some(Box::new(ConstScoreQuery::new(Box::new(areas), 0.0)))
             }
             Expr::Text(words) => match self.fields.words(words).as_slice() {
                 [word] => Some(term(word.clone())),

@@ -100,6 +100,8 @@ limits! {
     QUERY_NODES_MAX: usize = 64;
     /// Nesting of a query.
     QUERY_DEPTH_MAX: usize = 8;
+    /// Filters by distance in one query.
+    QUERY_PLACES_MAX: usize = 10;
     /// A free-text term or phrase of a query.
     QUERY_TEXT_BYTES_MAX: usize = 128;
     /// Skills that one hierarchical term (`~skill`) may expand to.

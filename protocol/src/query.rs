@@ -12,7 +12,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     key::Did,
-    limits::{QUERY_BYTES_MAX, QUERY_DEPTH_MAX, QUERY_EXPANSION_MAX, QUERY_NODES_MAX},
+    limits::{QUERY_BYTES_MAX, QUERY_DEPTH_MAX, QUERY_EXPANSION_MAX, QUERY_NODES_MAX, QUERY_PLACES_MAX},
+    place::{Hours, Within},
     skill::{Level, OCCUPATION, SkillId, Tier},
     terms::{Availability, Language, Region, WorkMode},
 };
@@ -20,11 +21,11 @@ use crate::{
 mod error;
 mod filter;
 mod job;
+mod job_term;
 mod job_words;
 mod lexer;
 mod matching;
 mod parser;
-mod places;
 mod reach;
 mod shard_order;
 mod simplify;
@@ -33,6 +34,8 @@ mod words;
 pub(crate) use self::job::NAMESAKE_SHARE;
 pub use error::{QueryError, QueryErrorKind};
 pub use job::Job;
+pub(crate) use job_term::JobFields;
+pub use job_term::{JobTerm, begins_with_job};
 pub(crate) use job_words::JobWords;
 pub use matching::{ClaimFacts, Profile};
 pub use parser::{Parsed, parse};
@@ -59,10 +62,16 @@ pub enum Expr {
     Not(Box<Expr>),
     /// A claim of a skill.
     Skill(SkillTerm),
+    /// A claim of something that a job names or reaches.
+    Job(Box<JobTerm>),
     /// Words in the headline or in a claimed skill's label.
     Text(Words),
     /// Lives in this region.
     Region(Region),
+    /// Has published an area that is so near to a town.
+    Within(Within),
+    /// Does not want only the other kind of hours.
+    Hours(Hours),
     /// Speaks this language.
     Language(Language),
     /// The claims that count have at least this tier.
@@ -109,11 +118,6 @@ impl SkillTerm {
         self.begins_with(TOPIC)
     }
 
-    /// Whether it only widens the candidates of a [`Job`], and earns no points.
-    pub(crate) fn is_reach(&self) -> bool {
-        self.begins_with(job::REACH)
-    }
-
     fn begins_with(&self, prefix: &str) -> bool {
         self.any_of.first().is_some_and(|first| first.as_str().starts_with(prefix))
     }
@@ -129,8 +133,21 @@ impl SkillTerm {
 pub enum Requirement<'a> {
     /// A claim of a skill.
     Skill(&'a SkillTerm),
+    /// A job.
+    Job(&'a JobTerm),
     /// Words.
     Text(&'a Words),
+}
+
+impl<'a> Requirement<'a> {
+    /// The claims that meet it; `None` for words.
+    pub fn claims(self) -> Option<&'a SkillTerm> {
+        match self {
+            Requirement::Skill(term) => Some(term),
+            Requirement::Job(term) => Some(term.claims()),
+            Requirement::Text(_) => None,
+        }
+    }
 }
 
 /// Why an expression is no query.
@@ -154,6 +171,12 @@ pub enum IllegalQuery {
     /// The greatest level is below the least.
     #[error("a range of levels that holds none")]
     NoLevel,
+    /// A job that breaks a bound, names something twice, or asks for nothing.
+    #[error("a job that is empty, too large, or names something twice")]
+    Job,
+    /// Too many filters by distance, too great a distance, or hours that exclude nobody.
+    #[error("more than {QUERY_PLACES_MAX} places, too great a distance, or hours that exclude nobody")]
+    Filter,
     /// The query, or one of its alternatives, only excludes.
     #[error("an alternative that only excludes: each must ask for something")]
     NothingPositive,
@@ -187,7 +210,7 @@ impl Query {
     pub fn skills(&self) -> Vec<&SkillId> {
         let mut found: Vec<&SkillId> = Vec::new();
         for requirement in self.requirements() {
-            if let Requirement::Skill(term) = requirement {
+            if let Some(term) = requirement.claims() {
                 for skill in &term.any_of {
                     if !found.contains(&skill) {
                         found.push(skill);
@@ -219,9 +242,22 @@ impl Query {
         self.0.country()
     }
 
+    /// The first town and radius that it filters by.
+    pub fn within(&self) -> Option<Within> {
+        self.0.within()
+    }
+
+    /// The jobs that are under no NOT.
+    pub fn jobs(&self) -> impl Iterator<Item = &JobTerm> {
+        self.requirements().into_iter().filter_map(|requirement| match requirement {
+            Requirement::Job(term) => Some(term),
+            Requirement::Skill(_) | Requirement::Text(_) => None,
+        })
+    }
+
     /// Whether it has a job with words, which version 5 of the ranking scores.
     pub(crate) fn has_job_words(&self) -> bool {
-        self.jobs().any(|job| !job.words.is_empty())
+        self.jobs().any(|term| !term.job().words.is_empty())
     }
 
     /// Whether [`matching::Profile::texts`] make a difference.
@@ -244,11 +280,35 @@ impl From<Query> for Expr {
     }
 }
 
+impl From<JobFields> for Expr {
+    fn from(fields: JobFields) -> Expr {
+        Expr::Job(Box::new(fields.into()))
+    }
+}
+
 impl Expr {
+    /// The claims that meet it, if it is a skill or a job.
+    pub fn claims(&self) -> Option<&SkillTerm> {
+        match self {
+            Expr::Skill(term) => Some(term),
+            Expr::Job(term) => Some(term.claims()),
+            _ => None,
+        }
+    }
+
+    fn within(&self) -> Option<Within> {
+        match self {
+            Expr::And(parts) | Expr::Or(parts) => parts.iter().find_map(Expr::within),
+            Expr::Within(within) => Some(*within),
+            _ => None,
+        }
+    }
+
     fn collect_requirements<'a>(&'a self, found: &mut Vec<Requirement<'a>>) {
         match self {
             Expr::And(parts) | Expr::Or(parts) => parts.iter().for_each(|p| p.collect_requirements(found)),
             Expr::Skill(term) => found.push(Requirement::Skill(term)),
+            Expr::Job(term) => found.push(Requirement::Job(term)),
             Expr::Text(words) => found.push(Requirement::Text(words)),
             _ => {}
         }
@@ -256,18 +316,12 @@ impl Expr {
 
     fn cover(&self, idf: &impl Fn(&SkillId) -> u32) -> Option<Vec<&SkillId>> {
         match self {
+            Expr::Job(term) => Some(term.own_shards().chain(&term.fields().near).collect()),
             // Nobody claims the name of a collection or of a topic. Of a collection the rarest skills will do: whoever has
             // none of them has little of it.
-            Expr::Skill(term) if term.is_reach() => {
-                Some(term.any_of.iter().skip(1).filter(|_| term.begins_with(job::REACH_NEAR)).collect())
-            }
             Expr::Skill(term) if term.is_collection() => {
-                let mut skills: Vec<&SkillId> =
-                    term.any_of.iter().skip(1).filter(|id| !JobWords::is_uri(id)).collect();
-                match Job::decode(&term.any_of) {
-                    Some(job) => skills.sort_by_key(|skill| job.members().position(|id| id == *skill)),
-                    None => skills.sort_by_key(|skill| std::cmp::Reverse(idf(skill))),
-                }
+                let mut skills: Vec<&SkillId> = term.any_of.iter().skip(1).collect();
+                skills.sort_by_key(|skill| std::cmp::Reverse(idf(skill)));
                 skills.truncate(COLLECTION_CELLS);
                 Some(skills)
             }
@@ -308,10 +362,10 @@ impl Expr {
     }
 
     /// The jobs among these alternatives that have all words of this text.
-    fn jobs_with(&self, alternatives: &[Expr]) -> impl Iterator<Item = Job> {
+    fn jobs_with<'a>(&'a self, alternatives: &'a [Expr]) -> impl Iterator<Item = &'a Job> {
         alternatives.iter().filter_map(move |part| match (self, part) {
-            (Expr::Text(words), Expr::Skill(term)) => {
-                Job::decode(&term.any_of).filter(|job| job.words.has(words.as_str()))
+            (Expr::Text(words), Expr::Job(term)) => {
+                Some(term.job()).filter(|job| job.words.has(words.as_str()))
             }
             _ => None,
         })
@@ -343,7 +397,7 @@ impl Expr {
     /// Whether a skill is asked for in it.
     fn asks_for_skill(&self) -> bool {
         match self {
-            Expr::Skill(_) => true,
+            Expr::Skill(_) | Expr::Job(_) => true,
             Expr::And(parts) | Expr::Or(parts) => parts.iter().any(Expr::asks_for_skill),
             _ => false,
         }
@@ -371,6 +425,10 @@ impl fmt::Display for Expr {
                 join(f, std::slice::from_ref(&**part), "", |part| matches!(part, Expr::And(_) | Expr::Or(_)))
             }
             Expr::Skill(term) => term.fmt(f),
+            Expr::Job(term) => term.fields().fmt(f),
+            // Names of towns are not unique.
+            Expr::Within(Within { town, km }) => write!(f, "within:\"#{} + {km} km\"", town.id()),
+            Expr::Hours(hours) => write!(f, "hours:{hours}"),
             Expr::Text(words) => write!(f, "text:\"{words}\""),
             Expr::Region(region) => write!(f, "region:{region}"),
             Expr::Language(language) => write!(f, "lang:{language}"),
@@ -389,8 +447,16 @@ impl fmt::Display for SkillTerm {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("<")?;
         join(f, &self.any_of, "|", |_| false)?;
-        f.write_str(">")?;
-        match (self.min, self.max) {
+        write!(f, ">{}", Levels(self.min, self.max))
+    }
+}
+
+/// The least and the greatest level, as they follow a term.
+struct Levels(Level, Level);
+
+impl fmt::Display for Levels {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match (self.0, self.1) {
             (Level::MIN, Level::MAX) => Ok(()),
             (min, Level::MAX) => write!(f, ">={min}"),
             (min, max) if min == max => write!(f, "={min}"),

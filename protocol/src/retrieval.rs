@@ -99,11 +99,8 @@ pub struct Refresh {
 pub(crate) struct PackedQuery {
     #[serde(with = "wire::bytes")]
     deflated: Vec<u8>,
-    /// The room for reach terms, which the replica adds; 0 where the query is whole.
+    /// The room for the reach of jobs, which the replica adds; 0 where the query is whole.
     reach: u16,
-    /// Whether it has a job with words. A replica that cannot score those refuses the field, and is asked for whole leads.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    words: bool,
 }
 
 impl PackedQuery {
@@ -119,7 +116,7 @@ impl PackedQuery {
             FlushCompress::Finish,
         );
         debug_assert!(matches!(done, Ok(flate2::Status::StreamEnd)), "{done:?}");
-        PackedQuery { deflated, reach: u16::try_from(room).unwrap_or(u16::MAX), words: query.has_job_words() }
+        PackedQuery { deflated, reach: u16::try_from(room).unwrap_or(u16::MAX) }
     }
 
     /// The query, if it is a legal one.
@@ -190,7 +187,7 @@ mod tests {
         Compress::new(Compression::best(), false)
             .compress_vec(&zeros, &mut deflated, FlushCompress::Finish)
             .unwrap();
-        assert_eq!(PackedQuery { deflated, reach: 0, words: false }.open(&vocabulary), None);
+        assert_eq!(PackedQuery { deflated, reach: 0 }.open(&vocabulary), None);
         let packed = PackedQuery::new(&query("rust", &vocabulary), &vocabulary);
         assert_eq!(PackedQuery { reach: 1000, ..packed }.open(&vocabulary), None);
     }

@@ -375,8 +375,8 @@ const PIECES: [&str; 22] = [
     "title:",
     " match:exact ",
     " region:DE ",
-    "<urn:knackmesh:role:job:1zz|urn:a>",
-    "<urn:knackmesh:role:job:0a0|urn:a>",
+    "job:\"needs=1295:urn:a\"",
+    "job:\"is=360:urn:a near=urn:b\"",
     "é",
 ];
 

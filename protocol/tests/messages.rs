@@ -10,6 +10,7 @@ use knackmesh_protocol::{
         Format, TrustList, Verifier,
         open_badge::{AlignedSkill, Issuance},
     },
+    former::Format2,
     id::{Id, NodeId},
     inquiry::{Disclosure, Inquiry, Nonce, Undertaking},
     key::SecretKey,
@@ -110,6 +111,7 @@ impl Examples {
         let standing = ranking::standing(summary.body(), Some(&proven), &Default::default(), &trust);
         let score = ranking::score(&query, summary.body(), &standing, &vocabulary, NOW);
         let statement = ScoreStatement {
+            format: Format2,
             seeker: seeker.public(),
             query: query.clone(),
             weights: WEIGHTS_VERSION,
@@ -330,6 +332,7 @@ fn the_longest_statement_is_within_its_bound() {
     let standing = ranking::standing(long.body(), None, &Default::default(), &Default::default());
     let score = ranking::score(&query, long.body(), &standing, &vocabulary, NOW);
     let statement = ScoreStatement {
+        format: Format2,
         seeker: seeker.public(),
         query,
         weights: WEIGHTS_VERSION,

@@ -305,11 +305,10 @@ proptest! {
 
     #[test]
     fn any_words_of_a_stranger_s_job_earn_no_more_than_their_share(
-        title in "(java|,|developer|c\\+\\+|=|9|x{30}){1,12}",
-        list in "(java|spring|,|=|=99,|=0,|=99999999999,|-|x{30}){1,7}",
+        title in "java(java|,|\\|developer|c\\+\\+|=|9|x{30}){0,12}",
+        list in "99:java(spring|,|=|\\|99:spring|\\|0:java|\\|4000000000:x|-|x{30}){0,7}",
     ) {
-        prop_assume!(title.len() < 200);
-        let typed = format!("<urn:knackmesh:role:job:100100|urn:knackmesh:job:title:{title}|urn:knackmesh:job:words:{list}>");
+        let typed = format!("job:\"title={title} words={list}\"");
         let summary = person(&claims(&["software developer"]), words(&["Java Developer"], &["Spring"]));
         let score = ranking::score(&query(&typed), &summary, &ranking::stated_for_anyone(&summary), &VOCABULARY, NOW);
         prop_assert!((0..=154_000).contains(&score.points));

@@ -68,7 +68,7 @@ impl Scores {
 pub(crate) fn required_skills<'q>(query: &'q Query, vocabulary: &Vocabulary) -> Option<Vec<&'q SkillId>> {
     let is_collection =
         |part: &Requirement<'_>| matches!(part, Requirement::Skill(term) if term.is_collection());
-    if query.requirements().iter().any(is_collection) {
+    if query.jobs().next().is_some() || query.requirements().iter().any(is_collection) {
         return None;
     }
     query.covering_skills(|skill| vocabulary.idf(skill))

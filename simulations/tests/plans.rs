@@ -512,7 +512,7 @@ fn people_have_esco_s_occupations_and_a_node_that_holds_them_all_finds_the_oracl
     }
     assert!((5..60).contains(&proven), "{proven}");
     let queries = &run.observed().queries;
-    assert!(queries[0].text.contains("urn:knackmesh:role:job:") && queries[2].text.starts_with("title:"));
+    assert!(queries[0].text.contains("~job:\"") && queries[2].text.starts_with("title:"));
     assert!(world.query(&queries[4].text).within().is_some());
     assert!(queries.iter().any(|query| query.relevant > 10), "the best five are a choice");
     for (query, search) in queries.iter().zip(run.searches()) {

@@ -110,9 +110,8 @@ pub(super) fn all_of(weight: &dyn Weight, segment: &SegmentReader) -> tantivy::R
 /// The skill terms of which `expr` asks for any, if it is no more than that.
 fn alternatives(expr: &Expr) -> Option<Vec<&SkillTerm>> {
     match expr {
-        Expr::Skill(term) if term.max == Level::MAX => Some(vec![term]),
         Expr::Or(parts) => Some(parts.iter().map(alternatives).collect::<Option<Vec<_>>>()?.concat()),
-        _ => None,
+        _ => expr.claims().filter(|term| term.max == Level::MAX).map(|term| vec![term]),
     }
 }
 

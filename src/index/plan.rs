@@ -84,14 +84,13 @@ fn translate<'q>(expr: &'q Expr, scope: &Scope<'q>, fields: &Fields) -> Box<dyn 
     match expr {
         Expr::And(parts) => all_of(expr, parts, scope, fields),
         Expr::Or(parts) => one_of(parts.iter(), scope, fields),
-        Expr::Not(part) => {
-            if let Some(any) = all_excluded(part) {
-                return one_of(any.into_iter(), &Scope::default(), fields);
-            }
-            let of = translate(part, &Scope::default(), fields);
-            Box::new(DocPredicateQuery::from(Complement { of, fields: fields.clone() }))
-        }
+        Expr::Not(part) => all_but(translate(part, &Scope::default(), fields), fields),
         Expr::Skill(term) => skill(term, scope, fields),
+        Expr::Job(term) => skill(term.claims(), scope, fields),
+        Expr::Within(within) => any_of(within.areas().map(|area| fields.area(area)).collect()),
+        Expr::Hours(hours) => {
+            all_but(any_of(Vec::from_iter(hours.opposite().map(|other| fields.hours(other)))), fields)
+        }
         Expr::Tier(_) | Expr::Issuer(_) => any_claim(&scope.narrowed_by(std::slice::from_ref(expr)), fields),
         Expr::Text(words) => text(words, fields),
         Expr::Region(region) => any_of(vec![fields.region(region.as_str())]),
@@ -103,11 +102,11 @@ fn translate<'q>(expr: &'q Expr, scope: &Scope<'q>, fields: &Fields) -> Box<dyn 
     }
 }
 
-/// Skill terms of the same levels become one: a job has several, and so has a filter by area.
+/// Skill terms of the same levels become one.
 fn one_of<'q>(parts: impl Iterator<Item = &'q Expr>, scope: &Scope<'q>, fields: &Fields) -> Box<dyn Search> {
     let (mut terms, mut searches) = (Vec::<SkillTerm>::new(), Vec::new());
     for part in parts {
-        let Expr::Skill(term) = part else {
+        let Some(term) = part.claims() else {
             searches.push(translate(part, scope, fields));
             continue;
         };
@@ -123,10 +122,8 @@ fn one_of<'q>(parts: impl Iterator<Item = &'q Expr>, scope: &Scope<'q>, fields: 
     }
 }
 
-/// `a` and `b` of `NOT a AND NOT b`. A filter by area negates this, and as `a OR b` it needs no scan of every summary.
-fn all_excluded(expr: &Expr) -> Option<Vec<&Expr>> {
-    let Expr::And(parts) = expr else { return None };
-    parts.iter().map(|part| if let Expr::Not(inner) = part { Some(&**inner) } else { None }).collect()
+fn all_but(of: Box<dyn Search>, fields: &Fields) -> Box<dyn Search> {
+    Box::new(DocPredicateQuery::from(Complement { of, fields: fields.clone() }))
 }
 
 fn all_of<'q>(expr: &'q Expr, parts: &'q [Expr], scope: &Scope<'q>, fields: &Fields) -> Box<dyn Search> {
@@ -143,7 +140,7 @@ fn all_of<'q>(expr: &'q Expr, parts: &'q [Expr], scope: &Scope<'q>, fields: &Fie
 
 fn asks_for_skill(expr: &Expr) -> bool {
     match expr {
-        Expr::Skill(_) => true,
+        Expr::Skill(_) | Expr::Job(_) => true,
         Expr::And(parts) | Expr::Or(parts) => parts.iter().any(asks_for_skill),
         _ => false,
     }

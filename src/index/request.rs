@@ -125,15 +125,16 @@ impl<'q> Request<'q> {
     fn shape(&mut self, shares: Shares<'q>) -> Shape {
         let (concepts, is_first) = (self.concepts, self.is_first);
         match shares {
+            Shares::Job(term, share) => {
+                let job = JobScorer::new(term, share, concepts.vocabulary());
+                for id in job.asked() {
+                    self.number(id);
+                }
+                self.jobs.push(((term.claims().min, term.claims().max), job));
+                Shape::Job(self.jobs.len() - 1)
+            }
             Shares::Skill(term, share) => {
                 let (levels, vocabulary) = ((term.min, term.max), concepts.vocabulary());
-                if let Some(job) = JobScorer::new(&term, share, vocabulary) {
-                    for id in job.asked() {
-                        self.number(id);
-                    }
-                    self.jobs.push((levels, job));
-                    return Shape::Job(self.jobs.len() - 1);
-                }
                 let factor =
                     |skill: &SkillId| if is_first { 1000 } else { likeness(&term, skill, vocabulary) };
                 self.skill(levels, share, term.any_of.iter(), factor)

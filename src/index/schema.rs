@@ -74,6 +74,10 @@ pub(super) struct Fields {
     region: Field,
     /// Terms: languages.
     language: Field,
+    /// Term: the area.
+    area: Field,
+    /// Term: the hours that the person wants to work.
+    hours: Field,
     /// Terms: modes of work.
     mode: Field,
     /// Column: the first day of availability.
@@ -102,6 +106,8 @@ impl Fields {
             text: schema.add_text_field("text", indexed(WORDS, IndexRecordOption::WithFreqsAndPositions)),
             region: schema.add_text_field("region", terms.clone()),
             language: schema.add_text_field("language", terms.clone()),
+            area: schema.add_text_field("area", terms.clone()),
+            hours: schema.add_text_field("hours", terms.clone()),
             mode: schema.add_text_field("mode", terms),
             available: schema.add_u64_field("available", NumericOptions::default().set_fast()),
             schema: schema.build(),
@@ -148,9 +154,11 @@ impl Fields {
             }
             best = best.max(claim.tier());
         }
-        // Terms without columns: queries filter by the area and the hours, and no score sees them.
-        for id in content.area().map(Area::id).into_iter().chain(content.hours().map(Hours::id)) {
-            document.add_bytes(self.grade, &grade(digest(&id), Level::MIN.get()));
+        if let Some(area) = content.area() {
+            document.add_text(self.area, area.to_string());
+        }
+        if let Some(hours) = content.hours() {
+            document.add_text(self.hours, hours.as_str());
         }
         for tier in Tier::ALL.into_iter().filter(|tier| *tier <= best) {
             document.add_text(self.tier, tier.name());
@@ -210,6 +218,16 @@ impl Fields {
     /// The term of everyone who speaks the language.
     pub fn language(&self, code: &str) -> Term {
         Term::from_field_text(self.language, code)
+    }
+
+    /// The term of everyone who has published the area.
+    pub fn area(&self, area: Area) -> Term {
+        Term::from_field_text(self.area, &area.to_string())
+    }
+
+    /// The term of everyone who wants to work these hours.
+    pub fn hours(&self, hours: Hours) -> Term {
+        Term::from_field_text(self.hours, hours.as_str())
     }
 
     /// The term of everyone who works in the mode.

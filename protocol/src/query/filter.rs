@@ -4,7 +4,6 @@ use super::{
     Expr,
     error::{QueryError, QueryErrorKind},
     lexer::Span,
-    places,
 };
 use crate::{
     key::Did,
@@ -198,10 +197,9 @@ pub(super) fn read(
             Ok((Expr::Mode(mode), format!("works {mode}")))
         }
         "hours" => {
-            let filter = value.parse::<Hours>().ok().and_then(|hours| Some((places::hours(hours)?, hours)));
-            let (expr, hours) =
-                filter.ok_or_else(|| refuse("full-time or part-time".into(), "hours:part-time"))?;
-            Ok((expr, format!("would work {hours}, or states no hours")))
+            let hours = value.parse::<Hours>().ok().filter(|hours| hours.opposite().is_some());
+            let hours = hours.ok_or_else(|| refuse("full-time or part-time".into(), "hours:part-time"))?;
+            Ok((Expr::Hours(hours), format!("would work {hours}, or states no hours")))
         }
         "available" => {
             let day = if value.eq_ignore_ascii_case("now") {

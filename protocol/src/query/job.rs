@@ -1,17 +1,10 @@
 //! A job as a query: weighted occupations and requirements.
 //!
-//! The *job term* lists the occupations and skills, and its first URI encodes their weights. It alone earns points. *Reach
-//! terms* beside it list similar occupations and typical skills, so that an index or a shard returns the people worth scoring.
-//!
 //! Specification: `spec/query.md`, "Jobs".
 
-use std::{
-    cmp::Reverse,
-    collections::{BTreeMap, BTreeSet},
-    fmt,
-};
+use std::{cmp::Reverse, collections::BTreeSet, fmt};
 
-use super::{Expr, JobWords, SkillTerm};
+use super::{Expr, JobFields, JobWords};
 use crate::{
     extraction::{self, Extraction, Importance},
     limits::{JOB_REQUIREMENTS_MAX, QUERY_EXPANSION_MAX, TITLE_OCCUPATIONS_MAX},
@@ -22,13 +15,6 @@ use crate::{
     vocabulary::{Vocabulary, licence},
 };
 
-/// How the first URI of a job term begins.
-pub(super) const JOB: &str = "urn:knackmesh:role:job:";
-/// How the first URI of a reach term begins.
-pub(super) const REACH: &str = "urn:knackmesh:role:reach:";
-/// The reach term whose shards are asked.
-pub(super) const REACH_NEAR: &str = "urn:knackmesh:role:reach:near";
-
 /// Thousandths of an advert's score that go to its requirements.
 const ADVERT_REQUIREMENTS: u32 = 400;
 /// Thousandths for a skill that has the name of the job, so that `chef` also finds those who use that software.
@@ -38,10 +24,11 @@ const OCCUPATION_COSINE: i32 = 250;
 const SKILL_COSINE: i32 = 250;
 /// What an essential skill gains on that cosine.
 const BONUS: i32 = 100;
-const RADIX: u32 = 36;
+/// The skills whose room in a term the words take.
+const WORDS_ROOM: usize = 3;
 
 /// What an employer looks for. Its text form is a query.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Job {
     /// Weights in thousandths of their sum, heaviest first.
     pub(crate) occupations: Vec<(SkillId, u32)>,
@@ -111,8 +98,8 @@ impl Job {
         share: u32,
         words: JobWords,
     ) -> Option<Job> {
-        // The words are one more requirement on the wire.
-        let (groups, uris) = if words.is_empty() { (0, 0) } else { (1, JobWords::URIS) };
+        // The words count as one more requirement.
+        let (groups, uris) = if words.is_empty() { (0, 0) } else { (1, WORDS_ROOM) };
         let mut seen = BTreeSet::new();
         occupations.sort_by_key(|(_, weight)| Reverse(*weight));
         occupations.retain(|(id, _)| seen.len() < TITLE_OCCUPATIONS_MAX && seen.insert(id.clone()));
@@ -151,44 +138,8 @@ impl Job {
         self
     }
 
-    /// Decodes the URIs of a job term; `None` for any other term, and for weights that do not add up.
-    pub(crate) fn decode(any_of: &[SkillId]) -> Option<Job> {
-        let (head, members) = any_of.split_first()?;
-        let digits: Option<Vec<u32>> =
-            head.as_str().strip_prefix(JOB)?.chars().map(|c| c.to_digit(RADIX)).collect();
-        let digits = digits.filter(|digits| digits.len() == 3 * members.len())?;
-        let (mut occupations, mut groups) = (Vec::new(), BTreeMap::new());
-        for (id, code) in members.iter().zip(digits.chunks_exact(3)).filter(|(id, _)| !JobWords::is_uri(id)) {
-            match (code[0], code[1] * RADIX + code[2]) {
-                (0, weight) => occupations.push((id.clone(), weight)),
-                (group, weight) => groups.entry(group).or_insert((Vec::new(), weight)).0.push(id.clone()),
-            }
-        }
-        occupations.sort_by_key(|(_, weight)| Reverse(*weight));
-        let job = Job {
-            occupations,
-            requirements: groups.into_values().collect(),
-            words: JobWords::decode(members),
-        };
-        let is_bounded =
-            job.occupations.len() <= TITLE_OCCUPATIONS_MAX && job.requirements.len() <= JOB_REQUIREMENTS_MAX;
-        (is_bounded && job.requirements_share() <= 1000).then_some(job)
-    }
-
-    fn encode(&self) -> Vec<SkillId> {
-        let words = (self.words.encode(), 0);
-        let mut codes: BTreeMap<&SkillId, (u32, u32)> =
-            self.occupations.iter().map(|(id, weight)| (id, (0, *weight))).collect();
-        for (group, (any_of, weight)) in (1..).zip(self.requirements.iter().chain([&words])) {
-            codes.extend(any_of.iter().map(|id| (id, (group, *weight))));
-        }
-        let digits = codes.values().flat_map(|(group, weight)| [*group, weight / RADIX, weight % RADIX]);
-        let head = JOB.chars().chain(digits.filter_map(|digit| char::from_digit(digit, RADIX)));
-        std::iter::once(SkillId::known(head.collect())).chain(codes.into_keys().cloned()).collect()
-    }
-
     /// Occupations, then required skills, each heaviest first.
-    pub(super) fn members(&self) -> impl Iterator<Item = &SkillId> {
+    pub(crate) fn members(&self) -> impl Iterator<Item = &SkillId> {
         let skills = self.requirements.iter().flat_map(|(any_of, _)| any_of);
         self.occupations.iter().map(|(id, _)| id).chain(skills)
     }
@@ -204,17 +155,12 @@ impl Job {
         Embedding::mixture(parts.iter().zip(self.occupations.iter().map(|(_, weight)| *weight)))
     }
 
-    /// The job term or a reach term, with at most `room` URIs in the reach terms.
+    /// Its term, with a reach of at most `room` URIs.
     pub(super) fn expr(&self, (min, max): (Level, Level), room: usize, vocabulary: &Vocabulary) -> Expr {
-        let term = |any_of| Expr::Skill(SkillTerm { any_of, min, max });
-        let mut reach = self.reach(vocabulary);
-        reach.truncate(room);
-        let (near, wide) = reach.split_at((room / 4).min(reach.len()));
-        let wide = wide.chunks(QUERY_EXPANSION_MAX - 1).map(|ids| (format!("{REACH}wide"), ids));
-        let lists =
-            std::iter::once((REACH_NEAR.to_owned(), near)).chain(wide).filter(|(_, ids)| !ids.is_empty());
-        let lists = lists.map(|(head, ids)| [&[SkillId::known(head)], ids].concat());
-        Expr::Or(std::iter::once(self.encode()).chain(lists).map(term).collect())
+        let mut near = self.reach(vocabulary);
+        near.truncate(room);
+        let wide = near.split_off((room / 4).min(near.len()));
+        JobFields { near, wide, min, max, ..JobFields::of(self) }.into()
     }
 
     /// Further claims by which somebody is a candidate, the most telling of each kind first.
@@ -325,7 +271,7 @@ impl Job {
 
 impl fmt::Display for Job {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "~{}", SkillTerm { any_of: self.encode(), min: Level::MIN, max: Level::MAX })
+        write!(f, "~{}", JobFields::of(self))
     }
 }
 

@@ -1,24 +1,16 @@
 //! The words of a job: its title's, and an advert's keywords.
 //!
-//! They travel as URIs in a requirement without weight, which nodes of version 4 accept and nobody meets.
-//!
 //! Specification: `spec/query.md`, "Jobs".
 
 use std::cmp::Reverse;
 
 use crate::{
     keywords::lexicon::{self, Term},
-    limits::{JOB_WORDS_MAX, SKILL_ID_BYTES_MAX},
-    skill::SkillId,
+    limits::{JOB_TITLES_MAX, JOB_WORDS_BYTES_MAX, JOB_WORDS_MAX},
     stems::normalised,
     titles,
 };
 
-/// How the URI of a title, and that of the keywords, begins.
-const TITLE: &str = "urn:knackmesh:job:title:";
-const KEYWORDS: &str = "urn:knackmesh:job:words:";
-/// Titles of a job: as it was typed, and in English.
-const TITLES: usize = 2;
 /// Words of a title that count.
 const TITLE_WORDS: usize = 8;
 /// The weight of the heaviest keyword.
@@ -34,9 +26,6 @@ pub(crate) struct JobWords {
 }
 
 impl JobWords {
-    /// The URIs that they take at most.
-    pub const URIS: usize = TITLES + 1;
-
     /// `english` is the label of the occupation that a title in another language means. Without an `advert`'s keywords, the title's
     /// words weigh by rarity.
     pub fn new(title: &str, english: Option<&str>, advert: Option<&[(String, u32)]>) -> JobWords {
@@ -65,25 +54,13 @@ impl JobWords {
         JobWords::bounded(titles.collect(), all)
     }
 
-    /// Whether a URI is one of theirs.
-    pub fn is_uri(id: &SkillId) -> bool {
-        id.as_str().starts_with(TITLE) || id.as_str().starts_with(KEYWORDS)
-    }
-
-    /// Reads the URIs of a stranger's term.
-    pub fn decode(ids: &[SkillId]) -> JobWords {
-        let after = |prefix: &'static str| ids.iter().filter_map(move |id| id.as_str().strip_prefix(prefix));
-        let keywords = after(KEYWORDS).take(1).flat_map(|list| list.split(',')).filter_map(|entry| {
-            let (word, weight) = entry.split_once('=')?;
-            Some((lexicon::terms(word).pop()?, weight.parse::<u32>().ok()?.clamp(1, HEAVIEST)))
-        });
-        JobWords::bounded(after(TITLE).take(TITLES).map(lexicon::terms).collect(), keywords.collect())
-    }
-
-    pub fn encode(&self) -> Vec<SkillId> {
-        let titles = self.titles.iter().map(|title| format!("{TITLE}{}", title.replace(' ', ",")));
-        let keywords = (!self.keywords.is_empty()).then(|| list(&self.keywords));
-        titles.chain(keywords).map(SkillId::known).collect()
+    /// Reads the words of a stranger's term.
+    pub fn read(titles: &[String], keywords: &[(String, u32)]) -> JobWords {
+        let titles = titles.iter().take(JOB_TITLES_MAX).map(|title| lexicon::terms(title));
+        let keyword = |(word, weight): &(String, u32)| {
+            Some((lexicon::terms(word).pop()?, (*weight).clamp(1, HEAVIEST)))
+        };
+        JobWords::bounded(titles.collect(), keywords.iter().take(JOB_WORDS_MAX).filter_map(keyword).collect())
     }
 
     pub fn is_empty(&self) -> bool {
@@ -121,15 +98,10 @@ impl JobWords {
                 keywords.push((term, weight));
             }
         }
-        while list(&keywords).len() > SKILL_ID_BYTES_MAX {
+        let bytes = |(term, weight): &(Term, u32)| term.word.len() + weight.to_string().len() + 2;
+        while keywords.iter().map(bytes).sum::<usize>() > JOB_WORDS_BYTES_MAX {
             keywords.pop();
         }
         JobWords { titles, keywords }
     }
-}
-
-fn list(keywords: &[(Term, u32)]) -> String {
-    let entries: Vec<String> =
-        keywords.iter().map(|(term, weight)| format!("{}={weight}", term.word)).collect();
-    format!("{KEYWORDS}{}", entries.join(","))
 }

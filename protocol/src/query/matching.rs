@@ -1,8 +1,9 @@
 //! Whether a summary matches a query: nothing but the summary is consulted, so every peer agrees.
 
-use super::{Expr, Query};
+use super::{Expr, Query, SkillTerm};
 use crate::{
     key::Did,
+    place::{Area, Hours},
     skill::{Level, SkillId, Tier},
     terms::{Availability, Language, Region, WorkMode},
 };
@@ -16,6 +17,10 @@ pub struct Profile<'a> {
     pub texts: Vec<&'a str>,
     /// Where the person lives.
     pub region: Option<&'a Region>,
+    /// The area that the person has published.
+    pub area: Option<Area>,
+    /// The hours that the person wants to work.
+    pub hours: Option<Hours>,
     /// Languages spoken.
     pub languages: &'a [Language],
     /// Modes of work that suit the person.
@@ -74,6 +79,8 @@ impl<'q> Scope<'q> {
 }
 
 fn holds(expr: &Expr, profile: &Profile<'_>, scope: &Scope<'_>) -> bool {
+    let is_claimed =
+        |term: &SkillTerm| profile.claims.iter().any(|c| term.is_met_by(c.skill, c.level) && scope.admits(c));
     match expr {
         Expr::And(parts) => {
             let scope = scope.narrowed_by(parts);
@@ -84,9 +91,10 @@ fn holds(expr: &Expr, profile: &Profile<'_>, scope: &Scope<'_>) -> bool {
         }
         Expr::Or(parts) => parts.iter().any(|part| holds(part, profile, scope)),
         Expr::Not(part) => !holds(part, profile, &Scope::default()),
-        Expr::Skill(term) => {
-            profile.claims.iter().any(|c| term.is_met_by(c.skill, c.level) && scope.admits(c))
-        }
+        Expr::Skill(term) => is_claimed(term),
+        Expr::Job(term) => is_claimed(term.claims()),
+        Expr::Within(within) => profile.area.is_some_and(|area| within.reaches(area)),
+        Expr::Hours(hours) => profile.hours.is_none_or(|own| Some(own) != hours.opposite()),
         Expr::Tier(_) | Expr::Issuer(_) => {
             let scope = scope.narrowed_by(std::slice::from_ref(expr));
             profile.claims.iter().any(|claim| scope.admits(claim))

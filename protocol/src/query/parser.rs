@@ -3,16 +3,20 @@
 //! Recursive descent that goes no deeper than [`QUERY_DEPTH_MAX`] parentheses.
 
 use super::{
-    Expr, IllegalQuery, Job, Query, SkillTerm,
+    Expr, IllegalQuery, JobFields, JobTerm, Query, SkillTerm,
     error::{QueryError, QueryErrorKind},
     filter::{self, shown},
+    job_term,
     lexer::{self, Comparison, Span, Token, TokenKind},
     simplify::is_positive,
 };
 use crate::{
-    limits::{QUERY_BYTES_MAX, QUERY_DEPTH_MAX, QUERY_EXPANSION_MAX, QUERY_NODES_MAX, SEARCH_CELLS_MAX},
+    limits::{
+        JOB_REACH_MAX, QUERY_BYTES_MAX, QUERY_DEPTH_MAX, QUERY_EXPANSION_MAX, QUERY_NODES_MAX,
+        SEARCH_CELLS_MAX,
+    },
     place,
-    skill::{Level, SkillId, Tier},
+    skill::{Level, SkillId},
     terms::Region,
     time::Timestamp,
     vocabulary::{Resolution, Vocabulary},
@@ -27,7 +31,7 @@ mod settings;
 use self::settings::Settings;
 
 /// URIs that one job may add to a query; one skill may add a quarter as many. A query that gets too large is read again with less.
-pub(super) const ROOMS: [usize; 8] = [188, 164, 140, 96, 60, 36, 18, 6];
+pub(super) const ROOMS: [usize; 8] = [JOB_REACH_MAX, 164, 140, 96, 60, 36, 18, 6];
 
 /// What [`parse`] made of a text.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -125,12 +129,7 @@ fn parse_tokens(
         cut: false,
         nested_constraint: None,
     };
-    let mut alternatives = parser.alternatives(0)?;
-    // A place alone asks for everybody who lives there.
-    for (expr, _) in alternatives.iter_mut().filter(|(expr, _)| !is_positive(expr) && expr.within().is_some())
-    {
-        *expr = Expr::And(vec![expr.clone(), Expr::Tier(Tier::Claimed)]);
-    }
+    let alternatives = parser.alternatives(0)?;
     if let Some(token) = parser.peek() {
         return Err(match token.kind {
             TokenKind::Close => error(token.span, "a closing parenthesis that nothing opened", &[], ""),
@@ -299,6 +298,13 @@ impl<'a> Parser<'a> {
             TokenKind::Filter { key, value, value_span } if key.eq_ignore_ascii_case(jobs::TITLE) => {
                 self.title(value, value_span)
             }
+            TokenKind::Filter { key: job_term::KEY, value, value_span } if value.contains('=') => {
+                let fields = read_job(value, value_span)?;
+                let is_widened = !fields.near.is_empty();
+                let note = JobTerm::from(fields.clone()).job().describe(is_widened, self.vocabulary);
+                let (min, max) = self.noted_levels(note)?;
+                Ok(JobFields { min, max, ..fields }.into())
+            }
             TokenKind::Phrase(name) => self.phrase(name, token.span),
             TokenKind::Uri(list) => {
                 let any_of = read_uris(list, token.span)?;
@@ -373,11 +379,12 @@ impl<'a> Parser<'a> {
             Some((TokenKind::Phrase(name), span)) => (name.to_owned(), self.one_skill(name, span)?),
             Some((TokenKind::Uri(list), span)) => match read_uris(list, span)?.as_slice() {
                 [id] => (list.to_owned(), id.clone()),
-                ids => {
-                    let several = || error(span, "several skills after ~", &["one skill"], "(~rust OR ~go)");
-                    return self.job(Job::decode(ids).ok_or_else(several)?, "", span);
-                }
+                _ => return Err(error(span, "several skills after ~", &["one skill"], "(~rust OR ~go)")),
             },
+            Some((TokenKind::Filter { key: job_term::KEY, value, value_span }, span)) => {
+                let job = JobTerm::from(read_job(value, value_span)?).job().clone();
+                return self.job(job, "", span);
+            }
             _ => {
                 return Err(error(
                     tilde,
@@ -408,10 +415,7 @@ impl<'a> Parser<'a> {
     fn skill(&mut self, mut any_of: Vec<SkillId>, note: String) -> Result<Expr, QueryError> {
         // A claim may name the skill as an earlier or a later version of its classification does.
         let same: Vec<SkillId> = any_of.iter().flat_map(|id| self.vocabulary.same(id)).cloned().collect();
-        // The weights of a job term belong to just its URIs.
-        if Job::decode(&any_of).is_none() {
-            any_of.extend(same.into_iter().take(QUERY_EXPANSION_MAX.saturating_sub(any_of.len())));
-        }
+        any_of.extend(same.into_iter().take(QUERY_EXPANSION_MAX.saturating_sub(any_of.len())));
         let (min, max) = self.noted_levels(note)?;
         Ok(Expr::Skill(SkillTerm { any_of, min, max }))
     }
@@ -494,6 +498,18 @@ fn read_uris(list: &str, span: Span) -> Result<Vec<SkillId>, QueryError> {
             kind: QueryErrorKind::Value,
             ..error(span, &format!("{e}"), &expected, "<urn:example:skill>")
         }
+    })
+}
+
+fn read_job(value: &str, span: Span) -> Result<JobFields, QueryError> {
+    JobFields::read(value).ok_or_else(|| QueryError {
+        kind: QueryErrorKind::Value,
+        ..error(
+            span,
+            "this is no job as --explain writes one",
+            &[],
+            "a job title, as in title:\"head baker\"",
+        )
     })
 }
 

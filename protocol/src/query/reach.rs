@@ -1,8 +1,8 @@
-//! The reach terms of jobs in a search of shards: leaving them out of a request, and choosing shards from them.
+//! The reach of jobs in a search of shards: leaving it out of a request, and choosing shards from it.
 
 use std::collections::BTreeSet;
 
-use super::{Expr, Job, Query, SkillTerm, job::REACH_NEAR, parser::ROOMS};
+use super::{Expr, Job, JobFields, JobTerm, Query, Requirement, parser::ROOMS};
 use crate::{limits::RANK_JOBS_MAX, skill::SkillId, vocabulary::Vocabulary};
 
 /// The shards of a query for a job or a collection.
@@ -17,54 +17,59 @@ pub(crate) struct Shards {
 }
 
 impl Query {
-    /// The query without its reach terms, and the room with which [`Query::with_reach`] restores them exactly.
+    /// The query without the reach of its jobs, and the room with which [`Query::with_reach`] restores that exactly.
     pub(crate) fn without_reach(&self, vocabulary: &Vocabulary) -> Option<(Query, usize)> {
-        let near = self.terms().filter(|term| term.begins_with(REACH_NEAR));
-        let near = near.map(|term| term.any_of.len() - 1).max()?;
+        let near = self.jobs().map(|term| term.fields().near.len()).max().filter(|near| *near > 0)?;
         let room = ROOMS.into_iter().rev().find(|room| room / 4 >= near)?;
-        let bare =
-            Query::new(self.0.replacing(&|term| (!term.is_reach()).then(|| Expr::Skill(term.clone())))?);
-        let bare = bare.ok()?;
+        let bare = |term: &JobTerm| {
+            Expr::from(JobFields { near: Vec::new(), wide: Vec::new(), ..term.fields().clone() })
+        };
+        let bare = Query::new(self.0.replacing_jobs(&bare)).ok()?;
         (bare.with_reach(room, vocabulary)? == *self).then_some((bare, room))
     }
 
-    /// The query with reach terms of at most `room` URIs beside each job; `None` where that exceeds a bound.
+    /// The query with a reach of at most `room` URIs in each job; `None` where that exceeds a bound.
     pub(crate) fn with_reach(&self, room: usize, vocabulary: &Vocabulary) -> Option<Query> {
         if !ROOMS.contains(&room) || self.jobs().count() > RANK_JOBS_MAX {
             return None;
         }
-        let widened = |term: &SkillTerm| match Job::decode(&term.any_of) {
-            Some(job) => Some(job.expr((term.min, term.max), room, vocabulary)),
-            None => Some(Expr::Skill(term.clone())),
-        };
-        Query::new(self.0.replacing(&widened)?).ok()
+        let widened =
+            |term: &JobTerm| term.job().expr((term.claims().min, term.claims().max), room, vocabulary);
+        Query::new(self.0.replacing_jobs(&widened)).ok()
     }
 
     /// The shards to ask, if a job or a collection chooses them: its best people are in many of them at once.
     pub(crate) fn overlapping_shards(&self, vocabulary: &Vocabulary) -> Option<Shards> {
         let cover = self.covering_skills(|skill| vocabulary.idf(skill))?;
-        let is_covered = |term: &&SkillTerm| {
-            let own = Expr::Skill((*term).clone());
-            let own = own.cover(&|skill| vocabulary.idf(skill)).unwrap_or_default();
-            !own.is_empty() && own.iter().all(|skill| cover.contains(skill))
-        };
-        let covered: Vec<&SkillTerm> = self.terms().filter(is_covered).collect();
-        if !covered.iter().any(|term| term.is_collection()) {
+        let is_covered =
+            |own: Vec<&SkillId>| !own.is_empty() && own.iter().all(|skill| cover.contains(skill));
+        let (mut named, mut reached, mut covered) =
+            (BTreeSet::<&SkillId>::new(), BTreeSet::<&SkillId>::new(), Vec::<&Job>::new());
+        let mut has_collection = false;
+        for requirement in self.requirements() {
+            match requirement {
+                Requirement::Skill(term) => {
+                    named.extend(&term.any_of);
+                    let own = Expr::Skill(term.clone());
+                    has_collection |= term.is_collection()
+                        && own.cover(&|skill| vocabulary.idf(skill)).is_some_and(is_covered);
+                }
+                Requirement::Job(term) => {
+                    named.extend(term.job().members());
+                    reached.extend(term.reach());
+                    covered.extend(is_covered(term.own_shards().collect()).then(|| term.job()));
+                }
+                Requirement::Text(_) => {}
+            }
+        }
+        if !has_collection && covered.is_empty() {
             return None;
         }
-        let members = |is_reach: bool| -> BTreeSet<&SkillId> {
-            let terms = self.terms().filter(|term| term.is_reach() == is_reach);
-            terms.flat_map(|term| term.any_of.iter().skip(usize::from(is_reach))).collect()
+        let reach_of = |job: &Job| -> Vec<SkillId> {
+            job.reach(vocabulary).into_iter().filter(|id| reached.contains(id)).collect()
         };
-        let (named, reached) = (members(false), members(true));
-        let jobs =
-            covered.iter().filter_map(|term| Job::decode(&term.any_of)).filter(|_| !reached.is_empty());
-        let reach_of = |job: Job| {
-            let reach: Vec<SkillId> =
-                job.reach(vocabulary).into_iter().filter(|id| reached.contains(id)).collect();
-            (job, reach)
-        };
-        let jobs: Vec<(Job, Vec<SkillId>)> = jobs.map(reach_of).collect();
+        let jobs: Vec<(&Job, Vec<SkillId>)> =
+            covered.into_iter().filter(|_| !reached.is_empty()).map(|job| (job, reach_of(job))).collect();
         let is_required =
             |id: &&SkillId| named.contains(id) || !jobs.iter().any(|(_, reach)| reach.contains(id));
         let mut required: Vec<SkillId> = cover.iter().copied().filter(is_required).cloned().collect();
@@ -97,29 +102,17 @@ impl Query {
             .map(|(is, id)| (id, is))
             .collect()
     }
-
-    /// The skill terms that are under no NOT.
-    fn terms(&self) -> impl Iterator<Item = &SkillTerm> {
-        self.requirements().into_iter().filter_map(|requirement| match requirement {
-            super::Requirement::Skill(term) => Some(term),
-            super::Requirement::Text(_) => None,
-        })
-    }
-
-    pub(super) fn jobs(&self) -> impl Iterator<Item = Job> {
-        self.terms().filter_map(|term| Job::decode(&term.any_of))
-    }
 }
 
 impl Expr {
-    /// Replaces or drops each skill term that is under no NOT.
-    fn replacing(&self, by: &impl Fn(&SkillTerm) -> Option<Expr>) -> Option<Expr> {
-        let all = |parts: &[Expr]| parts.iter().filter_map(|part| part.replacing(by)).collect();
+    /// Replaces each job that is under no NOT.
+    fn replacing_jobs(&self, by: &impl Fn(&JobTerm) -> Expr) -> Expr {
+        let all = |parts: &[Expr]| parts.iter().map(|part| part.replacing_jobs(by)).collect();
         match self {
-            Expr::And(parts) => Some(Expr::And(all(parts))),
-            Expr::Or(parts) => Some(Expr::Or(all(parts))),
-            Expr::Skill(term) => by(term),
-            other => Some(other.clone()),
+            Expr::And(parts) => Expr::And(all(parts)),
+            Expr::Or(parts) => Expr::Or(all(parts)),
+            Expr::Job(term) => by(term),
+            other => other.clone(),
         }
     }
 }

@@ -3,7 +3,8 @@
 use super::{Expr, IllegalQuery};
 use crate::{
     key::Did,
-    limits::{QUERY_BYTES_MAX, QUERY_DEPTH_MAX, QUERY_EXPANSION_MAX, QUERY_NODES_MAX},
+    limits::{QUERY_BYTES_MAX, QUERY_DEPTH_MAX, QUERY_EXPANSION_MAX, QUERY_NODES_MAX, QUERY_PLACES_MAX},
+    place::Within,
     skill::Tier,
 };
 
@@ -17,6 +18,9 @@ pub(super) fn simplified(expr: Expr) -> Result<Expr, IllegalQuery> {
     let expr = simplify(expr);
     check_size(&expr, QUERY_DEPTH_MAX, &mut 0)?;
     check_lists(&expr)?;
+    if places(&expr) > QUERY_PLACES_MAX {
+        return Err(IllegalQuery::Filter);
+    }
     check_binding(&expr, false)?;
     if !is_positive(&expr) {
         return Err(IllegalQuery::NothingPositive);
@@ -30,7 +34,7 @@ pub(super) fn simplified(expr: Expr) -> Result<Expr, IllegalQuery> {
 /// Whether each alternative asks for something.
 pub(super) fn is_positive(expr: &Expr) -> bool {
     match expr {
-        Expr::Not(_) => false,
+        Expr::Not(_) | Expr::Hours(_) => false,
         Expr::And(parts) => parts.iter().any(is_positive),
         Expr::Or(parts) => parts.iter().all(is_positive),
         _ => true,
@@ -60,8 +64,19 @@ fn check_lists(expr: &Expr) -> Result<(), IllegalQuery> {
         Expr::Skill(term) if term.any_of.is_empty() => Err(IllegalQuery::Empty),
         Expr::Skill(term) if term.any_of.len() > QUERY_EXPANSION_MAX => Err(IllegalQuery::TooManySkills),
         Expr::Skill(term) if term.min > term.max => Err(IllegalQuery::NoLevel),
+        Expr::Job(term) if !term.fields().is_legal() => Err(IllegalQuery::Job),
+        Expr::Within(within) if within.km > Within::KM_MAX => Err(IllegalQuery::Filter),
+        Expr::Hours(hours) if hours.opposite().is_none() => Err(IllegalQuery::Filter),
         Expr::Issuer(issuers) if issuers.is_empty() => Err(IllegalQuery::Empty),
         _ => Ok(()),
+    }
+}
+
+fn places(expr: &Expr) -> usize {
+    match expr {
+        Expr::And(parts) | Expr::Or(parts) => parts.iter().map(places).sum(),
+        Expr::Not(part) => places(part),
+        other => usize::from(matches!(other, Expr::Within(_))),
     }
 }
 

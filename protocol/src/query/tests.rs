@@ -100,6 +100,7 @@ impl OwnedProfile {
             languages: &self.languages,
             modes: &self.modes,
             available: self.available.as_ref().map(|day| day.parse().unwrap()),
+            ..Profile::default()
         }
     }
 }

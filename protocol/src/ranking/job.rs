@@ -20,7 +20,7 @@ pub use self::{
 use super::{Concept, Reason, SCALE, ScoreLine, Scored, Standing, WEIGHTS_VERSION_5, points, signals};
 use crate::{
     linking::Embedding,
-    query::{Job, SkillTerm},
+    query::JobTerm,
     skill::{Level, SkillId, Tier},
     summary::{Content, Month},
     vocabulary::{Vocabulary, licence},
@@ -126,9 +126,9 @@ impl Relevance {
 }
 
 impl JobScorer {
-    /// The scorer of a job term that is worth `share` points; `None` for any other term.
-    pub fn new(term: &SkillTerm, share: u64, vocabulary: &Vocabulary) -> Option<JobScorer> {
-        let job = Job::decode(&term.any_of).filter(|_| vocabulary.ranks_jobs())?;
+    /// The scorer of a job term that is worth `share` points.
+    pub fn new(term: &JobTerm, share: u64, vocabulary: &Vocabulary) -> JobScorer {
+        let job = term.job();
         let mut meeting: BTreeMap<SkillId, Vec<Meeting>> = BTreeMap::new();
         for (requirement, (any_of, _)) in job.requirements.iter().enumerate() {
             for asked in any_of {
@@ -148,13 +148,13 @@ impl JobScorer {
         let part = |thousandths: u32| share * u64::from(thousandths) / 1000;
         let rest = part(1000 - job.requirements_share());
         let work = job.work(vocabulary);
-        let words = WordScorer::new(&job, &work, share, vocabulary);
+        let words = WordScorer::new(job, &work, share, vocabulary);
         let unproven = match words {
             None => Unproven::Scaled(1000),
             Some(_) if vocabulary.weights() == WEIGHTS_VERSION_5 => Unproven::Scaled(BESIDE_WORDS),
             Some(_) => Unproven::Flat,
         };
-        Some(JobScorer {
+        JobScorer {
             words,
             unproven,
             work,
@@ -166,8 +166,8 @@ impl JobScorer {
             },
             requirements: job.requirements.iter().map(|(_, weight)| part(*weight)).collect(),
             meeting,
-            asked: term.min,
-        })
+            asked: term.claims().min,
+        }
     }
 
     /// What `id` means for this job.

@@ -22,7 +22,7 @@ mod shares;
 pub mod signals;
 mod statement;
 
-use std::{borrow::Cow, cell::RefCell, collections::BTreeMap};
+use std::{cell::RefCell, collections::BTreeMap};
 
 use serde::{Deserialize, Serialize};
 
@@ -44,9 +44,8 @@ use crate::{
     credential::TrustList,
     inquiry::Proven,
     key::Did,
-    place::{Area, Hours},
     published::{ProofState, Published},
-    query::{ClaimFacts, Profile, Query, SkillTerm, Words},
+    query::{ClaimFacts, JobTerm, Profile, Query, SkillTerm, Words},
     skill::{Level, SkillId, Tier},
     summary::{Month, Summary},
     time::Timestamp,
@@ -231,7 +230,7 @@ pub fn add_presented(standing: &mut Vec<Standing>, presented: &[Standing]) {
 
 /// Whether `query` holds for a summary whose claims count as `standing`.
 pub fn matches(query: &Query, summary: &Summary, standing: &[Standing], vocabulary: &Vocabulary) -> bool {
-    let mut claims: Vec<ClaimFacts<'_>> = standing
+    let claims: Vec<ClaimFacts<'_>> = standing
         .iter()
         .map(|s| ClaimFacts {
             skill: &s.skill,
@@ -240,13 +239,6 @@ pub fn matches(query: &Query, summary: &Summary, standing: &[Standing], vocabula
             issuer: s.award.as_ref().map(|a| &a.issuer),
         })
         .collect();
-    let place = [summary.content().area().map(Area::id), summary.content().hours().map(Hours::id)];
-    claims.extend(place.iter().flatten().map(|skill| ClaimFacts {
-        skill,
-        level: Level::MIN,
-        tier: Tier::Claimed,
-        issuer: None,
-    }));
     let terms = summary.content().terms();
     // Most queries ask for skills, and every label is looked up.
     let texts = if query.reads_texts() { texts(summary, vocabulary) } else { Vec::new() };
@@ -254,6 +246,8 @@ pub fn matches(query: &Query, summary: &Summary, standing: &[Standing], vocabula
         claims,
         texts,
         region: terms.region.as_ref(),
+        area: summary.content().area(),
+        hours: summary.content().hours(),
         languages: &terms.languages,
         modes: &terms.modes,
         available: terms.available,
@@ -310,7 +304,7 @@ pub struct Ranker<'q> {
 
 #[derive(Debug)]
 struct PreparedJob<'q> {
-    term: &'q SkillTerm,
+    term: &'q JobTerm,
     scorer: JobScorer,
     /// Of the skills that came up so far.
     relevances: RefCell<BTreeMap<SkillId, Relevance>>,
@@ -333,13 +327,9 @@ impl<'q> Ranker<'q> {
         let mut open = vec![&shares];
         while let Some(part) = open.pop() {
             match part {
-                Shares::Skill(Cow::Borrowed(term), share) => {
+                Shares::Job(term, share) => {
                     let scorer = JobScorer::new(term, *share, vocabulary);
-                    jobs.extend(scorer.map(|scorer| PreparedJob {
-                        term,
-                        scorer,
-                        relevances: RefCell::default(),
-                    }));
+                    jobs.push(PreparedJob { term, scorer, relevances: RefCell::default() });
                 }
                 Shares::Sum(parts) | Shares::Best(parts) => open.extend(parts),
                 Shares::Skill(..) | Shares::Text(..) => {}
@@ -412,6 +402,7 @@ impl Scorer<'_> {
                 })
             }
             Shares::Skill(term, share) => self.skill(term, *share),
+            Shares::Job(term, _) => self.job(term),
             Shares::Text(words, share) if self.vocabulary.weights() == WEIGHTS_VERSION => {
                 let mut score = Scored::default();
                 let texts = texts(self.summary, self.vocabulary);
@@ -424,17 +415,22 @@ impl Scorer<'_> {
         }
     }
 
+    fn job(&self, term: &JobTerm) -> Scored {
+        // By address: the same job can stand in a query twice, with different shares.
+        let Some(job) = self.jobs.iter().find(|job| std::ptr::eq(job.term, term)) else {
+            return Scored::default();
+        };
+        let relevance = |skill: &SkillId| job.relevance(skill, self.vocabulary);
+        let levels = term.claims().min..=term.claims().max;
+        let claims = self.standing.iter().filter(|s| levels.contains(&s.level));
+        let mut score = job.scorer.score(claims, relevance, self.is_explained, self.vocabulary, self.now);
+        job.scorer.add_words(self.summary.content(), self.vocabulary, self.is_explained, &mut score);
+        score
+    }
+
     /// The best claim that meets the term, by the signals and by how like it is to what was asked for; and an eighth of the
     /// best that another issuer proved.
     fn skill(&self, term: &SkillTerm, share: u64) -> Scored {
-        // By address: the same job can stand in a query twice, with different shares.
-        if let Some(job) = self.jobs.iter().find(|job| std::ptr::eq(job.term, term)) {
-            let relevance = |skill: &SkillId| job.relevance(skill, self.vocabulary);
-            let claims = self.standing.iter().filter(|s| (term.min..=term.max).contains(&s.level));
-            let mut score = job.scorer.score(claims, relevance, self.is_explained, self.vocabulary, self.now);
-            job.scorer.add_words(self.summary.content(), self.vocabulary, self.is_explained, &mut score);
-            return score;
-        }
         let claims = self.standing.iter().filter(|s| term.is_met_by(&s.skill, s.level));
         self.of_claims(claims, share, term.min, term.any_of.first(), |skill| {
             likeness(term, skill, self.vocabulary)

@@ -4,7 +4,8 @@ use std::borrow::Cow;
 
 use super::{SCALE, WEIGHTS_VERSION};
 use crate::{
-    query::{Expr, Job, Query, SkillTerm, Words},
+    query::{Expr, JobTerm, Query, SkillTerm, Words},
+    skill::SkillId,
     vocabulary::{IDF_UNKNOWN, Vocabulary},
 };
 
@@ -13,6 +14,8 @@ use crate::{
 pub enum Shares<'q> {
     /// A skill, and the points that meeting it is worth before the signals.
     Skill(Cow<'q, SkillTerm>, u64),
+    /// A job, and the points that it is worth.
+    Job(&'q JobTerm, u64),
     /// Words, and the points that finding them is worth.
     Text(&'q Words, u64),
     /// Every part counts.
@@ -28,13 +31,13 @@ impl<'q> Shares<'q> {
     }
 
     /// The named credentials that the query accepts in place of a job: `"Senior Project Lead"` may be either.
-    pub(super) fn titles_for(&self, job: &SkillTerm) -> Vec<&crate::skill::SkillId> {
+    pub(super) fn titles_for(&self, job: &JobTerm) -> Vec<&SkillId> {
         let (Shares::Sum(parts) | Shares::Best(parts)) = self else { return Vec::new() };
-        let terms = parts
-            .iter()
-            .filter_map(|part| if let Shares::Skill(term, _) = part { Some(&**term) } else { None });
-        if matches!(self, Shares::Best(_)) && terms.clone().any(|term| term == job) {
-            let others = terms.filter(|term| *term != job).filter_map(|term| term.any_of.first());
+        let has_job = parts.iter().any(|part| matches!(part, Shares::Job(term, _) if *term == job));
+        if matches!(self, Shares::Best(_)) && has_job {
+            let others = parts.iter().filter_map(|part| {
+                if let Shares::Skill(term, _) = part { term.any_of.first() } else { None }
+            });
             return others.filter(|id| crate::vocabulary::licence::is_named_credential(id)).collect();
         }
         parts.iter().flat_map(|part| part.titles_for(job)).collect()
@@ -43,12 +46,11 @@ impl<'q> Shares<'q> {
 
 fn share_out<'q>(expr: &'q Expr, share: u64, vocabulary: &Vocabulary) -> Shares<'q> {
     match expr {
-        Expr::Skill(term) if vocabulary.ranks_jobs() && term.is_reach() => Shares::Sum(Vec::new()),
-        Expr::Skill(term) if vocabulary.ranks_jobs() && Job::decode(&term.any_of).is_some() => {
-            Shares::Skill(Cow::Borrowed(term), share)
-        }
+        // Whoever is only reached and earns nothing gets no lines.
+        Expr::Job(term) if term.reach().next().is_some() => Shares::Best(vec![job(term, share, vocabulary)]),
+        Expr::Job(term) => job(term, share, vocabulary),
         Expr::Skill(term) if vocabulary.weights() != WEIGHTS_VERSION && term.is_collection() => {
-            collection(term, share, vocabulary)
+            collection(term.any_of.iter().skip(1).collect(), term, share, vocabulary)
         }
         Expr::Skill(term) => Shares::Skill(Cow::Borrowed(term), share),
         Expr::Text(words) => Shares::Text(words, share),
@@ -59,22 +61,41 @@ fn share_out<'q>(expr: &'q Expr, share: u64, vocabulary: &Vocabulary) -> Shares<
         }
         Expr::Or(parts) => {
             let earning = parts.iter().filter(|part| !(vocabulary.ranks_jobs() && part.widens(parts)));
-            Shares::Best(earning.map(|p| share_out(p, share, vocabulary)).collect())
+            let part = |part: &'q Expr| match part {
+                Expr::Job(term) => job(term, share, vocabulary),
+                _ => share_out(part, share, vocabulary),
+            };
+            Shares::Best(earning.map(part).collect())
         }
         _ => Shares::Sum(Vec::new()),
     }
 }
 
+/// Weights that do not rank jobs count the skills that it names.
+fn job<'q>(term: &'q JobTerm, share: u64, vocabulary: &Vocabulary) -> Shares<'q> {
+    if vocabulary.ranks_jobs() {
+        Shares::Job(term, share)
+    } else if vocabulary.weights() == WEIGHTS_VERSION {
+        Shares::Skill(Cow::Borrowed(term.claims()), share)
+    } else {
+        collection(term.job().members().collect(), term.claims(), share, vocabulary)
+    }
+}
+
 /// An occupation, or what a text asks for: each of its skills earns a part of the share by its rarity, so whoever has more
 /// of them comes first.
-fn collection<'q>(term: &SkillTerm, share: u64, vocabulary: &Vocabulary) -> Shares<'q> {
-    let skills = term.any_of.get(1..).unwrap_or_default();
+fn collection<'q>(
+    skills: Vec<&SkillId>,
+    term: &SkillTerm,
+    share: u64,
+    vocabulary: &Vocabulary,
+) -> Shares<'q> {
     let total = skills.iter().map(|skill| u64::from(vocabulary.idf(skill))).sum::<u64>().max(1);
-    let part = |skill: &crate::skill::SkillId| {
+    let part = |skill: &SkillId| {
         let one = SkillTerm { any_of: vec![skill.clone()], min: term.min, max: term.max };
         Shares::Skill(Cow::Owned(one), share * u64::from(vocabulary.idf(skill)) / total)
     };
-    Shares::Sum(skills.iter().map(part).collect())
+    Shares::Sum(skills.into_iter().map(part).collect())
 }
 
 /// What a part of a query weighs: a skill as much as it is rare, an AND as much as its parts together, an OR as much as
@@ -90,7 +111,7 @@ fn weight(expr: &Expr, vocabulary: &Vocabulary) -> u64 {
         Expr::Skill(term) => {
             term.any_of.iter().map(|s| vocabulary.idf(s)).max().unwrap_or(IDF_UNKNOWN).into()
         }
-        Expr::Text(_) => IDF_UNKNOWN.into(),
+        Expr::Job(_) | Expr::Text(_) => IDF_UNKNOWN.into(),
         _ => 0,
     }
 }

@@ -6,6 +6,7 @@ use super::{
     Score, Standing, Term, WEIGHTS_VERSION_2, WEIGHTS_VERSION_3, WEIGHTS_VERSION_5, WEIGHTS_VERSION_6, score,
 };
 use crate::{
+    former::{self, Format2},
     id::Id,
     key::PublicKey,
     limits::STATEMENT_BYTES_MAX,
@@ -38,6 +39,8 @@ pub fn version_for(query: &Query, standing: &[Standing], vocabulary: &Vocabulary
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ScoreStatement {
+    /// Its format.
+    pub format: Format2,
     /// Who scored.
     pub seeker: PublicKey,
     /// What was asked.
@@ -67,6 +70,10 @@ impl Statement for ScoreStatement {
 
     fn signer(&self) -> PublicKey {
         self.seeker
+    }
+
+    fn lift(bytes: &[u8]) -> Option<Self> {
+        former::query::score_statement(bytes)
     }
 }
 

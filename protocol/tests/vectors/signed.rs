@@ -3,6 +3,7 @@
 use knackmesh_protocol::{
     consent::Consent,
     credential::Verifier,
+    former::Format2,
     id::Id,
     inquiry::{Inquiry, Link},
     message::Acknowledgement,
@@ -66,6 +67,7 @@ pub fn statement() -> Signed<ScoreStatement> {
     let standing = standing(summary.body(), Some(&proven), &Published::default(), &trust());
     let Score { points, terms } = score(&query, summary.body(), &standing, &VOCABULARY, now());
     let statement = ScoreStatement {
+        format: Format2,
         seeker: seeker.public(),
         query,
         weights: WEIGHTS_VERSION,

@@ -119,8 +119,8 @@ fn advert(
 
 fn scorer(shares: &Shares<'_>, population: &Population) -> Option<JobScorer> {
     match shares {
-        Shares::Skill(term, share) => JobScorer::new(term, *share, &population.vocabulary),
+        Shares::Job(term, share) => Some(JobScorer::new(term, *share, &population.vocabulary)),
         Shares::Sum(parts) | Shares::Best(parts) => parts.iter().find_map(|part| scorer(part, population)),
-        Shares::Text(..) => None,
+        Shares::Skill(..) | Shares::Text(..) => None,
     }
 }

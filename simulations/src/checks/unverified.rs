@@ -83,10 +83,11 @@ fn verdict(scene: &Scene<'_>, outcome: &Outcome, found: &Found) -> Result<(), St
     let is_shown = matches!(found.proof, Proof::Presented(_)) || !found.published.claims().is_empty();
     ensure(is_shown, || "verified without a presentation".into())?;
     for requirement in outcome.query.requirements() {
-        let Requirement::Skill(term) = requirement else { continue };
+        let Some(term) = requirement.claims() else { continue };
         let meeting = || found.standing.iter().filter(|s| term.is_met_by(&s.skill, s.level));
         // Where related skills count, a bare claim of one does not spoil the proof of the skill asked for.
-        let is_proven = |s: &Standing| term.any_of.first() == Some(&s.skill) && s.award.is_some();
+        let wanted = term.any_of.first().filter(|_| matches!(requirement, Requirement::Skill(_)));
+        let is_proven = |s: &Standing| wanted == Some(&s.skill) && s.award.is_some();
         let may_be_bare = scene.vocabulary.weights() >= WEIGHTS_VERSION_4 && meeting().any(is_proven);
         for standing in meeting().filter(|s| s.award.is_some() || !may_be_bare) {
             let award = standing.award.as_ref();

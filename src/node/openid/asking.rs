@@ -30,15 +30,15 @@ pub fn provable(query: &Query) -> Result<Query, Error> {
     fn narrow(expr: &Expr) -> Result<Expr, Error> {
         let all = |parts: &[Expr]| parts.iter().map(narrow).collect::<Result<_, _>>();
         let of = |term: &SkillTerm, any_of: Vec<SkillId>| Expr::Skill(SkillTerm { any_of, ..term.clone() });
+        let occupation = |term: &SkillTerm| {
+            let first = term.any_of.iter().find(|id| id.is_occupation());
+            first.map(|id| of(term, vec![id.clone()])).ok_or_else(|| unprovable("a whole job"))
+        };
         Ok(match expr {
             Expr::And(parts) => Expr::And(all(parts)?),
             Expr::Or(parts) => Expr::Or(all(parts)?),
-            Expr::Skill(term) if term.is_collection() => {
-                match term.any_of.iter().find(|id| id.is_occupation()) {
-                    Some(occupation) => of(term, vec![occupation.clone()]),
-                    None => return Err(unprovable("a whole job")),
-                }
-            }
+            Expr::Job(term) => occupation(term.claims())?,
+            Expr::Skill(term) if term.is_collection() => occupation(term)?,
             Expr::Skill(term) if term.is_topic() => of(term, term.any_of[1..].to_vec()),
             Expr::Skill(_) | Expr::Issuer(_) => expr.clone(),
             other => return Err(unprovable(&format!("`{}`", shown(&other.to_string())))),

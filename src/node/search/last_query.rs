@@ -7,6 +7,7 @@ mod withdrawn;
 use std::collections::BTreeSet;
 
 use knackmesh_protocol::{
+    former,
     key::PublicKey,
     limits::LEASE_MAX_MS,
     message::Envelope,
@@ -212,6 +213,11 @@ impl OpenHome {
         Ok(self.store.query_values(ROWS)?.into_iter().filter_map(row).collect())
     }
 
+    fn scoring(&self) -> Result<Option<Scoring>, StoreError> {
+        let read = |bytes: &[u8]| wire::decode_kept(bytes).unwrap_or_else(|_| former::query::scoring(bytes));
+        Ok(self.store.query_values(SCORING)?.first().and_then(|(_, bytes)| read(bytes)))
+    }
+
     fn quote(&self) -> Result<String, StoreError> {
         Ok(self.query_value(QUOTE)?.unwrap_or_default())
     }
@@ -222,7 +228,7 @@ impl OpenHome {
     ) -> Result<Vec<Candidate>, StoreError> {
         let quote = self.quote()?;
         let mut results: Vec<Candidate> = rows.clone().filter_map(|row| row.result(&quote)).collect();
-        if let Some(scoring) = self.query_value::<Option<Scoring>>(SCORING)?.flatten() {
+        if let Some(scoring) = self.scoring()? {
             results.extend(self.explain(&scoring, rows.filter_map(Row::to_explain).collect()));
             results.sort_by_key(|result| result.rank);
         }

@@ -10,6 +10,7 @@ use super::{
 };
 use crate::{
     consent::Present,
+    former::Format2,
     key::SecretKey,
     peer::{CommandId, Lent, Peer},
     published::Published,
@@ -42,6 +43,7 @@ fn unrecorded() -> Proof {
 /// How the results of one search were scored.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Scoring {
+    format: Format2,
     /// What was asked.
     pub query: Query,
     /// When the search ended.
@@ -51,6 +53,10 @@ pub struct Scoring {
 }
 
 impl Scoring {
+    pub(crate) fn new(query: Query, time: Timestamp, seed: [u8; 32]) -> Self {
+        Scoring { format: Format2, query, time, seed }
+    }
+
     /// Explains the scores of some results, and signs them with the seeker's key.
     pub fn explain(&self, results: Vec<Ranked>, vocabulary: &Vocabulary, seeker: &SecretKey) -> Vec<Found> {
         if results.is_empty() {
@@ -71,6 +77,7 @@ impl Scoring {
             let score = ranker.score(summary.body(), &standing);
             let (verified, recognised) = verdict(&self.query, asked, &standing);
             let statement = ScoreStatement {
+                format: Format2,
                 seeker: seeker.public(),
                 query: self.query.clone(),
                 weights: ranking::version_for(&self.query, &standing, asked.vocabulary),
@@ -184,7 +191,7 @@ impl Peer {
             published,
             proof,
         });
-        let scoring = Scoring { query: query.clone(), time: now, seed };
+        let scoring = Scoring::new(query.clone(), now, seed);
         let mut results = Vec::new();
         if is_deferred {
             self.delegation.keep_ranked(id, scoring, ranked.collect());

@@ -15,17 +15,18 @@ use crate::{
 /// The claims that a query has a use for.
 pub(super) struct Asked<'a> {
     skills: Vec<&'a SkillId>,
+    /// Whether it has neither a skill nor a job.
+    names_nothing: bool,
     jobs: Vec<JobScorer>,
     pub vocabulary: &'a Vocabulary,
 }
 
 impl<'a> Asked<'a> {
     pub fn of(query: &'a Query, vocabulary: &'a Vocabulary) -> Self {
-        let jobs = query.requirements().into_iter().filter_map(|requirement| match requirement {
-            Requirement::Skill(term) => JobScorer::new(term, SCALE, vocabulary),
-            Requirement::Text(_) => None,
-        });
-        Asked { skills: query.skills(), jobs: jobs.collect(), vocabulary }
+        let jobs = query.jobs().filter(|_| vocabulary.ranks_jobs());
+        let jobs = jobs.map(|term| JobScorer::new(term, SCALE, vocabulary)).collect();
+        let names_nothing = query.requirements().iter().all(|asked| asked.claims().is_none());
+        Asked { skills: query.skills(), names_nothing, jobs, vocabulary }
     }
 
     /// A job gives points for claims that its terms do not list.
@@ -37,8 +38,7 @@ impl<'a> Asked<'a> {
 /// The skills asked for that the summary says a credential stands behind; all such skills when the query names none.
 pub(super) fn provable(summary: &Summary, asked: &Asked<'_>) -> Vec<SkillId> {
     let backed = summary.content().claims().iter().filter(|c| c.backing().is_some());
-    let is_asked =
-        |s: &SkillId| asked.skills.is_empty() || asked.skills.contains(&s) || asked.counts_for_job(s);
+    let is_asked = |s: &SkillId| asked.names_nothing || asked.skills.contains(&s) || asked.counts_for_job(s);
     backed.map(|c| c.skill().clone()).filter(is_asked).collect()
 }
 
@@ -46,12 +46,12 @@ pub(super) fn provable(summary: &Summary, asked: &Asked<'_>) -> Vec<SkillId> {
 pub(super) fn verdict(query: &Query, asked: &Asked<'_>, standing: &[Standing]) -> (bool, bool) {
     let mut met: Vec<&Standing> = Vec::new();
     for requirement in query.requirements() {
-        if let Requirement::Skill(term) = requirement {
+        if let Some(term) = requirement.claims() {
             let meets = |s: &&Standing| term.is_met_by(&s.skill, s.level);
             // Of a skill that is proven without a level, the holder's word for the level counts where the proof does not do.
             // Nor does a bare claim of a related skill spoil the proof of the skill asked for.
-            let is_wanted =
-                |o: &Standing| asked.vocabulary.ranks_jobs() && term.any_of.first() == Some(&o.skill);
+            let wanted = term.any_of.first().filter(|_| matches!(requirement, Requirement::Skill(_)));
+            let is_wanted = |o: &Standing| asked.vocabulary.ranks_jobs() && wanted == Some(&o.skill);
             let is_better = |s: &Standing| {
                 standing.iter().filter(meets).any(|o| (o.skill == s.skill || is_wanted(o)) && o.tier > s.tier)
             };
@@ -60,7 +60,7 @@ pub(super) fn verdict(query: &Query, asked: &Asked<'_>, standing: &[Standing]) -
     }
     let is_best = |s: &&Standing| !standing.iter().any(|o| o.skill == s.skill && o.tier > s.tier);
     met.extend(standing.iter().filter(|s| asked.counts_for_job(&s.skill)).filter(is_best));
-    if asked.skills.is_empty() {
+    if asked.names_nothing {
         met.extend(standing.iter().filter(|s| s.tier > Tier::Claimed));
     }
     let verified = !met.is_empty() && met.iter().all(|s| s.award.is_some());

@@ -7,7 +7,6 @@ use crate::{
     query::{
         Expr, QueryError, QueryErrorKind,
         lexer::{self, Span, Token, TokenKind},
-        places,
     },
     titles,
     vocabulary::Vocabulary,
@@ -163,6 +162,11 @@ fn is_meant(name: &str, town: Town) -> bool {
     name.contains(',') || town.inhabitants() >= place::INHABITANTS_ALONE && !is_region_elsewhere()
 }
 
+/// The town that canonical text names by its GeoNames id, as in `#2944388`.
+fn by_id(name: &str) -> Option<Town> {
+    Town::by_id(name.strip_prefix('#')?.parse().ok()?)
+}
+
 impl Parser<'_> {
     /// People whose area is near a town.
     pub(super) fn within(&mut self, value: &str, span: Span) -> Result<Expr, QueryError> {
@@ -182,7 +186,7 @@ impl Parser<'_> {
             let found = format!("a distance of more than {} km", Within::KM_MAX);
             return Err(refuse(found, &[], "a smaller distance, or a country such as region:DE"));
         }
-        let town = match place::find(name) {
+        let town = match by_id(name).map_or_else(|| place::find(name), Lookup::Found) {
             Lookup::Found(town) => town,
             Lookup::Ambiguous(towns) => {
                 let found = format!("`{}` is the name of {} towns", shown(name), towns.len());
@@ -204,6 +208,6 @@ impl Parser<'_> {
         self.notes.push(format!(
             "lives within about {distance} of {town}; people who publish no area are left out"
         ));
-        Ok(places::within(Within::new(town, distance.km)))
+        Ok(Expr::Within(Within::new(town, distance.km)))
     }
 }

@@ -9,8 +9,6 @@ use crate::{memo::Memo, skill::SkillId};
 
 /// How the URI of an area begins.
 const AREA: &str = "urn:knackmesh:area:";
-/// How the URI begins that records a query's town and radius. Nobody claims it.
-const WITHIN: &str = "urn:knackmesh:within:";
 
 /// The height of a row, in hundredths of a degree: 22 km.
 const HEIGHT: i32 = 20;
@@ -160,7 +158,7 @@ pub struct Within {
 impl Within {
     /// The radius of a town that is named without one.
     pub const KM_DEFAULT: u32 = 30;
-    /// The largest radius of a query: its areas fit beside the terms of a job advert.
+    /// The largest radius of a query.
     pub const KM_MAX: u32 = 200;
 
     /// Everything up to `km` from `town`.
@@ -188,18 +186,14 @@ impl Within {
     pub fn areas(self) -> impl Iterator<Item = Area> {
         let (own, rows) = (self.town.area().row, self.km.min(Within::KM_MAX) as i32 / 22 + 1);
         let rows = (own - rows).max(0)..(own + rows + 1).min(ROW_COUNT);
-        let cells = rows.flat_map(|row| (0..columns(row)).map(move |column| Area { row, column }));
-        cells.filter(move |area| self.reaches(*area))
-    }
-
-    #[doc(hidden)]
-    pub fn id(self) -> SkillId {
-        SkillId::known(format!("{WITHIN}{}:{}", self.town.id(), self.km))
-    }
-
-    #[doc(hidden)]
-    pub fn of_id(id: &SkillId) -> Option<Within> {
-        let (town, km) = id.as_str().strip_prefix(WITHIN)?.split_once(':')?;
-        Some(Within::new(Town::by_id(town.parse().ok()?)?, km.parse().ok()?))
+        let east = (self.town.0.point.east + CIRCLE / 2).rem_euclid(CIRCLE);
+        // In each row, from the town's longitude outwards.
+        rows.flat_map(move |row| {
+            let count = columns(row);
+            let at = move |step: i32| Area { row, column: (east * count / CIRCLE + step).rem_euclid(count) };
+            let is_reached = move |area: &Area| self.reaches(*area);
+            let westwards = (1..=(count - 1) / 2).map(move |step| at(-step)).take_while(is_reached);
+            westwards.chain((0..=count / 2).map(at).take_while(is_reached))
+        })
     }
 }

@@ -210,7 +210,7 @@ impl SearchReport {
 
     /// The query for people to read. That of an advert is a list of URIs, so its reading replaces it.
     pub(crate) fn wording(&self) -> String {
-        if self.query.starts_with("~<urn:knackmesh:role:job:") {
+        if knackmesh_protocol::query::begins_with_job(&self.query) {
             self.understood.join("; ")
         } else {
             self.query.clone()
