@@ -19,6 +19,7 @@ use knackmesh_protocol::hub::{
 };
 
 use self::servers::{Caller, LOOPBACK, PROGRAM, Process, fill, key, random_key};
+use knackmesh_node::api::admin::GetCondition;
 
 /// Members who are sent a message, and then fetch it.
 const REQUESTS: usize = 500;
@@ -44,7 +45,7 @@ async fn main() {
     let (hub, address) = Process::start(PROGRAM.as_ref(), &folder, &["--no-page", "--listen", LOOPBACK]);
     let ready = began.elapsed();
     let client = Client::open(&folder).expect("a home");
-    while client.admin().condition().await.expect("the hub answers").summaries < members {
+    while client.call(GetCondition {}).await.expect("the hub answers").summaries < members {
         assert!(began.elapsed() < PATIENCE, "not every lease was announced");
         tokio::time::sleep(Duration::from_millis(200)).await;
     }

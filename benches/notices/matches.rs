@@ -19,6 +19,7 @@ use knackmesh::{
     node::now,
     store::{Items, Published},
 };
+use knackmesh_node::api::wallet::ListHoldings;
 use knackmesh_protocol::{
     growth::Need,
     id::{Id, NodeId},
@@ -68,7 +69,7 @@ pub async fn run() -> Result<()> {
 /// Times both paths in this process, and returns the id and the key of the best job.
 async fn compare(folder: &Path, vocabulary: &Vocabulary) -> Result<(String, String)> {
     let client = Client::open(folder)?;
-    let (jobs, (holdings, _)) = (client.jobs(), client.jobs().holdings().await?);
+    let (jobs, (holdings, _)) = (client.jobs(), client.call(ListHoldings {}).await?);
     let began = Instant::now();
     let matches = jobs.matches(None, &holdings, TOP, vocabulary).await?;
     let fast = began.elapsed();

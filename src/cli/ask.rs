@@ -16,7 +16,7 @@ use super::{
 use crate::{
     api::{
         Error, Exit,
-        openid4vp::{self, Ask, Received},
+        openid4vp::{self, Ask, ForgetAsk, Received},
         rfc3339,
     },
     client::{
@@ -118,7 +118,7 @@ impl Args {
         if let Some(server) = server {
             server.stop().await;
         }
-        if let Err(error) = client.asks().forget(&ask.id).await {
+        if let Err(error) = client.call(ForgetAsk { id: ask.id.clone() }).await {
             screen.say(&format!("the request stays in the home until it expires: {error}"));
         }
         let outcome = outcome?.ok_or_else(|| Error::new(Exit::Network, "no wallet answered", "ask again"))?;

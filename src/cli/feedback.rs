@@ -7,6 +7,7 @@ use super::{
     screen::{STRONG, WEAK, short, skills, table},
 };
 use crate::{
+    api::search::feedback::GiveFeedback,
     client::search::{Feedback, FeedbackReport, Thumb},
     home::Home,
 };
@@ -40,7 +41,7 @@ impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let Args { like, dislike, undo, reset } = self;
         let feedback = Feedback { like, dislike, undo, reset };
-        let report = client(home).search().feedback(feedback).await?;
+        let report = client(home).call(GiveFeedback { feedback }).await?;
         screen.show(&report, || print(&report));
         Ok(ExitCode::SUCCESS)
     }

@@ -34,7 +34,10 @@ use super::{
 use crate::{
     api::{
         Error, Exit, InquiryReport, InquiryRow, MatterRow, RulesReport,
-        inquiry::delivery::{Delivery, Tracked, Tracking},
+        inquiry::{
+            delivery::{Delivery, Track, Tracked, Tracking},
+            details::GetIssuerNames,
+        },
     },
     client::inquiry::{Askers, Attachment, Dispatch, Pending, normalised},
     home::Home,
@@ -59,7 +62,7 @@ fn exit_code(tracked: &Tracked) -> ExitCode {
 async fn list(home: &Home, screen: &Screen, sent: bool) -> Outcome {
     super::hub::member::catch_up_briefly(home, screen).await;
     let rows = client(home).inquiry().list(sent).await?;
-    let tracked = client(home).inquiry().track(rows.iter().map(|row| row.number).collect()).await?;
+    let tracked = client(home).call(Track(rows.iter().map(|row| row.number).collect())).await?;
     let has_received = sent && rows.is_empty() && !client(home).inquiry().list(false).await?.is_empty();
     screen.show(&tracked.annotate(&rows), || {
         if rows.is_empty() {
@@ -165,9 +168,9 @@ fn print_rows(rows: &[InquiryRow], sent: bool, tracked: &Tracked) {
 async fn one(home: &Home, screen: &Screen, number: u64) -> Outcome {
     super::hub::member::catch_up_briefly(home, screen).await;
     let report = client(home).inquiry().show(number, false).await?;
-    let tracked = client(home).inquiry().track(vec![number]).await?;
+    let tracked = client(home).call(Track(vec![number])).await?;
     let tracking = tracked.of(number);
-    let issuers = client(home).inquiry().issuer_names(number).await?;
+    let issuers = client(home).call(GetIssuerNames { number }).await?;
     screen.show(&tracking.annotate(&report), || print_one(&report, tracking, &issuers, screen));
     Ok(ExitCode::SUCCESS)
 }

@@ -8,7 +8,7 @@ use super::{Client, Screen, client, screen::instant};
 use crate::{
     api::{
         hub::{membership::Membership, series::HubReceipt},
-        publication::state::PublicationState,
+        publication::state::{GetPublication, PublicationState},
     },
     home::Home,
 };
@@ -82,7 +82,7 @@ pub(super) async fn announce(home: &Home, node: knackmesh_node::socket::Handle, 
     let mut last = None;
     loop {
         // A node that cannot answer now is asked again.
-        let state = client(home).publication().state().await;
+        let state = client(home).call(GetPublication).await;
         let is_unpublished = state.as_ref().is_ok_and(|state| state.published.is_none());
         if let Ok(state) = state {
             let current = notice(&state);

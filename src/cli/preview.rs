@@ -15,7 +15,9 @@ use super::{
     screen::{STRONG, WEAK, short},
 };
 use crate::{
-    api::{PreviewReport, ProofsOrder, hub::membership::Membership, place},
+    api::{
+        PreviewReport, ProofsOrder, hub::membership::Membership, place, publication::state::GetPublication,
+    },
     client::{
         privacy::{Crowd, Exposure},
         publication::{OfferedPreview, ProofOffer, Publish},
@@ -95,7 +97,7 @@ impl Args {
             exposure::notices(&exposure).iter().for_each(|line| screen.say(line));
         });
         lease::warn_of_hubs(&hubs, screen);
-        if client(home).publication().state().await?.differs_from(&preview.content) {
+        if client(home).call(GetPublication).await?.differs_from(&preview.content) {
             screen.say("this is a draft: until `knack publish`, others see what `knack status` lists");
         }
         Ok(ExitCode::SUCCESS)

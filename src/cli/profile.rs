@@ -16,9 +16,12 @@ use super::{Outcome, Screen, client, level, query::km};
 use crate::{
     api::{
         Error, Exit, ProfileReport,
-        place::{self, Place, PlaceReport},
-        publication::certified::ChooseLevel,
-        wallet::paper::{PaperCertificate, PaperRow},
+        place::{self, GetPlace, Place, PlaceReport},
+        publication::{certified::ChooseLevel, state::GetPublication},
+        wallet::{
+            paper::{DeclarePapers, PaperCertificate, PaperRow},
+            words::{GetIntroduction, GetOwnWords},
+        },
     },
     client::wallet::profile::{LEVEL_HINT, ProfileEdit, Reading},
     home::Home,
@@ -183,7 +186,7 @@ impl Args {
         let region = change(self.region.as_deref(), place::region)?;
         let languages = self.language.iter().map(|name| place::language(name)).collect::<Result<_, _>>()?;
         let session = client(home);
-        let before = session.wallet().place().await?;
+        let before = session.call(GetPlace).await?;
         let place = self.place(&before)?;
         if let Some(region) = region.iter().flatten().find(|region| !is_known(region)) {
             screen.say(&format!("{region} is no known ISO 3166 code; searches for your region may miss you"));
@@ -216,15 +219,19 @@ impl Args {
         };
         if let Some(title) = self.certificate {
             let expires = self.expires.map(|day| day.to_string());
-            session.wallet().declare(vec![PaperCertificate { title, issuer: self.issuer, expires }]).await?;
+            session
+                .call(DeclarePapers {
+                    certificates: vec![PaperCertificate { title, issuer: self.issuer, expires }],
+                })
+                .await?;
         }
         let profile = session.wallet().edit_profile(edit, &on_reading).await?;
         let (own, introduction) =
-            (session.wallet().own_words().await?, session.wallet().introduction().await?);
-        let papers = session.wallet().declare(Vec::new()).await?;
+            (session.call(GetOwnWords {}).await?, session.call(GetIntroduction {}).await?);
+        let papers = session.call(DeclarePapers { certificates: Vec::new() }).await?;
         for (skills, own) in [(self.own_level, true), (self.certified_level, false)] {
             for skill in skills {
-                session.publication().choose_level(ChooseLevel::new(skill, own)).await?;
+                session.call(ChooseLevel::new(skill, own)).await?;
             }
         }
         let place = if place == before { place } else { session.wallet().set_place(place).await? };
@@ -279,7 +286,7 @@ impl Args {
         if self.discreet == Some(true) {
             super::exposure::notices(&exposure).iter().for_each(|line| screen.say(line));
         }
-        let publication = session.publication().state().await?;
+        let publication = session.call(GetPublication).await?;
         if let Some(notice) = super::lease::draft_notice(&session, &publication).await {
             screen.say(notice);
         }

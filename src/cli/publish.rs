@@ -14,7 +14,7 @@ use super::{
 };
 use crate::client::privacy::Fact;
 use crate::{
-    api::{ClaimsOrder, ProofsOrder},
+    api::{ClaimsOrder, ProofsOrder, publication::state::GetPublication},
     client::{
         inquiry::Rules,
         publication::{ProofOffer, Publish},
@@ -143,7 +143,7 @@ impl Args {
         let clocks: Vec<String> =
             session.hub().list().await?.used().filter_map(|hub| hub.clock_notice()).collect();
         let exposed =
-            session.privacy().exposure(session.publication().state().await?.published.as_ref()).await?;
+            session.privacy().exposure(session.call(GetPublication).await?.published.as_ref()).await?;
         exposed
             .warnings
             .iter()

@@ -13,7 +13,10 @@ use super::{
     writing::{Written, write_whole},
 };
 use crate::{
-    api::ListedRow,
+    api::{
+        ListedRow,
+        hiring::methods::{ForgetExport, ListExports, RecordCopy},
+    },
     client::{
         hiring::{Export, ExportFormat, ExportRecord},
         issuer::PaperLanguage,
@@ -155,7 +158,7 @@ fn absolute(file: &Path) -> String {
 
 /// Records a file that was written with one candidate's data.
 pub(super) async fn record_copy(home: &Home, screen: &Screen, who: &str, file: &Path) {
-    if let Err(error) = client(home).hiring().record_copy(who, &absolute(file)).await {
+    if let Err(error) = client(home).call(RecordCopy { who: who.to_owned(), file: absolute(file) }).await {
         screen.say(&format!("you will not be reminded to delete this file: {}", error.message));
     }
 }
@@ -166,7 +169,7 @@ async fn write(home: &Home, screen: &Screen, export: Export, out: Option<PathBuf
     let exported = client(home).hiring().export(Export { file, ..export }).await?;
     if let Err(error) = write_whole(&out, &exported.file.bytes) {
         if let Some(record) = exported.record.filter(|_| !out.exists()) {
-            client(home).hiring().forget_export(record.number).await?;
+            client(home).call(ForgetExport { number: record.number }).await?;
         }
         return Err(error);
     }
@@ -185,9 +188,9 @@ async fn write(home: &Home, screen: &Screen, export: Export, out: Option<PathBuf
 async fn exports(home: &Home, screen: &Screen, deleted: Option<u64>) -> Outcome {
     let client = client(home);
     if let Some(number) = deleted {
-        client.hiring().forget_export(number).await?;
+        client.call(ForgetExport { number }).await?;
     }
-    let records = client.hiring().exports().await?;
+    let records = client.call(ListExports {}).await?;
     screen.show(&records, || {
         if records.is_empty() {
             return screen.say("no export is recorded");
@@ -218,7 +221,7 @@ fn due(record: &ExportRecord) -> String {
 /// Names the exports that must be deleted now.
 pub(super) async fn remind(home: &Home, screen: &Screen) {
     for one in screen
-        .part("the exports", client(home).hiring().exports().await)
+        .part("the exports", client(home).call(ListExports {}).await)
         .unwrap_or_default()
         .iter()
         .filter(|one| one.is_due)

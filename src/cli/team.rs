@@ -11,7 +11,10 @@ use super::{
     sound_did, source,
 };
 use crate::{
-    api::{ContractReport, Error, Exit, Named, Position, Standing},
+    api::{
+        ContractReport, Error, Exit, Named, Position, Standing,
+        team::{HasContracts, ListContractCredentials},
+    },
     client::team::{ContractDetails, ResultOrder},
     home::Home,
     taxonomies,
@@ -181,7 +184,7 @@ impl Args {
         {
             earlier = team.details(report).await?.completion.result.map(|result| result.id);
         }
-        if fetches && team.has_any().await? {
+        if fetches && session.call(HasContracts {}).await? {
             // What the home has counts all the same.
             let troubles = session.hub().catch_up_briefly().await.unwrap_or_else(|error| vec![error.message]);
             troubles.iter().for_each(|trouble| screen.say(trouble));
@@ -318,7 +321,7 @@ async fn read_here(session: &Client, contract: &str, screen: &Screen) -> Result<
 
 /// Fetches how the credentials stand that were shown. The node reads what came of it when it is asked next.
 async fn ask_issuers(session: &Client, contract: &str, home: &Home, screen: &Screen) -> Result<(), Error> {
-    let texts = session.team().credentials(contract).await?;
+    let texts = session.call(ListContractCredentials { contract: contract.to_owned() }).await?;
     source::fetch_all(&texts, &source::fetcher(Some(home), false)?, screen).await;
     Ok(())
 }

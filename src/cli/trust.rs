@@ -25,7 +25,11 @@ use super::{
     writing::{Written, write_whole},
 };
 use crate::{
-    api::{Change, Error, Exit, FollowReport, TrustReport, TrustRow},
+    api::{
+        Change, Error, Exit, FollowReport, TrustReport, TrustRow,
+        hub::{confirmations::ListBadgeIssuers, directory::ListOverrides},
+        trust::{ExportTrusted, UnfollowList},
+    },
     client::{
         trust::{Entry, Follow},
         wallet::source::Source,
@@ -162,7 +166,7 @@ impl Args {
                 client(home).trust().add(issuer, Entry { name, skills: skill, distrusted: distrust }).await?
             }
             Action::Remove { issuer: Some(issuer), .. } => badges::remove(issuer, home).await?,
-            Action::Remove { from: Some(keeper), .. } => client(home).trust().unfollow(keeper).await?,
+            Action::Remove { from: Some(keeper), .. } => client(home).call(UnfollowList { keeper }).await?,
             Action::Remove { .. } => {
                 return Err(Error::new(
                     Exit::Usage,
@@ -174,21 +178,21 @@ impl Args {
             Action::Witnesses(args) => return args.run(home, screen).await,
             Action::List => client(home).trust().list().await?,
             Action::Export { out, name, format, expires } => {
-                let text = client(home).trust().export(name, format, expires).await?;
+                let text = client(home).call(ExportTrusted { name, format, valid_for_ms: expires }).await?;
                 return export(screen, &text, format, out);
             }
             Action::Import { file, from, dry_run, offline } => {
                 return follow(home, screen, file, Follow { from, dry_run, offline }).await;
             }
         };
-        let accepted = client(home).trust().badge_issuers().await?;
+        let accepted = client(home).call(ListBadgeIssuers {}).await?;
         screen.show(&report.entries, || {
             if accepted.is_empty() || !report.entries.is_empty() {
                 print(&report, screen);
             }
             accepted.iter().for_each(badges::print);
         });
-        for one in client(home).associations().overrides().await? {
+        for one in client(home).call(ListOverrides {}).await? {
             let warning = one.text(crate::language::Language::English);
             screen.say(&format!("warning: {warning} See `knack trust remove {}`", one.issuer));
         }

@@ -10,7 +10,11 @@ use super::{
     screen::{counted, instant, short, table},
 };
 use crate::{
-    api::{DeletionRow, DeletionsReport, inquiry::delivery::Delivery},
+    api::{
+        DeletionRow, DeletionsReport,
+        inquiry::delivery::{Delivery, ListErasuresAtHub},
+        publication::consent::ListDeletions,
+    },
     client::publication::{ErasureReport, WithdrawReport},
     home::Home,
 };
@@ -160,9 +164,9 @@ fn tell(recalled: &ErasureReport, screen: &Screen) {
 
 async fn status(home: &Home, screen: &Screen) -> Outcome {
     super::hub::member::catch_up_briefly(home, screen).await;
-    let report = client(home).publication().deletions().await?;
+    let report = client(home).call(ListDeletions {}).await?;
     let DeletionsReport { confirmed, waiting } = &report;
-    let at_hub = client(home).inquiry().erasures_at_hub().await?;
+    let at_hub = client(home).call(ListErasuresAtHub {}).await?;
     let tracked = |row| StatusRow { row, delivery: row.delivery(&at_hub) };
     let status = Status {
         confirmed: confirmed.iter().map(tracked).collect(),

@@ -19,7 +19,7 @@ use super::{
     writing::write_whole,
 };
 use crate::{
-    api::{Error, Exit, JoinedReport, NotASurveyCode, SurveyCode},
+    api::{Error, Exit, JoinedReport, NotASurveyCode, SurveyCode, workforce::JoinSurvey},
     client::workforce::{
         MapReport,
         sources::{MapView, StaffFile},
@@ -178,7 +178,9 @@ impl Args {
                     session.hub().note_invitation(&text).await?;
                 }
                 let report = match (dry_run, fixed) {
-                    (true, _) => workforce.preview(survey, lease, leave_out).await?,
+                    (true, _) => {
+                        session.call(JoinSurvey { survey, lease_ms: lease, leave_out, dry: true }).await?
+                    }
                     (false, true) => workforce.join(survey, lease, leave_out).await?,
                     (false, false) => workforce.join_and_follow(survey, lease, leave_out).await?,
                 };

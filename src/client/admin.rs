@@ -20,9 +20,10 @@ pub use crate::api::admin::outcome::{
 };
 use crate::{
     api::{
-        CheckRow, Code, ConditionReport, DoctorReport, Error, Exit, IndexReport, State, StatusReport,
-        admin::{GetCondition, GetMetrics, GetStatus, GetTrustedTime, Stop, outcome::InitReport},
-        publication::state::PublicationState,
+        CheckRow, Code, DoctorReport, Error, Exit, IndexReport, State, StatusReport,
+        admin::{GetCondition, GetStatus, GetTrustedTime, Stop, outcome::InitReport},
+        hub::directory::ListOverrides,
+        publication::state::{GetPublication, PublicationState},
     },
     clock::now,
     home::Home,
@@ -65,36 +66,12 @@ impl Client {
 
 #[knackmesh_macros::boxed]
 impl Admin<'_> {
-    /// Confirms that the clock is right after a jump or a long outage, and returns its time. What has expired is then deleted.
-    ///
-    /// # Errors
-    /// When the disk refuses, or the home is a hosted workspace.
-    pub async fn confirm_clock(&self) -> Result<knackmesh_protocol::time::Timestamp, Error> {
-        self.client.call(crate::api::admin::ConfirmClock {}).await
-    }
-
     /// The state of the home and its node.
     ///
     /// # Errors
     /// When the home cannot be opened, or its node does not answer.
     pub async fn status(&self) -> Result<StatusReport, Error> {
         self.client.call(GetStatus {}).await
-    }
-
-    /// The health of the home and its network connections.
-    ///
-    /// # Errors
-    /// As [`Admin::status`].
-    pub async fn condition(&self) -> Result<ConditionReport, Error> {
-        self.client.call(GetCondition {}).await
-    }
-
-    /// The metrics of the node, as OpenMetrics text.
-    ///
-    /// # Errors
-    /// As [`Admin::status`].
-    pub async fn metrics(&self) -> Result<String, Error> {
-        self.client.call(GetMetrics {}).await
     }
 
     /// Checks the home, the store, the disk, the clock, the running node and its hub, and says what to do about each fault.
@@ -124,15 +101,9 @@ impl Admin<'_> {
     pub(crate) async fn checks(&self, state: &mut Diagnosis) -> Result<Vec<CheckRow>, Error> {
         let mut checks = self.blocking(|home| Ok(diagnosis::of_home(home))).await?;
         if checks[0].state != State::Wrong {
-            checks.extend(diagnosis::of_node(&self.condition().await));
+            checks.extend(diagnosis::of_node(&self.client.call(GetCondition {}).await));
             checks.extend(diagnosis::of_trust(
-                &self
-                    .client
-                    .associations()
-                    .overrides()
-                    .await
-                    .or_log("overrides of trust")
-                    .unwrap_or_default(),
+                &self.client.call(ListOverrides {}).await.or_log("overrides of trust").unwrap_or_default(),
             ));
             Box::pin(self.client.hub().diagnose(&mut checks, state)).await?;
         }
@@ -197,7 +168,7 @@ impl Admin<'_> {
     /// The status, and what is published.
     #[doc(hidden)]
     pub async fn full_status(&self) -> Result<(StatusReport, PublicationState), Error> {
-        Ok((self.status().await?, self.client.publication().state().await?))
+        Ok((self.status().await?, self.client.call(GetPublication).await?))
     }
 
     /// The status as the home's node reports it; `None` without one. It does not open the home.

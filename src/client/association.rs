@@ -30,13 +30,15 @@ use crate::{
         Code, Error, Exit,
         carried::Bytes,
         hub::{
+            confirmations::ListHeldBadges,
             directory::{
                 AssociationChange, ChangeAssociation, GetReported, HearAnybody, ListAssociations,
                 TakeDirectories,
             },
+            employer::ListAllJoinedHubs,
             membership::UseHub,
         },
-        publication::proofs::Issuers,
+        publication::{proofs::Issuers, state::GetPublication},
     },
     clock::now,
     duties::{Pass, Place, Visit},
@@ -101,17 +103,10 @@ pub(crate) fn unreadable_picture(error: picture::PictureError) -> Error {
 
 #[knackmesh_macros::boxed]
 impl Associations<'_> {
-    /// Each with its hub, and whether the owner hears from anybody. Nobody is asked.
-    pub async fn list(&self) -> Result<(Vec<(NodeId, Association)>, bool), Error> {
-        self.client.call(ListAssociations {}).await
-    }
-
-    async fn change(&self, hub: &NodeId, change: AssociationChange) -> Result<(), Error> {
-        self.client.call(ChangeAssociation { hub: hub.clone(), change }).await
-    }
-
     pub async fn follow(&self, hub: &NodeId, follows: bool) -> Result<(), Error> {
-        self.change(hub, AssociationChange::Follow(follows)).await?;
+        self.client
+            .call(ChangeAssociation { hub: hub.clone(), change: AssociationChange::Follow(follows) })
+            .await?;
         self.refresh().await;
         Ok(())
     }
@@ -125,8 +120,10 @@ impl Associations<'_> {
 
     /// Notes that the owner has read the decisions up to a time.
     pub async fn mark_read(&self, until: Timestamp) -> Result<(), Error> {
-        for (hub, _) in self.list().await?.0 {
-            self.change(&hub, AssociationChange::Read(until)).await?;
+        for (hub, _) in self.client.call(ListAssociations {}).await?.0 {
+            self.client
+                .call(ChangeAssociation { hub: hub.clone(), change: AssociationChange::Read(until) })
+                .await?;
         }
         Ok(())
     }
@@ -168,7 +165,7 @@ impl Associations<'_> {
         if due.is_empty() {
             return Ok(());
         }
-        let (known, hears_anybody) = self.list().await?;
+        let (known, hears_anybody) = self.client.call(ListAssociations {}).await?;
         let is_thorough = state.listed.is_none_or(|at| at.elapsed() >= ASK_RARELY);
         if is_thorough {
             state.listed = Some(Instant::now());
@@ -191,13 +188,8 @@ impl Associations<'_> {
         Ok(())
     }
 
-    /// Drops what the home has of hubs that it has left.
-    pub(crate) async fn forget_left(&self) -> Result<(), Error> {
-        self.client.call(HearAnybody { anybody: None }).await
-    }
-
     pub(crate) async fn decisions_at(&self, hub: &HubAddress, key: &SecretKey) -> Result<Decisions, Error> {
-        let (known, hears_anybody) = self.list().await?;
+        let (known, hears_anybody) = self.client.call(ListAssociations {}).await?;
         let follows = known.iter().any(|(node, known)| *node == hub.node && known.choice == Choice::Follows);
         self.decisions(hub, key, follows && !hears_anybody).await
     }
@@ -272,7 +264,9 @@ impl Associations<'_> {
     /// After the organisation or its hubs have changed: tells each hub that has admitted it, and reads their directories.
     pub(crate) async fn introduce_everywhere(&self) {
         let work = async {
-            for joined in self.client.hub().admissions().await?.iter().filter(|joined| !joined.is_guest) {
+            for joined in
+                self.client.call(ListAllJoinedHubs {}).await?.iter().filter(|joined| !joined.is_guest)
+            {
                 self.introduce(&joined.hub).await?;
             }
             Ok::<_, Error>(())
@@ -302,7 +296,8 @@ impl Associations<'_> {
         let own = self.client.hub().gateways().await?.into_iter().next();
         let own = own.ok_or_else(|| no_association("this home uses no hub, so nobody could look at it"))?;
         let known = self
-            .list()
+            .client
+            .call(ListAssociations {})
             .await?
             .0
             .into_iter()
@@ -347,7 +342,7 @@ impl Associations<'_> {
         let kept = AssociationChange::AddReport(submission.id(), Bytes(wire::encode(&submission)));
         // A hub does not tell a guest which of its reports are open.
         if own.is_member || own.members_only {
-            self.change(&own.hub.node, kept).await?;
+            self.client.call(ChangeAssociation { hub: own.hub.node.clone(), change: kept }).await?;
         }
         Ok((known.name, is_shared))
     }
@@ -382,7 +377,7 @@ impl Associations<'_> {
             None if picture::is_picture(file) => (picture::photo(file).map_err(unreadable_picture)?, true),
             None if file.is_empty() && number.trim().is_empty() => {
                 let held =
-                    self.client.wallet().held_badges().await?.into_iter().filter(|one| one.claim == licence);
+                    self.client.call(ListHeldBadges {}).await?.into_iter().filter(|one| one.claim == licence);
                 let longest = held.max_by_key(|one| (one.until.is_none(), one.until));
                 match longest {
                     Some(badge) => {
@@ -425,23 +420,29 @@ impl Associations<'_> {
         for earlier in known.checks.iter().filter(|earlier| earlier.licence == licence) {
             self.withdraw_check(earlier.id).await?;
         }
-        self.change(
-            &own.hub.node,
-            AssociationChange::AddCheck(OwnCheck { id, licence, at: now(), publishes: false }),
-        )
-        .await?;
+        self.client
+            .call(ChangeAssociation {
+                hub: own.hub.node.clone(),
+                change: AssociationChange::AddCheck(OwnCheck { id, licence, at: now(), publishes: false }),
+            })
+            .await?;
         Ok(known.name)
     }
 
     /// Notes the owner's consent to publish the confirmation that she has asked for.
     pub async fn publish_when_confirmed(&self, licence: SkillId) -> Result<(), Error> {
         let (own, _) = self.first().await?;
-        self.change(&own.hub.node, AssociationChange::PublishCheck(licence, true)).await
+        self.client
+            .call(ChangeAssociation {
+                hub: own.hub.node.clone(),
+                change: AssociationChange::PublishCheck(licence, true),
+            })
+            .await
     }
 
     /// Publishes those confirmations once they are collected.
     pub(crate) async fn publish_confirmed(self) -> Result<(), Error> {
-        for (hub, known) in self.list().await?.0 {
+        for (hub, known) in self.client.call(ListAssociations {}).await?.0 {
             for check in &known.checks {
                 let decision = known.decision_on(check.id).filter(|_| check.publishes);
                 let Some(code) = decision.and_then(|one| one.code.as_deref()) else { continue };
@@ -450,7 +451,12 @@ impl Associations<'_> {
                     self.client.wallet().collections().await?.into_iter().find(|one| one.id == id);
                 let Some(credential) = collection.and_then(|one| one.credential) else { continue };
                 self.add_confirmation(&check.licence, &credential).await?;
-                self.change(&hub, AssociationChange::PublishCheck(check.licence.clone(), false)).await?;
+                self.client
+                    .call(ChangeAssociation {
+                        hub: hub.clone(),
+                        change: AssociationChange::PublishCheck(check.licence.clone(), false),
+                    })
+                    .await?;
             }
         }
         Ok(())
@@ -465,7 +471,8 @@ impl Associations<'_> {
             .iter()
             .flat_map(|draft| &draft.proof_offers)
             .any(|offer| offer.issuer.as_str() == credential.issuer() && offer.decided && !offer.chosen);
-        let is_published = publication.state().await?.published.is_some_and(|all| all.claim(title).is_some());
+        let is_published =
+            self.client.call(GetPublication).await?.published.is_some_and(|all| all.claim(title).is_some());
         if is_published && !is_refused {
             publication.add_certificate(&credential).await?;
         }
@@ -475,7 +482,7 @@ impl Associations<'_> {
     /// The licence checks that the owner has asked for.
     pub async fn checks(&self) -> Result<Vec<(OwnCheck, CheckState)>, Error> {
         let mut all = Vec::new();
-        for (_, known) in self.list().await?.0 {
+        for (_, known) in self.client.call(ListAssociations {}).await?.0 {
             let state = |check: &OwnCheck| match known.decision_on(check.id) {
                 Some(decision) if decision.outcome == Outcome::LicenceConfirmed => CheckState::Confirmed,
                 Some(decision) => CheckState::Declined(decision.reason.clone()),
@@ -510,7 +517,9 @@ impl Associations<'_> {
             .hub()
             .order(&own.hub, &self.client.home()?.keys()?.view, Action::WithdrawCase(id))
             .await?;
-        self.change(&own.hub.node, AssociationChange::RemoveCheck(id)).await
+        self.client
+            .call(ChangeAssociation { hub: own.hub.node.clone(), change: AssociationChange::RemoveCheck(id) })
+            .await
     }
 
     /// The jobs of an owner that wait for a hub's operator.

@@ -46,8 +46,8 @@ use crate::{
         hub::{
             console::{
                 AddressInvitation, FindMembers, GetCase, GetDesk, GetDirectoryDue, GetInvitedAddress,
-                GetInvitedName, GetLog, GetPassedPosting, GetVisitorCase, ListPassedPostings, NameInvitation,
-                NoteDomain, OpenVisitorCase, Rule, TendDirectory,
+                GetPassedPosting, ListPassedPostings, NameInvitation, NoteDomain, OpenVisitorCase, Rule,
+                TendDirectory,
             },
             site::InvitationLink,
         },
@@ -128,17 +128,8 @@ impl Console<'_> {
             .ok_or_else(|| Error::new(Exit::Usage, "this home runs no hub", hint))
     }
 
-    pub async fn desk(&self) -> Result<Desk, Error> {
-        self.client.call(GetDesk {}).await
-    }
-
     pub async fn case(&self, number: u64) -> Result<CaseFile, Error> {
         Ok(self.client.call(GetCase { number }).await?.ok_or(Objection::Unknown)?)
-    }
-
-    /// The latest first.
-    pub async fn log(&self, before: Option<u64>, most: usize) -> Result<Vec<Entry>, Error> {
-        self.client.call(GetLog { before, most }).await
     }
 
     /// All that the hub hosts or passes on. Those that wait for approval come first, then the newest.
@@ -164,7 +155,8 @@ impl Console<'_> {
 
     /// An organisation by its DID, by a key that acts for it, or by a name that only it has.
     pub async fn organisation(&self, query: &str) -> Result<Option<OrganisationRecord>, Error> {
-        let (key, mut all) = (query.parse::<PublicKey>().ok(), self.desk().await?.organisations);
+        let (key, mut all) =
+            (query.parse::<PublicKey>().ok(), self.client.call(GetDesk {}).await?.organisations);
         all.retain(|one| {
             one.did.as_str() == query
                 || key.is_some_and(|key| one.keys.contains(&key))
@@ -304,7 +296,7 @@ impl Console<'_> {
 
     /// Answers "no licence" for those of these schools about which the operator has not decided.
     pub async fn authorise_none(&self, schools: &[Did]) -> Result<(), Error> {
-        for one in self.desk().await?.organisations {
+        for one in self.client.call(GetDesk {}).await?.organisations {
             if one.awaits_licences() && schools.contains(&one.did) {
                 self.decide(Measure::Authorise(one.did, Vec::new()), "", "", None).await?;
             }
@@ -471,11 +463,6 @@ impl Console<'_> {
         self.decide(Measure::EndInvitation(id), reason, "", None).await
     }
 
-    /// The organisation that a code confirms.
-    pub async fn invited_name(&self, code: &str) -> Result<Option<Named>, Error> {
-        self.client.call(GetInvitedName { code: code.to_owned() }).await
-    }
-
     /// Fails if a code was sent to another address than this one.
     pub async fn check_invited(&self, code: &str, address: &str) -> Result<(), Error> {
         match self.client.call(GetInvitedAddress { code: code.to_owned() }).await? {
@@ -517,10 +504,6 @@ impl Console<'_> {
     pub async fn visit(&self, from: IpAddr, visit: Visit, email: &str) -> Result<Id, Error> {
         let token = Id(random()?);
         self.client.call(OpenVisitorCase { from, token, visit, email: email.to_owned() }).await.map(|_| token)
-    }
-
-    pub async fn visit_outcome(&self, token: Id) -> Result<Option<CaseRow>, Error> {
-        self.client.call(GetVisitorCase { token }).await
     }
 
     /// Keeps the directory current: the trust list, and organisations' websites.

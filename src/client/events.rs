@@ -5,6 +5,7 @@ use crate::{
     api::{
         Code, Error, Exit,
         events::{Audience, EventPage, PollEvents},
+        workspace::GetTeam,
     },
 };
 
@@ -15,7 +16,7 @@ impl Client {
     pub async fn poll_events(&self, after: Option<u64>, most: usize) -> Result<EventPage, Error> {
         let mut audience = Audience::Both;
         if let Some(number) = self.actor {
-            let team = self.workspace().team().await?;
+            let team = self.call(GetTeam {}).await?;
             audience = match team.admitted(number).map(|one| (one.roles.recruits(), one.roles.issues())) {
                 Some((true, true)) => Audience::Both,
                 Some((true, false)) => Audience::Recruiters,

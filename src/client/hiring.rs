@@ -9,9 +9,8 @@ pub(crate) mod upkeep;
 
 pub use crate::api::search::proof::{ClaimProof, Verification};
 use crate::api::search::proof::{HasPresentations, RefreshProofs};
-use std::collections::BTreeMap;
 
-use knackmesh_protocol::{id::Id, key::PublicKey, limits::LETTER_TEXT_BYTES_MAX};
+use knackmesh_protocol::{key::PublicKey, limits::LETTER_TEXT_BYTES_MAX};
 
 pub use self::export::{Export, Exported};
 use super::{
@@ -29,11 +28,10 @@ use crate::{
     api::{
         Error, InquiryRow, InviteOrder,
         hiring::methods::{
-            AcknowledgeMatchEvent, ContactMatches, DeleteJob, FillPosition, ForgetExport, GetJob,
-            JobOfInquiry, LinkPosting, ListCandidates, ListExports, ListJobs, ListMatchEvents, MarkSeen,
-            RateCandidates, RecordCopy, SaveJob, SearchJob, SetNote, SetShortlisted, ShortlistViews,
+            ContactMatches, DeleteJob, FillPosition, GetJob, LinkPosting, ListCandidates, ListJobs,
+            RateCandidates, SaveJob, SearchJob, SetNote, SetShortlisted,
         },
-        inquiry::{delivery::Event, retention::SetKeepDays},
+        inquiry::retention::SetKeepDays,
         search::feedback::Thumb,
     },
     readers::advert::requote,
@@ -194,14 +192,6 @@ impl Hiring<'_> {
         self.client.call(ListCandidates { number, selection: selection.clone() }).await
     }
 
-    /// Records a visit: the present matches are no longer new.
-    ///
-    /// # Errors
-    /// When there is no such job.
-    pub async fn mark_seen(&self, number: u64) -> Result<(), Error> {
-        self.client.call(MarkSeen { number }).await
-    }
-
     /// Sends a request about the job to matches, in the name of the home's organisation: to all of them or to none.
     ///
     /// # Errors
@@ -249,31 +239,6 @@ impl Hiring<'_> {
         self.client.call(SetNote { number, view: view.to_owned(), note: normalised(note) }).await?;
         self.sign("noted", number, vec![Topic::Note { view: view.to_owned(), job: Some(number) }]).await;
         Ok(())
-    }
-
-    /// The files that were exported with candidates' data and are not reported as deleted, the latest first.
-    ///
-    /// # Errors
-    /// When the home cannot be read.
-    pub async fn exports(&self) -> Result<Vec<ExportRecord>, Error> {
-        self.client.call(ListExports {}).await
-    }
-
-    /// Records among the exports a file that you save with one candidate's data, such as a CV. `who` is the number of a sent
-    /// inquiry, a pseudonym or a DID.
-    ///
-    /// # Errors
-    /// When there is no such candidate, or too many exports are recorded.
-    pub async fn record_copy(&self, who: &str, file: &str) -> Result<(), Error> {
-        self.client.call(RecordCopy { who: who.to_owned(), file: file.to_owned() }).await
-    }
-
-    /// Records that an export and its copies are deleted. No file is touched.
-    ///
-    /// # Errors
-    /// When there is no such export.
-    pub async fn forget_export(&self, number: u64) -> Result<(), Error> {
-        self.client.call(ForgetExport { number }).await
     }
 
     /// Shortlists somebody who said yes, or replaces the note on them. On shortlisting, an empty note keeps an earlier one.
@@ -393,26 +358,6 @@ impl Hiring<'_> {
     pub async fn delete(&self, number: u64) -> Result<(), Error> {
         self.withdraw_posting(number).await?;
         self.client.call(DeleteJob { number }).await
-    }
-
-    #[doc(hidden)]
-    pub async fn job_of_inquiry(&self, inquiry: u64) -> Result<Option<u64>, Error> {
-        self.client.call(JobOfInquiry { inquiry }).await
-    }
-
-    /// The pseudonyms of the shortlist by its numbers. An entry itself names the DID that was proven.
-    #[doc(hidden)]
-    pub async fn shortlist_views(&self) -> Result<BTreeMap<u64, String>, Error> {
-        self.client.call(ShortlistViews {}).await
-    }
-
-    /// New matches that the webhook has not accepted.
-    pub(crate) async fn events(&self) -> Result<Vec<Event>, Error> {
-        self.client.call(ListMatchEvents {}).await
-    }
-
-    pub(crate) async fn acknowledge_event(&self, id: Id) -> Result<(), Error> {
-        self.client.call(AcknowledgeMatchEvent { id }).await
     }
 }
 

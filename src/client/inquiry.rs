@@ -29,9 +29,9 @@ use crate::{
     api::{
         Error, InquiryReport, InquiryRow, RulesReport,
         inquiry::{
-            BlockSearcher, ChangeRules, DeclineInquiry, EndInquiry, InviteToProject, ListInquiries,
-            ShowInquiry, WriteMessage,
-            details::{CloseInquiries, GetCv, GetStandings, SendReply, SendRequests},
+            ChangeRules, DeclineInquiry, EndInquiry, InviteToProject, ListInquiries, ShowInquiry,
+            WriteMessage,
+            details::{CloseInquiries, SendReply, SendRequests},
         },
         trust::witnesses::{GetPresented, GetPublishedBeside},
     },
@@ -119,29 +119,16 @@ impl Inquiries<'_> {
         Ok(rows.iter().map(|row| row.number).collect())
     }
 
-    /// The states of inquiries, without verifying anything or marking it as read. Unknown numbers are left out.
-    ///
-    /// # Errors
-    /// When the home cannot be read.
-    pub async fn standings(&self, numbers: &[u64]) -> Result<Vec<Standing>, Error> {
-        self.client.call(GetStandings { numbers: numbers.to_vec() }).await
-    }
-
-    /// Ends sent inquiries with a last message, unanswered ones too. Returns those that were still open.
-    ///
-    /// # Errors
-    /// When the message is too long.
-    pub async fn close(&self, numbers: &[u64], last_message: &str) -> Result<Vec<u64>, Error> {
-        self.client
-            .call(CloseInquiries { numbers: numbers.to_vec(), last_message: last_message.to_owned() })
-            .await
-    }
-
     /// Ends one conversation, with a last message if there is one.
     #[doc(hidden)]
     pub async fn end_with(&self, number: u64, last_message: Option<&str>) -> Result<InquiryReport, Error> {
         let Some(last_message) = last_message else { return self.end(number).await };
-        if !self.close(&[number], last_message).await?.is_empty() {
+        if !self
+            .client
+            .call(CloseInquiries { numbers: vec![number], last_message: last_message.to_owned() })
+            .await?
+            .is_empty()
+        {
             return Ok(self.signed(self.show(number, false).await?).await);
         }
         self.write(number, last_message).await?;
@@ -157,14 +144,6 @@ impl Inquiries<'_> {
         self.check_default(number, reply.share.is_empty() && !reply.bare).await?;
         let reply = Acceptance { text: normalised(&reply.text), ..reply };
         self.client.call(SendReply { number, reply }).await
-    }
-
-    /// The CV that came with an acceptance, under a name that is safe to save.
-    ///
-    /// # Errors
-    /// When none has arrived, or it was deleted.
-    pub async fn cv(&self, number: u64) -> Result<Attachment, Error> {
-        self.client.call(GetCv { number }).await
     }
 
     /// The inquiries that this home sent, or those that it received, oldest first.
@@ -253,14 +232,6 @@ impl Inquiries<'_> {
     /// When there is no such inquiry, or it cannot be ended.
     pub async fn end(&self, number: u64) -> Result<InquiryReport, Error> {
         self.client.call(EndInquiry { number }).await
-    }
-
-    /// Blocks or unblocks a searcher, who is named by a DID or by the number of an inquiry. Blocking deletes their inquiries.
-    ///
-    /// # Errors
-    /// When `who` names no searcher.
-    pub async fn block(&self, who: &str, blocked: bool) -> Result<RulesReport, Error> {
-        self.client.call(BlockSearcher { who: who.to_owned(), blocked }).await
     }
 
     /// Changes who may send inquiries, and returns the rules.

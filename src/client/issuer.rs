@@ -35,15 +35,12 @@ pub use self::{
 };
 use super::Client;
 use crate::api::{
-    AttestOrder, Error, IssueOrder, Issued, IssuedPage, PresentOrder, PublishedList, SignOrder,
-    StatusListRow, StatusOrder,
+    Error, IssueOrder, Issued, PublishedList, StatusListRow,
     issuer::{
-        AttestPromise, IssueCredential, IssueMany, ListIssued, SetStatus, SignDocument, SignStatusList,
-        SignStatusLists,
+        IssueCredential, IssueMany, SignStatusLists,
         batch::{CheckBadges, Rejection},
     },
     openid4vci::ListTokenStatusLists,
-    wallet::SignPresentation,
 };
 pub use crate::{
     api::issuer::{
@@ -90,18 +87,6 @@ impl Issuer<'_> {
         text
     }
 
-    /// Signs any document of the data model, and returns its text.
-    #[doc(hidden)]
-    pub async fn sign(&self, order: SignOrder) -> Result<String, Error> {
-        self.client.call(SignDocument(order)).await
-    }
-
-    /// One page of the register.
-    #[doc(hidden)]
-    pub async fn issued_page(&self, from: u64) -> Result<IssuedPage, Error> {
-        self.client.call(ListIssued { from }).await
-    }
-
     /// Every status list, signed now.
     #[doc(hidden)]
     pub async fn status_lists(
@@ -111,23 +96,6 @@ impl Issuer<'_> {
     ) -> Result<Vec<StatusListRow>, Error> {
         let lists = self.client.call(SignStatusLists { format, published }).await?;
         Ok([lists, self.client.call(ListTokenStatusLists {}).await?].concat())
-    }
-
-    /// One status list, signed now.
-    #[doc(hidden)]
-    pub async fn status_list(&self, name: String, format: Format) -> Result<String, Error> {
-        self.client.call(SignStatusList { name, format }).await
-    }
-
-    /// Signs a presentation that somebody else put together, and returns its text.
-    #[doc(hidden)]
-    pub async fn sign_presentation(&self, order: PresentOrder) -> Result<String, Error> {
-        self.client.call(SignPresentation(order)).await
-    }
-
-    /// The assessor's verdict on an escrowed credential. Returns the key that opens it, if it was earned.
-    pub async fn attest(&self, promise: String, passed: bool) -> Result<Option<String>, Error> {
-        self.client.call(AttestPromise(AttestOrder { promise, passed })).await
     }
 
     /// Issues, or with `dry` only checks, and returns a result for each order.
@@ -157,9 +125,5 @@ impl Issuer<'_> {
             self.client.shares().confirm_site().await?;
         }
         Ok(())
-    }
-
-    async fn set_status(&self, order: StatusOrder) -> Result<StatusChange, Error> {
-        self.client.call(SetStatus(order)).await
     }
 }

@@ -20,11 +20,12 @@ use crate::{
     Client,
     api::{
         Error, Exit,
-        hub::employer::Admission,
+        hub::employer::{Admission, ListAllJoinedHubs},
         key_replacement::{
             AdoptKeys, ConfirmReview, GetConversationRoot, GetReplacement, ListDownloads, NoteAnnounced,
             RecordDownload, SetKeyRequest, SignAgain,
         },
+        workspace::GetTeam,
     },
     clock::now,
     duties::Pass,
@@ -212,14 +213,9 @@ impl KeyReplacement<'_> {
         self.tell_owners("key-downloaded", &self.actor_address().await?).await
     }
 
-    /// The latest first.
-    pub async fn downloads(&self) -> Result<Vec<Download>, Error> {
-        self.client.call(ListDownloads {}).await
-    }
-
     /// The people who have downloaded the current keys and are not owners now.
     pub async fn exposed_to(&self) -> Result<Vec<String>, Error> {
-        let (team, holders) = (self.client.workspace().team().await?, self.holders().await?);
+        let (team, holders) = (self.client.call(GetTeam {}).await?, self.holders().await?);
         let is_owner = |number| team.owners().any(|owner| owner.number == number);
         let exposed =
             team.accounts.iter().filter(|one| holders.contains(&one.number) && !is_owner(one.number));
@@ -230,7 +226,8 @@ impl KeyReplacement<'_> {
     pub async fn holders(&self) -> Result<Vec<u64>, Error> {
         let root = self.client.home()?.keys()?.root.public();
         Ok(self
-            .downloads()
+            .client
+            .call(ListDownloads {})
             .await?
             .into_iter()
             .filter(|one| one.root == root)
@@ -264,7 +261,7 @@ impl KeyReplacement<'_> {
             ),
         };
         let Some((origin, mailer)) = origin.zip(mailer) else { return Ok(()) };
-        let owners: Vec<_> = self.client.workspace().team().await?.owners().cloned().collect();
+        let owners: Vec<_> = self.client.call(GetTeam {}).await?.owners().cloned().collect();
         for owner in owners {
             let language = Language::of_tag(&owner.language).unwrap_or_default();
             let text = language.with(message, [("detail", detail.into())]);
@@ -278,7 +275,7 @@ impl KeyReplacement<'_> {
     }
 
     async fn actor_address(&self) -> Result<String, Error> {
-        let team = self.client.workspace().team().await?;
+        let team = self.client.call(GetTeam {}).await?;
         Ok(self
             .client
             .actor()
@@ -288,7 +285,13 @@ impl KeyReplacement<'_> {
     }
 
     async fn hubs(&self) -> Result<Vec<Admission>, Error> {
-        Ok(self.client.hub().admissions().await?.into_iter().filter(|joined| !joined.is_guest).collect())
+        Ok(self
+            .client
+            .call(ListAllJoinedHubs {})
+            .await?
+            .into_iter()
+            .filter(|joined| !joined.is_guest)
+            .collect())
     }
 
     /// The hub that hosts this home, and the home's id there.

@@ -6,7 +6,7 @@ use crate::{
     Client,
     api::{
         Error,
-        workspace::{GetMailStanding, MailPermit, MailStanding},
+        workspace::{GetMailStanding, GetTeam, MailPermit, MailStanding},
     },
     home::Home,
     hub_settings::HubSettings,
@@ -92,7 +92,7 @@ impl Client {
 impl Client {
     /// The language of e-mails to somebody whose own is unknown.
     pub(crate) async fn owners_language(&self) -> Result<Language, Error> {
-        let team = self.workspace().team().await?;
+        let team = self.call(GetTeam {}).await?;
         Ok(team.owners().find_map(|owner| Language::of_tag(&owner.language)).unwrap_or_default())
     }
 

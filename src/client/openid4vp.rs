@@ -21,8 +21,8 @@ use crate::{
     api::{
         Error, Exit, Label, SkillRow, VerificationReport,
         openid4vp::{
-            AddAsk, Ask, ForgetAsk, GetAsk, GetVerifierName, NoteRefusedResponse, Outcome, Received,
-            SettleAsk, SignRequestObject, Stated, VerifierName, Viewer, closed,
+            AddAsk, Ask, GetAsk, GetVerifierName, Outcome, Received, SettleAsk, SignRequestObject, Stated,
+            Viewer, closed,
         },
     },
     clock::now,
@@ -134,7 +134,7 @@ impl Asks<'_> {
         let ask = Ask {
             id: link::token(random::<16>()?),
             url: url.to_owned(),
-            verifier: self.verifier().await?,
+            verifier: self.client.call(GetVerifierName {}).await?,
             description: question.description,
             skills: question.skills,
             dcql: question.dcql,
@@ -150,11 +150,6 @@ impl Asks<'_> {
         Ok(ask)
     }
 
-    #[doc(hidden)]
-    pub async fn verifier(&self) -> Result<VerifierName, Error> {
-        self.client.call(GetVerifierName {}).await
-    }
-
     /// A request, with its outcome once a wallet has answered.
     pub async fn get(&self, id: &str) -> Result<Option<Ask>, Error> {
         self.client.call(GetAsk { id: id.to_owned() }).await
@@ -167,20 +162,9 @@ impl Asks<'_> {
         ask.check_open(now()).map(|()| ask)
     }
 
-    /// Deletes a request with its outcome.
-    pub async fn forget(&self, id: &str) -> Result<(), Error> {
-        self.client.call(ForgetAsk { id: id.to_owned() }).await
-    }
-
     #[doc(hidden)]
     pub async fn request_object(&self, ask: &Ask, browser: Option<&str>) -> Result<String, Error> {
         self.client.call(SignRequestObject { claims: asking::request_object(ask, browser, now()) }).await
-    }
-
-    /// Tells whoever waits why a response was not accepted. The request stays open.
-    #[doc(hidden)]
-    pub async fn note_refusal(&self, ask: &Ask, reason: &str) -> Result<(), Error> {
-        self.client.call(NoteRefusedResponse { id: ask.id.clone(), reason: reason.to_owned() }).await
     }
 
     /// Verifies presentations that were made for `audience`, and ends the request. Returns the response code for the holder's browser.

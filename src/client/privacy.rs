@@ -18,8 +18,9 @@ use crate::{
     api::{
         Code, Error, Exit, ProfileOrder,
         hub::search::Subject,
-        place::Place,
+        place::{GetPlace, Place},
         privacy::{FindSimilar, GetExposure, ListRecipients, SetDiscreet},
+        publication::state::GetPublication,
     },
     service::inquiry::conversation::is_within,
 };
@@ -103,7 +104,7 @@ impl Privacy<'_> {
             }
         }
         for (profile, state) in
-            self.client.profiles().ask_others(async |other| other.publication().state().await).await?
+            self.client.profiles().ask_others(async |other| other.call(GetPublication).await).await?
         {
             let Some(other) = state.published else { continue };
             let common = content.claims().iter().filter(|claim| other.claim(claim.skill()).is_some()).count();
@@ -172,7 +173,7 @@ impl Privacy<'_> {
     pub async fn use_region(&self) -> Result<(), Error> {
         let wallet = self.client.wallet();
         let (place, mut terms) =
-            (wallet.place().await?, wallet.profile(ProfileOrder::default()).await?.terms);
+            (self.client.call(GetPlace).await?, wallet.profile(ProfileOrder::default()).await?.terms);
         terms.region = terms.region.or_else(|| place.country());
         wallet.profile(ProfileOrder { terms: Some(terms), ..ProfileOrder::default() }).await?;
         wallet.set_place(Place { hide_area: true, ..place }).await.map(drop)
@@ -192,7 +193,8 @@ impl Privacy<'_> {
     /// Who may still hold data that the other profiles gave them.
     #[doc(hidden)]
     pub async fn recipients_of_others(&self) -> Result<Vec<Recipient>, Error> {
-        let all = self.client.profiles().ask_others(async |other| other.privacy().recipients().await).await?;
+        let all =
+            self.client.profiles().ask_others(async |other| other.call(ListRecipients {}).await).await?;
         Ok(all.into_iter().flat_map(|(_, recipients)| recipients).collect())
     }
 
@@ -215,14 +217,6 @@ impl Privacy<'_> {
         Err(Error::new(Exit::Usage, message, hint).with_code(Code::CHOOSE_CREDENTIALS))
     }
 
-    /// Who may still hold data that this profile gave them.
-    ///
-    /// # Errors
-    /// When the home cannot be read.
-    pub async fn recipients(&self) -> Result<Vec<Recipient>, Error> {
-        self.client.call(ListRecipients {}).await
-    }
-
     /// What other profiles would lose by [`request_erasure`](super::publication::Publication::request_erasure) with this `from`.
     /// A recipient who knows the owner's DID from both deletes the conversations of both.
     ///
@@ -230,7 +224,7 @@ impl Privacy<'_> {
     /// When a profile cannot be read.
     pub async fn affected_by_erasure(&self, from: Option<&str>) -> Result<Vec<Recipient>, Error> {
         let mut along = self.recipients_of_others().await?;
-        let mut own = if along.is_empty() { Vec::new() } else { self.recipients().await? };
+        let mut own = if along.is_empty() { Vec::new() } else { self.client.call(ListRecipients {}).await? };
         let is_meant = |one: &Recipient| match from {
             Some(from) => one.to == from || one.entries.iter().any(|number| number.to_string() == from),
             None => !one.asked,

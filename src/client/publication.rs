@@ -30,7 +30,7 @@ use crate::api::{
     publication::{
         PublishSummary, WithdrawSummary,
         proofs::{ChooseIssuers, Issuers, PreviewProofs},
-        state::{GetPublication, Obstacle, PublicationState},
+        state::{Obstacle, PublicationState},
     },
 };
 use crate::partial::Partial;
@@ -259,11 +259,6 @@ impl Publication<'_> {
             ..e
         })?;
         Ok(WithdrawReport { recalled: Some(recalled), ..report? })
-    }
-
-    /// What is published now, and the state of its lease.
-    pub async fn state(&self) -> Result<PublicationState, Error> {
-        self.client.call(GetPublication).await
     }
 
     /// Whether the profile or its credentials have changed since they were published.

@@ -8,7 +8,6 @@ mod shortlist;
 pub use knackmesh_protocol::ranking::{Reason, ScoreLine};
 use knackmesh_protocol::{
     inquiry::{OrText, Purpose},
-    key::Did,
     place::{Hours, Within},
 };
 
@@ -20,11 +19,7 @@ pub use crate::api::search::{
     feedback::{Feedback, FeedbackReport, Resorted, Thumb},
 };
 use crate::{
-    api::{
-        Error, QueryOrder, RecordReport,
-        hub::search::Subject,
-        search::{ExplainRank, LookUpRecord, candidate::RunSearch, feedback::GiveFeedback},
-    },
+    api::{Error, QueryOrder, hub::search::Subject, search::candidate::RunSearch},
     node::read_query,
     taxonomies,
 };
@@ -162,31 +157,5 @@ impl Search<'_> {
             canonical: parsed.query.to_string(),
             understood: [parsed.notes, query.notes].concat(),
         })
-    }
-
-    /// The result of the last query at a rank, counted from 1.
-    ///
-    /// # Errors
-    /// When there was no query, or it has no such rank.
-    pub async fn why(&self, rank: usize) -> Result<WhyReport, Error> {
-        self.client.call(ExplainRank { rank }).await
-    }
-
-    /// Re-sorts the results of the last query by their resemblance to those that the searcher likes and dislikes.
-    ///
-    /// Feedback adds up until the next query. Nothing is sent, and ranks and signed scores stay.
-    ///
-    /// # Errors
-    /// When there was no query, or it has no such rank.
-    pub async fn feedback(&self, feedback: Feedback) -> Result<FeedbackReport, Error> {
-        self.client.call(GiveFeedback { feedback }).await
-    }
-
-    /// The newest record of a pseudonym in the DHT.
-    ///
-    /// # Errors
-    /// When no node runs, or the DID is not a pseudonym.
-    pub async fn lookup(&self, view: Did) -> Result<RecordReport, Error> {
-        self.client.call(LookUpRecord { view }).await
     }
 }

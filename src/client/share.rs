@@ -9,17 +9,17 @@ use knackmesh_protocol::{
 };
 
 use super::{Client, wallet::source};
-use crate::api::party::PartyStanding;
 pub use crate::api::share::{
     CheckLink, Employment, LinkState, MovedShares, OwnWords, Portfolio, PortfolioDraft, ShareReport,
     SharedCredential, Validity, WorkEvidence,
 };
+use crate::api::{issuer::SignStatusList, party::PartyStanding};
 use crate::{
     api::{
         Error,
         share::{
-            CreatePortfolio, EndPortfolio, EndShare, GetHostedStatusList, GetPortfolio, GetShareFolder,
-            ListPortfolios, OpenEndedShare, OpenShare,
+            CreatePortfolio, EndPortfolio, GetHostedStatusList, GetShareFolder, ListPortfolios,
+            OpenEndedShare, OpenShare,
         },
     },
     clock::now,
@@ -70,14 +70,6 @@ impl Shares<'_> {
         self.client.call(ListPortfolios {}).await
     }
 
-    /// The signed presentation of a portfolio, by its id or the beginning of it.
-    ///
-    /// # Errors
-    /// [`Code::SHARE_NOT_FOUND`](crate::api::Code::SHARE_NOT_FOUND).
-    pub async fn portfolio_text(&self, id: &str) -> Result<String, Error> {
-        self.client.call(GetPortfolio { id: id.to_owned() }).await
-    }
-
     /// Ends a portfolio's link, and says whether its site knows. Copies that readers have saved stay valid.
     ///
     /// # Errors
@@ -93,18 +85,6 @@ impl Shares<'_> {
     pub async fn open(&self, key: &share::ShareKey) -> Result<Option<String>, Error> {
         let text = self.client.call(OpenShare { key: key.to_string() }).await?;
         Ok(text.filter(|text| crate::verify::belongs_at(key, text)))
-    }
-
-    /// Ends a link of this home's site, and says whether it was known. The caller has seen its control key, or runs the site.
-    #[doc(hidden)]
-    pub async fn end(&self, key: share::ShareKey) -> Result<bool, Error> {
-        self.client.call(EndShare { key: key.to_string() }).await
-    }
-
-    /// A status list that this home's hub serves for a member.
-    #[doc(hidden)]
-    pub async fn hosted_status_list(&self, folder: &str, name: &str) -> Result<Option<String>, Error> {
-        self.client.call(GetHostedStatusList { folder: folder.to_owned(), name: name.to_owned() }).await
     }
 
     /// Verifies a certificate or a portfolio for a stranger, so without the home's trust list.
@@ -224,12 +204,17 @@ impl Shares<'_> {
 
     async fn served_list(&self, path: &str) -> Option<String> {
         match path.rsplit_once('/')? {
-            (STATUS_PATH, name) => {
-                self.client.issuer().status_list(name.to_owned(), Format::Rdfc).await.or_log("a status list")
-            }
+            (STATUS_PATH, name) => self
+                .client
+                .call(SignStatusList { name: name.to_owned(), format: Format::Rdfc })
+                .await
+                .or_log("a status list"),
             (above, name) => {
                 let folder = above.strip_prefix(share::STATUS_PATH)?.strip_prefix('/')?;
-                self.hosted_status_list(folder, name).await.or_log("a status list")?
+                self.client
+                    .call(GetHostedStatusList { folder: folder.to_owned(), name: name.to_owned() })
+                    .await
+                    .or_log("a status list")?
             }
         }
     }

@@ -17,10 +17,11 @@ pub use crate::api::team::{
 use crate::{
     api::{
         Code, Error, Exit, NotAnInvitation, Position,
+        hub::confirmations::ListBadgeIssuers,
         team::{
             AgreeToFinish, AgreeToResult, AssignSeats, FinishContract, FollowContract, ForgetContract,
-            GetCompletion, GetContract, GetStaffing, HasContracts, JoinContract, ListContractCredentials,
-            ListContracts, ProposeContract, Staffing, StateResult,
+            GetCompletion, GetContract, JoinContract, ListContractCredentials, ListContracts,
+            ProposeContract, StateResult,
         },
     },
     clock::now,
@@ -71,7 +72,7 @@ impl Team<'_> {
         let trusted = self.client.trust().list().await?;
         let text = input.source(on_note)?;
         let badges = crate::readers::contract::BadgeIssuers {
-            accepted: self.client.trust().badge_issuers().await?,
+            accepted: self.client.call(ListBadgeIssuers {}).await?,
             checkers: self.client.call(crate::api::hub::confirmations::ListCheckers {}).await?,
         };
         self.propose(crate::readers::contract::parse_with(
@@ -140,14 +141,6 @@ impl Team<'_> {
     /// [`Code::CONTRACT_PENDING`], and as for [`Team::get`].
     pub async fn status(&self, contract: &str) -> Result<ContractReport, Error> {
         self.get(contract).await?.ok_or_else(pending)
-    }
-
-    /// The texts of the credentials that were presented for a contract.
-    ///
-    /// # Errors
-    /// As for [`Team::get`].
-    pub async fn credentials(&self, contract: &str) -> Result<Vec<String>, Error> {
-        self.client.call(ListContractCredentials { contract: contract.to_owned() }).await
     }
 
     /// Applies for a seat, by name or number. This discloses the DID and the credentials that the seat needs to the team.
@@ -236,17 +229,6 @@ impl Team<'_> {
         self.client.call(ForgetContract { contract: contract.to_owned() }).await
     }
 
-    /// The seats of a contract that has arrived, and the pseudonyms of its applicants.
-    #[doc(hidden)]
-    pub async fn staffing(&self, contract: Id) -> Result<Staffing, Error> {
-        self.client.call(GetStaffing { contract }).await
-    }
-
-    #[doc(hidden)]
-    pub async fn has_any(&self) -> Result<bool, Error> {
-        self.client.call(HasContracts {}).await
-    }
-
     /// What the owner's contracts hold on the person with these DIDs, for her data request.
     pub(crate) async fn data_on(&self, dids: &[String]) -> Result<Vec<serde_json::Value>, Error> {
         let (is_hers, mut all) = (|did: &Did| dids.iter().any(|own| own == did.as_str()), Vec::new());
@@ -254,7 +236,7 @@ impl Team<'_> {
             let id = row.id.to_string();
             let ContractDetails { report, mut completion, .. } =
                 self.details(self.status(&id).await?).await?;
-            let mut presented = self.credentials(&id).await?;
+            let mut presented = self.client.call(ListContractCredentials { contract: id.clone() }).await?;
             presented
                 .retain(|text| Credential::parse(text).is_ok_and(|one| one.subject().is_some_and(is_hers)));
             completion.awards.retain(|award| is_hers(&award.to.did));

@@ -8,10 +8,7 @@ mod publication;
 mod recovery;
 mod witnesses;
 
-use knackmesh_protocol::log::{
-    Policy, SignedCheckpoint, VerifierKey,
-    call::{Answer, Call},
-};
+use knackmesh_protocol::log::{Policy, SignedCheckpoint, VerifierKey};
 
 use self::{entries::Entries, witnesses::Cosigners};
 pub use self::{key_compromise::Draft, witnesses::Place};
@@ -21,7 +18,7 @@ pub use crate::api::tlog::outcome::{
 };
 use crate::api::{
     Error, Exit, LogState,
-    tlog::{AnswerLog, CheckLog, GetLogState, StartLog, WitnessLog},
+    tlog::{CheckLog, GetLogState, StartLog, WitnessLog},
 };
 
 /// The issuer's transparency log, and witnessing the logs of others.
@@ -133,12 +130,6 @@ impl Tlog<'_> {
             at_node: format!("{cosigner}@{node}"),
             cosigner,
         })
-    }
-
-    /// Answers the call of a log, as its witness.
-    #[doc(hidden)]
-    pub async fn answer(&self, call: Call) -> Result<Answer, Error> {
-        self.client.call(AnswerLog(call)).await
     }
 }
 

@@ -7,7 +7,6 @@ mod verification;
 
 use knackmesh_protocol::{
     credential::{
-        Format,
         import::Form,
         trust_document::{self, TrustDocumentError},
     },
@@ -28,7 +27,7 @@ use crate::{
     api::{
         Error, Exit, FollowOrder, FollowReport, TrustReport,
         trust::{
-            AddTrusted, ExportTrusted, FollowList, ListTrusted, RemoveTrusted, UnfollowList,
+            AddTrusted, FollowList, ListTrusted, RemoveTrusted,
             witnesses::{WitnessPolicy, Witnesses},
         },
     },
@@ -110,14 +109,6 @@ impl Trust<'_> {
         self.follow_source(&Source::File(file), options, &|_| {}).await
     }
 
-    /// Removes all that came from the list of `signer`, and returns the list.
-    ///
-    /// # Errors
-    /// When that list is not followed.
-    pub async fn unfollow(&self, signer: Did) -> Result<TrustReport, Error> {
-        self.client.call(UnfollowList { keeper: signer }).await
-    }
-
     #[doc(hidden)]
     pub async fn follow_source(
         &self,
@@ -144,23 +135,8 @@ impl Trust<'_> {
         self.client.call(FollowList(order)).await
     }
 
-    /// Signs the owner's entries as a list that others can follow.
-    pub async fn export(
-        &self,
-        name: Option<String>,
-        format: Format,
-        valid_for_ms: u64,
-    ) -> Result<String, Error> {
-        self.client.call(ExportTrusted { name, format, valid_for_ms }).await
-    }
-
     /// The stored witness policy.
     pub async fn witness_policy(&self) -> Result<Option<WitnessPolicy>, Error> {
-        self.client.call(Witnesses::Get).await
-    }
-
-    /// The same; none where the node predates witness policies.
-    async fn witness_policy_if_known(&self) -> Result<Option<WitnessPolicy>, Error> {
         self.client.call(Witnesses::Get).await
     }
 

@@ -16,7 +16,6 @@ mod versions;
 
 use knackmesh_protocol::{
     credential::Credential,
-    key::Did,
     promise::{Promise, PromiseError},
     wire,
 };
@@ -30,12 +29,10 @@ pub use crate::api::wallet::import::{
 };
 pub use crate::api::wallet::paper::PaperCertificate;
 use crate::api::{
-    Code, CredentialRow, DisclosedCredential, DisclosedRow, Error, Exit, ImportOrder, ImportedRow,
-    ProfileOrder, ProfileReport, ShowOrder, ShownRow,
+    Code, CredentialRow, Error, Exit, ImportOrder, ImportedRow, ProfileOrder, ProfileReport, ShowOrder,
+    ShownRow,
     wallet::{
-        ChangeProfile, CreateSingleUseKeys, ForgetCredentials, ImportCredential, ListCredentialTexts,
-        ListCredentials, ListDisclosures, ShowCredentials,
-        paper::{DeclarePapers, PaperRow},
+        ChangeProfile, ImportCredential, ListCredentialTexts, ListCredentials, ShowCredentials,
         report::GetCredentialText,
     },
 };
@@ -73,7 +70,10 @@ impl Wallet<'_> {
     pub async fn credentials(&self) -> Result<Vec<CredentialRow>, Error> {
         let mut rows = Vec::new();
         loop {
-            let page = self.credentials_page(Vec::new(), rows.len(), Some(AT_ONCE)).await?;
+            let page = self
+                .client
+                .call(ListCredentials { names: Vec::new(), skip: rows.len(), most: Some(AT_ONCE) })
+                .await?;
             let is_last = page.len() < AT_ONCE;
             rows.extend(page);
             if is_last {
@@ -87,7 +87,8 @@ impl Wallet<'_> {
     /// # Errors
     /// [`Code::CREDENTIAL_NOT_IN_WALLET`] unless exactly one credential has such an id.
     pub async fn export(&self, id: &str) -> Result<String, Error> {
-        let rows = self.credentials_page(vec![id.to_owned()], 0, None).await?;
+        let rows =
+            self.client.call(ListCredentials { names: vec![id.to_owned()], skip: 0, most: None }).await?;
         let full_id = rows.first().and_then(|row| row.checks.id.parse().ok()).ok_or_else(inconsistent)?;
         self.client.call(GetCredentialText { id: full_id }).await?.ok_or_else(|| {
             Error::new(Exit::Failed, format!("{id}: it was removed meanwhile"), "import it again")
@@ -104,28 +105,12 @@ impl Wallet<'_> {
         }
     }
 
-    /// Removes credentials, each named by its id or the beginning of it. What was published does not change.
-    ///
-    /// # Errors
-    /// [`Code::CREDENTIAL_NOT_IN_WALLET`] unless each names exactly one credential; then none is removed.
-    pub async fn forget(&self, ids: Vec<String>) -> Result<Vec<DisclosedCredential>, Error> {
-        self.client.call(ForgetCredentials { names: ids }).await
-    }
-
-    /// Makes new single-use keys, for an issuer to bind copies of a credential to.
-    ///
-    /// # Errors
-    /// When the home has no room for so many.
-    pub async fn single_use_keys(&self, count: u32) -> Result<Vec<Did>, Error> {
-        self.client.call(CreateSingleUseKeys { count }).await
-    }
-
     /// Asks the issuers of all stored credentials for their current status.
     pub async fn refresh(&self, on_fetch: &(dyn Fn(Fetching<'_>) + Sync)) -> Result<(), Error> {
         let fetcher = self.status_fetcher().await?;
         let mut skip = 0;
         loop {
-            let texts = self.texts_page(skip, Some(AT_ONCE)).await?;
+            let texts = self.client.call(ListCredentialTexts { skip, most: Some(AT_ONCE) }).await?;
             source::fetch_all(&texts, &fetcher, on_fetch).await;
             skip += texts.len();
             if texts.len() < AT_ONCE {
@@ -153,13 +138,9 @@ impl Wallet<'_> {
             };
             Error::new(Exit::NotVerified, e.to_string(), hint)
         })?;
-        self.store(ImportOrder { name, text: credential.text().to_owned(), email: None }).await
-    }
-
-    /// Stores one credential.
-    #[doc(hidden)]
-    pub async fn store(&self, order: ImportOrder) -> Result<ImportedRow, Error> {
-        self.client.call(ImportCredential(order)).await
+        self.client
+            .call(ImportCredential(ImportOrder { name, text: credential.text().to_owned(), email: None }))
+            .await
     }
 
     /// Changes the profile, and returns it. The default order changes nothing.
@@ -170,38 +151,8 @@ impl Wallet<'_> {
         self.client.call(ChangeProfile(order)).await
     }
 
-    /// Adds certificates on paper to the profile as self-declared claims, and lists all that it has.
-    pub async fn declare(&self, certificates: Vec<PaperCertificate>) -> Result<Vec<PaperRow>, Error> {
-        self.client.call(DeclarePapers { certificates }).await
-    }
-
     /// Presents credentials to a verifier, and records that. Also returns those that were left out, each with the reason.
     pub async fn show(&self, order: ShowOrder) -> Result<(Vec<ShownRow>, Vec<String>), Error> {
         self.client.call(ShowCredentials(order)).await
-    }
-
-    /// One page of the stored credentials, or those with these ids.
-    #[doc(hidden)]
-    pub async fn credentials_page(
-        &self,
-        names: Vec<String>,
-        skip: usize,
-        most: Option<usize>,
-    ) -> Result<Vec<CredentialRow>, Error> {
-        self.client.call(ListCredentials { names, skip, most }).await
-    }
-
-    /// One page of their texts.
-    #[doc(hidden)]
-    pub async fn texts_page(&self, skip: usize, most: Option<usize>) -> Result<Vec<String>, Error> {
-        self.client.call(ListCredentialTexts { skip, most }).await
-    }
-
-    /// The newest records of presentations.
-    ///
-    /// # Errors
-    /// When the home cannot be read.
-    pub async fn disclosures(&self, newest: usize) -> Result<Vec<DisclosedRow>, Error> {
-        self.client.call(ListDisclosures { newest }).await
     }
 }

@@ -15,7 +15,13 @@ use tokio::{sync::watch, task::JoinSet};
 use crate::{
     Client, Connection,
     api::{
-        events::NextWebhookEvent, hiring::MATCHED_EVENT, hub::exchange::Signals, inquiry::delivery::Event,
+        events::NextWebhookEvent,
+        hiring::{
+            MATCHED_EVENT,
+            methods::{AcknowledgeMatchEvent, ListMatchEvents},
+        },
+        hub::exchange::Signals,
+        inquiry::delivery::{AcknowledgeEvent, Event, ListEvents},
     },
     backoff::Backoff,
     clock::now,
@@ -110,8 +116,8 @@ impl Receiver {
             return;
         }
         let acknowledged = match event.body["type"] == MATCHED_EVENT {
-            true => client.hiring().acknowledge_event(event.id).await,
-            false => client.inquiry().acknowledge_event(event.id).await,
+            true => client.call(AcknowledgeMatchEvent { id: event.id }).await,
+            false => client.call(AcknowledgeEvent(event.id)).await,
         };
         if let Err(error) = acknowledged {
             tracing::debug!(%error, "the event may be sent again");
@@ -170,7 +176,7 @@ pub fn start(
         let (mut known, mut on_their_way) = (BTreeSet::new(), JoinSet::new());
         loop {
             news.mark_unchanged();
-            let lists = [client.inquiry().events().await, client.hiring().events().await];
+            let lists = [client.call(ListEvents).await, client.call(ListMatchEvents {}).await];
             let events = lists.into_iter().flat_map(|list| {
                 list.inspect_err(|error| tracing::warn!(%error, "the webhook's events cannot be read"))
                     .unwrap_or_default()

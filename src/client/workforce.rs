@@ -120,19 +120,6 @@ impl Workforce<'_> {
         refreshed.inspect_err(|error| tracing::warn!(%error, "new skills were not sent to a surveyor"))
     }
 
-    /// What [`Workforce::join`] would send to the surveyor.
-    ///
-    /// # Errors
-    /// As for [`Workforce::join`].
-    pub async fn preview(
-        &self,
-        survey: SurveyCode,
-        lease_ms: u64,
-        leave_out: Vec<String>,
-    ) -> Result<JoinedReport, Error> {
-        self.client.call(JoinSurvey { survey, lease_ms, leave_out, dry: true }).await
-    }
-
     /// Withdraws that consent.
     ///
     /// # Errors

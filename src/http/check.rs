@@ -27,7 +27,11 @@ use tokio::sync::Semaphore;
 pub use self::pages::portfolio_page;
 use super::public::{ClientAddress, frame::Accepted};
 use crate::{
-    api::{Code, Error},
+    api::{
+        Code, Error,
+        issuer::{SignStatusList, mailing::GetLinkRecipient},
+        share::{EndShare, GetHostedStatusList},
+    },
     client::{Client, share::Validity},
     clock::now,
     wallet_settings::STATUS_PATH,
@@ -175,7 +179,7 @@ async fn personal(
 ) -> Result<Response, Response> {
     let control: ControlKey = key.parse().map_err(|_| pages::gone(language))?;
     let opened = state.open(language, Some(control.key())).await?;
-    match state.client.issuer().link_recipient(control).await.map_err(|error| failed(language, &error))? {
+    match state.client.call(GetLinkRecipient { control }).await.map_err(|error| failed(language, &error))? {
         Some(recipient) => Ok(pages::address_code(language, &recipient.masked, None)),
         None => state.show(language, opened, Some("")).await,
     }
@@ -193,7 +197,7 @@ async fn act(
     let field = |name: &str| {
         form_urlencoded::parse(&body).find(|(one, _)| one == name).map(|(_, value)| value.into_owned())
     };
-    if let Some(recipient) = issuer.link_recipient(control).await.map_err(fail)? {
+    if let Some(recipient) = state.client.call(GetLinkRecipient { control }).await.map_err(fail)? {
         let Some(typed) = field("code") else {
             issuer.send_link_code(control, &recipient, language).await.map_err(fail)?;
             return Ok(pages::address_code(language, &recipient.masked, Some("offer-code-sent")));
@@ -206,7 +210,7 @@ async fn act(
             return state.show(language, opened, Some(&recipient.code)).await;
         }
     }
-    Ok(match state.client.shares().end(control.key()).await.map_err(fail)? {
+    Ok(match state.client.call(EndShare { key: control.key().to_string() }).await.map_err(fail)? {
         true => pages::ended(language),
         false => pages::gone(language),
     })
@@ -216,11 +220,11 @@ async fn hosted_list(
     extract::State(state): extract::State<State>,
     Path((folder, name)): Path<(String, String)>,
 ) -> Response {
-    status_list(state.client.shares().hosted_status_list(&folder, &name).await)
+    status_list(state.client.call(GetHostedStatusList { folder: folder.clone(), name: name.clone() }).await)
 }
 
 async fn own_list(extract::State(state): extract::State<State>, Path(name): Path<String>) -> Response {
-    status_list(match state.client.issuer().status_list(name, Format::Rdfc).await {
+    status_list(match state.client.call(SignStatusList { name, format: Format::Rdfc }).await {
         Err(error) if error.code == Code::STATUS_LIST_UNKNOWN => Ok(None),
         signed => signed.map(Some),
     })

@@ -21,6 +21,7 @@ use knackmesh_protocol::{
 };
 
 use super::{Keeper, listener::Serving};
+use crate::api::tlog::AnswerLog;
 
 /// A cosigner that listens.
 #[derive(Debug)]
@@ -56,7 +57,7 @@ impl Server {
 
 async fn answer(keeper: &Keeper, call: Call) -> Answer {
     let client = keeper.client(None);
-    match tokio::time::timeout(Duration::from_millis(API_TIMEOUT_MS), client.tlog().answer(call)).await {
+    match tokio::time::timeout(Duration::from_millis(API_TIMEOUT_MS), client.call(AnswerLog(call))).await {
         Ok(Ok(answer)) => answer,
         _ => Answer::unavailable(),
     }

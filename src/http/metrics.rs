@@ -13,6 +13,7 @@ use knackmesh_protocol::limits::{METRICS_CONNECTIONS_MAX, METRICS_HEAD_BYTES_MAX
 use tokio::net::TcpListener;
 
 use crate::{
+    api::admin::GetMetrics,
     client::{Client, Connection},
     listener::{self, Capacity},
     socket::Handle,
@@ -52,7 +53,7 @@ pub async fn serve(at: SocketAddr, node: Handle) -> io::Result<(SocketAddr, toki
 }
 
 async fn metrics(State(node): State<Client>) -> Response {
-    match node.admin().metrics().await {
+    match node.call(GetMetrics {}).await {
         Ok(text) => ([(header::CONTENT_TYPE, OPEN_METRICS)], text).into_response(),
         Err(_) => (StatusCode::SERVICE_UNAVAILABLE, "the node does not answer\n").into_response(),
     }

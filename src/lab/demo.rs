@@ -30,7 +30,7 @@ pub use self::{growing::GrowthRow, inquiries::InquiriesRow};
 use crate::{
     api::{
         Error, Exit, ImportOrder, IssueOrder, LogRow, ProfileOrder, QueryOrder, StatusReport,
-        search::candidate::SearchReport,
+        search::candidate::SearchReport, wallet::ImportCredential,
     },
     client::{
         Client,
@@ -490,8 +490,7 @@ async fn equip(actor: &Actor, role: &Role, issuers: &[Actor], life_ms: u64) -> R
         actor.named(
             actor
                 .client
-                .wallet()
-                .store(ImportOrder { name: format!("{skill}.json"), text, email: None })
+                .call(ImportCredential(ImportOrder { name: format!("{skill}.json"), text, email: None }))
                 .await,
         )?;
         issued += 1;

@@ -14,6 +14,7 @@ use std::{
 use serde_json::json;
 
 use crate::harness::{Knack, finish, knack, until};
+use knackmesh_node::api::privacy::{ListCustodians, ListErasureRequests, ListRecipients};
 
 fn mode(path: &Path) -> u32 {
     fs::metadata(path).unwrap_or_else(|e| panic!("{}: {e}", path.display())).permissions().mode() & 0o777
@@ -140,11 +141,10 @@ async fn a_node_of_another_version_is_not_taken_for_one_without_issuers() {
     let home = Knack::new("home");
     listen_as_former_node(&home);
     let client = knackmesh::Client::open(home.home()).expect("a home");
-    let privacy = client.privacy();
     let errors = [
-        privacy.custodians().await.err(),
-        privacy.register_requests().await.err(),
-        privacy.recipients().await.err(),
+        client.call(ListCustodians { hosted: Vec::new() }).await.err(),
+        client.call(ListErasureRequests {}).await.err(),
+        client.call(ListRecipients {}).await.err(),
     ];
     assert!(errors.iter().all(Option::is_some), "{errors:?}");
 }

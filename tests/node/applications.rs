@@ -14,6 +14,7 @@ use crate::{
     notices::titles,
     pair::{join, sees},
 };
+use knackmesh_node::api::inquiry::{details::GetStandings, kept_reply::KeepReply};
 
 const ADVERT: &str = include_str!("../page/cases/job-nurse.txt");
 const JOB: &str = "Registered Nurse";
@@ -69,7 +70,7 @@ fn an_export_has_a_waiting_application_the_saved_reply_and_preferences() {
         cv: Some(knackmesh::client::inquiry::Attachment::new("new.txt".to_owned(), "A newer CV".to_owned())),
         ..knackmesh::client::inquiry::Acceptance::default()
     };
-    run(client(&nurse).inquiry().keep_reply(reply));
+    run(client(&nurse).call(KeepReply(reply)));
 
     let export = run(client(&nurse).privacy().export());
     let section =
@@ -244,7 +245,7 @@ fn an_application_waits_for_the_employer_and_arrives_with_name_and_cv() {
     join(&mut nurse, &hospital);
     let applicant = until("the application arrives", || run(client(&hospital).jobs().applicants(None)).pop());
     let standing = until("the CV arrives", || {
-        run(client(&hospital).inquiry().standings(&[applicant.inquiry]))
+        run(client(&hospital).call(GetStandings { numbers: vec![applicant.inquiry] }))
             .pop()
             .filter(|standing| standing.has_cv)
     });

@@ -7,7 +7,9 @@ use knackmesh_protocol::text::shown;
 use knackmesh_protocol::limits::DISCLOSED_ROWS_MAX;
 
 use crate::{
-    Outcome, Screen, client,
+    Outcome, Screen,
+    api::wallet::ListDisclosures,
+    client,
     home::Home,
     screen::{instant, short, table},
 };
@@ -28,7 +30,7 @@ pub struct Args {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let mut rows = client(home).wallet().disclosures(self.newest.saturating_add(1)).await?;
+        let mut rows = client(home).call(ListDisclosures { newest: self.newest.saturating_add(1) }).await?;
         if rows.len() > self.newest || rows.len() == DISCLOSED_ROWS_MAX {
             rows.truncate(self.newest);
             screen.say(&format!(

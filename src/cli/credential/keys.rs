@@ -2,7 +2,7 @@
 
 use std::process::ExitCode;
 
-use crate::{Outcome, Screen, client, home::Home};
+use crate::{Outcome, Screen, api::wallet::CreateSingleUseKeys, client, home::Home};
 
 /// Generate single-use keys, to which an issuer binds copies of a credential
 ///
@@ -19,7 +19,7 @@ pub struct Args {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let dids = client(home).wallet().single_use_keys(self.single_use).await?;
+        let dids = client(home).call(CreateSingleUseKeys { count: self.single_use }).await?;
         screen.show(&dids, || dids.iter().for_each(|did| data!("{did}")));
         Ok(ExitCode::SUCCESS)
     }

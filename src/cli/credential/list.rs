@@ -6,7 +6,7 @@ use knackmesh_protocol::text::shown;
 
 use crate::{
     Outcome, Screen,
-    api::{CredentialRow, Error, Label},
+    api::{CredentialRow, Error, Label, publication::state::GetPublication, wallet::ListCredentials},
     client,
     home::Home,
     inquiry::names::Names,
@@ -97,13 +97,13 @@ async fn load(
     if fetch {
         client.wallet().refresh(&|event| source::report(event, screen)).await?;
         client.hub().drop_ended_claims().await?;
-        crate::lease::removed(&client.publication().state().await?)
+        crate::lease::removed(&client.call(GetPublication).await?)
             .iter()
             .for_each(|notice| screen.say(notice));
     }
     match ids.is_empty() {
         true => client.wallet().credentials().await,
-        false => client.wallet().credentials_page(ids, 0, None).await,
+        false => client.call(ListCredentials { names: ids, skip: 0, most: None }).await,
     }
 }
 

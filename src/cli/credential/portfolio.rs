@@ -6,7 +6,7 @@ use clap::Subcommand;
 
 use crate::{
     Outcome, Screen,
-    api::{Error, Exit, Label},
+    api::{Error, Exit, Label, share::GetPortfolio},
     client,
     client::{
         Client,
@@ -119,7 +119,7 @@ impl Args {
                 screen.show(&all, || list(&all, screen));
             }
             Action::Export { id, files } if files.out.is_none() && files.page.is_none() => {
-                data!("{}", client.shares().portfolio_text(&id).await?);
+                data!("{}", client.call(GetPortfolio { id: id.clone() }).await?);
             }
             Action::Export { id, files } => files.write(&client, &id, screen).await?,
             Action::Renew { id } => {
@@ -202,7 +202,7 @@ impl Create {
 impl Files {
     async fn write(&self, client: &Client, id: &str, screen: &Screen) -> Result<(), Error> {
         if let Some(path) = &self.out {
-            write_copy(path, client.shares().portfolio_text(id).await?.as_bytes())?;
+            write_copy(path, client.call(GetPortfolio { id: id.to_owned() }).await?.as_bytes())?;
         }
         if let Some(path) = &self.page {
             write_copy(

@@ -2,7 +2,7 @@
 
 use std::process::ExitCode;
 
-use crate::{Outcome, Screen, client, home::Home};
+use crate::{Outcome, Screen, api::wallet::ForgetCredentials, client, home::Home};
 
 /// Remove credentials from this home
 ///
@@ -20,7 +20,7 @@ pub struct Args {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let rows = client(home).wallet().forget(self.ids).await?;
+        let rows = client(home).call(ForgetCredentials { names: self.ids }).await?;
         screen.show(&rows, || {
             for row in &rows {
                 data!(

@@ -9,7 +9,10 @@ use serde_json::json;
 
 use crate::{
     Outcome, Screen,
-    api::{Code, Error, Exit},
+    api::{
+        Code, Error, Exit,
+        hub::{confirmations::ListHeldBadges, directory::ListAssociations},
+    },
     client,
     client::{
         association::{CheckState, Choice, Complaint},
@@ -51,7 +54,9 @@ impl Directory {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let knack = client(home);
         let associations = knack.associations();
-        for (hub, known) in associations.list().await?.0.iter().filter(|_| self.follow || self.stop) {
+        for (hub, known) in
+            knack.call(ListAssociations {}).await?.0.iter().filter(|_| self.follow || self.stop)
+        {
             if self.hub.as_ref().is_none_or(|name| name.eq_ignore_ascii_case(&known.name)) {
                 associations.follow(hub, self.follow).await?;
             }
@@ -60,7 +65,8 @@ impl Directory {
             associations.hear_anybody(who == "anybody").await?;
         }
         knack.hub().with_any_route(associations.refresh()).await?;
-        let ((all, hears_anybody), checks) = (associations.list().await?, associations.checks().await?);
+        let ((all, hears_anybody), checks) =
+            (knack.call(ListAssociations {}).await?, associations.checks().await?);
         let hubs = all.iter().map(|(hub, known)| {
             let decisions = known.decisions.iter().map(|one| {
                 json!({ "at": one.at.to_rfc3339_seconds(), "outcome": one.outcome, "subject": one.subject, "reason": one.reason })
@@ -129,7 +135,7 @@ pub(crate) async fn remind(home: &Home, screen: &Screen) {
             screen.say(&lifetimes::sentence(Language::English, &one));
         }
     }
-    let listed = screen.part("the decisions of hubs", client(home).associations().list().await);
+    let listed = screen.part("the decisions of hubs", client(home).call(ListAssociations {}).await);
     for (_, known) in listed.map(|(all, _)| all).unwrap_or_default() {
         if let Some(last) = known.unread().last() {
             screen.say(&format!(
@@ -264,7 +270,7 @@ impl ConfirmLicence {
             Some((path, _)) => File::read(path)?.bytes,
             None => Vec::new(),
         };
-        let held = knack.wallet().held_badges().await?;
+        let held = knack.call(ListHeldBadges {}).await?;
         // Without a document, an unknown name is more likely a misspelt licence than a title.
         let title = licence::credential_id(&self.licence)
             .filter(|id| !file.is_empty() || held.iter().any(|one| one.claim == *id));

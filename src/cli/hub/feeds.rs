@@ -8,7 +8,7 @@ use serde_json::json;
 use super::moderation::BY;
 use crate::{
     Outcome, Screen, announced,
-    api::{Error, Exit, place},
+    api::{Error, Exit, hub::feeds::ListFeeds, place},
     client,
     client::console::feeds::{EmployerJob, Feed},
     home::Home,
@@ -59,7 +59,7 @@ impl Feeds {
                 screen,
             )?],
             (_, Some(which)) => vec![report(console.read_feed(&which, usize::MAX).await?, screen)?],
-            _ => console.feeds().await?,
+            _ => knack.call(ListFeeds {}).await?,
         };
         screen.show(&feeds, || {
             if feeds.is_empty() {

@@ -13,7 +13,10 @@ use serde_json::{Value, json};
 
 use crate::{
     Outcome, Screen,
-    api::{Error, Exit},
+    api::{
+        Error, Exit,
+        hub::console::{GetDesk, GetLog},
+    },
     client,
     client::console::{CaseKind, CaseRow, Decided, Method, named},
     clock::now,
@@ -176,7 +179,7 @@ impl Organisation {
 }
 
 async fn list_organisations(home: &Home, screen: &Screen) -> Outcome {
-    let mut desk = client(home).console(BY).desk().await?;
+    let mut desk = client(home).call(GetDesk {}).await?;
     desk.cases.retain(|case| case.kind.is_request());
     desk.organisations.sort_by_cached_key(|one| one.name.to_lowercase());
     let known = desk.organisations.iter().map(|one| {
@@ -301,7 +304,7 @@ impl Reports {
                 });
             }
             (None, _) => {
-                let mut cases = console.desk().await?.cases;
+                let mut cases = knack.call(GetDesk {}).await?.cases;
                 cases.retain(|case| case.kind.is_report());
                 screen.show(&cases, || {
                     let mut rows = table(["#", "received", "from", "ground", "about"]);
@@ -477,7 +480,7 @@ impl Licences {
             return self.list.run(&knack, self.valid_ms, language, screen).await;
         }
         let Some(number) = self.number else {
-            let mut cases = console.desk().await?.cases;
+            let mut cases = knack.call(GetDesk {}).await?.cases;
             cases.retain(|case| case.kind == CaseKind::Licence);
             let rows: Vec<Value> = cases
                 .iter()
@@ -575,7 +578,7 @@ impl Log {
                 screen,
             );
         }
-        let entries = knack.console(BY).log(None, self.most.min(1000)).await?;
+        let entries = knack.call(GetLog { before: None, most: self.most.min(1000) }).await?;
         screen.show(&entries.iter().map(entry_json).collect::<Vec<_>>(), || {
             let mut rows = table(["#", "when", "who", "action", "subject", "reason"]);
             for one in &entries {

@@ -15,7 +15,11 @@ use serde_json::json;
 use super::moderation::{BY, Reason, conclude, tell};
 use crate::{
     Outcome, Screen,
-    api::{Code, Error, Exit, hub::site::InvitationLink},
+    api::{
+        Code, Error, Exit,
+        hub::{console::GetDesk, site::InvitationLink},
+        share::EndShare,
+    },
     client,
     client::console::{Desk, named},
     home::Home,
@@ -77,7 +81,7 @@ impl Invite {
             return conclude(&console.end_invitation(which, "").await?, screen);
         }
         if self.list {
-            return list_invitations(&console.desk().await?.invitations, screen);
+            return list_invitations(&knack.call(GetDesk {}).await?.invitations, screen);
         }
         let named = self.name.as_ref().map(|name| named(name, self.school)).transpose()?;
         let uses = self.uses.unwrap_or(if self.employer { 1 } else { 500 });
@@ -134,7 +138,7 @@ impl Status {
         let client = client(home);
         let status = client.hub().status().await?;
         let desk =
-            if screen.json { None } else { screen.part("the open cases", client.console(BY).desk().await) };
+            if screen.json { None } else { screen.part("the open cases", client.call(GetDesk {}).await) };
         screen.show(&status, || {
             let line = |name: &str, value: &str| data!("{name:<12} {value}");
             line("hub", if status.running { "running" } else { "not running" });
@@ -285,7 +289,7 @@ impl EndLink {
                 .decide_plainly(Measure::EndLink(self.link.to_string()), &self.why.reason, "")
                 .await
                 .is_ok();
-        if !is_logged && !knack.shares().end(self.link).await? {
+        if !is_logged && !knack.call(EndShare { key: self.link.to_string() }).await? {
             let error = Error::new(
                 Exit::Refused,
                 "this site has no such link",

@@ -10,7 +10,10 @@ use crate::{
         hub::site::{CertificateSource, LETS_ENCRYPT, SetUp, SetUpReport},
     },
     client,
-    client::hub::{Hubs, systemd::private_files},
+    client::{
+        Client,
+        hub::{Hubs, systemd::private_files},
+    },
     home::Home,
     https::{HttpsOptions, MailOptions},
     hub_settings::{Audience, HubSettings},
@@ -115,7 +118,7 @@ impl Args {
             screen.advise(error);
         }
         if !screen.json {
-            if let Err(error) = conclude_trial(client.hub(), home, screen).await {
+            if let Err(error) = conclude_trial(&client, home, screen).await {
                 screen.advise(&error);
             }
             screen.say(&way_to_console(client.hub(), home, &report, starts_service && started.is_ok())?);
@@ -154,10 +157,11 @@ async fn start(hub: Hubs<'_>, report: &SetUpReport, screen: &Screen) -> Result<(
 }
 
 /// Asks for the code of a test e-mail if the hub runs, and says what its trial still lacks.
-async fn conclude_trial(hub: Hubs<'_>, home: &Home, screen: &Screen) -> Result<(), Error> {
+async fn conclude_trial(client: &Client, home: &Home, screen: &Screen) -> Result<(), Error> {
+    let hub = client.hub();
     if screen.can_ask()
         && hub.status().await?.running
-        && let Err(error) = trial::ask_for_code(hub, home, screen).await
+        && let Err(error) = trial::ask_for_code(client, home, screen).await
     {
         screen.advise(&error);
     }

@@ -6,7 +6,7 @@ use knackmesh_protocol::time::Timestamp;
 
 use crate::{
     Outcome, Screen,
-    api::{Error, Exit},
+    api::{Error, Exit, hub::backups::GetReplica},
     client,
     home::Home,
 };
@@ -54,14 +54,14 @@ impl Args {
                 }
                 screen.say(&format!("the damaged store stays as {} for 14 days", one.damaged.display()));
             }
-            if !self.restart && knack.hub().replica().await?.is_none() {
+            if !self.restart && knack.call(GetReplica {}).await?.is_none() {
                 return Ok(ExitCode::SUCCESS);
             }
         }
-        if self.restart && knack.hub().replica().await?.is_some() {
+        if self.restart && knack.call(GetReplica {}).await?.is_some() {
             knack.hub().restart_replica(self.discard_other_copy).await?;
         }
-        let status = knack.hub().replica().await?.ok_or_else(|| {
+        let status = knack.call(GetReplica {}).await?.ok_or_else(|| {
             let hint = "give a hub one: `knack hub set-up DOMAIN --backup-to FOLDER`";
             Error::new(Exit::Usage, "this home has no replica", hint)
         })?;

@@ -6,7 +6,10 @@ use knackmesh_protocol::hub::moderation::Approval;
 use serde_json::json;
 
 use super::moderation::BY;
-use crate::{Outcome, Screen, client, client::wallet::File, home::Home, hub_settings::Senders};
+use crate::{
+    Outcome, Screen, api::hub::console::GetAppearance, client, client::wallet::File, home::Home,
+    hub_settings::Senders,
+};
 
 /// Print an invitation to your hub's console
 ///
@@ -78,7 +81,7 @@ impl Site {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let knack = client(home);
         let console = knack.console(BY);
-        let mut look = console.appearance().await?;
+        let mut look = knack.call(GetAppearance {}).await?;
         let texts = [
             (&mut look.headline, self.headline),
             (&mut look.colour, self.colour),

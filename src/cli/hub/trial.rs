@@ -14,10 +14,14 @@ use crate::{
     Outcome, Screen,
     api::{
         Code, Error, Exit,
-        hub::{membership::caveat_text, operation::HubStatus, site::SetUp},
+        hub::{
+            membership::caveat_text,
+            operation::{HubStatus, ProveMail},
+            site::SetUp,
+        },
     },
     client,
-    client::hub::Hubs,
+    client::{Client, hub::Hubs},
     home::Home,
     hub_settings::HubSettings,
     language::Language,
@@ -64,7 +68,7 @@ impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let client = client(home);
         if let Some(code) = &self.code {
-            client.hub().confirm_test_mail(code).await?;
+            client.call(ProveMail { code: code.to_owned() }).await?;
         }
         if !self.declined.without.is_empty() {
             client.hub().decline(&self.declined.without.into_iter().collect()).await?;
@@ -170,7 +174,8 @@ fn insists(screen: &Screen) -> bool {
 }
 
 /// Has the running hub send its contact a test e-mail, if the trial waits for one, and asks for the code.
-pub(super) async fn ask_for_code(hub: Hubs<'_>, home: &Home, screen: &Screen) -> Result<(), Error> {
+pub(super) async fn ask_for_code(client: &Client, home: &Home, screen: &Screen) -> Result<(), Error> {
+    let hub = client.hub();
     let settings = HubSettings::load(home)?.unwrap_or_default();
     if settings.mail.is_none() || !hub.status().await?.trial_lacks.contains(&Safeguard::Mail) {
         return Ok(());
@@ -178,7 +183,7 @@ pub(super) async fn ask_for_code(hub: Hubs<'_>, home: &Home, screen: &Screen) ->
     hub.test_mail(&settings.contact).await?;
     screen.say(&format!("a test e-mail is on its way to {}", settings.contact));
     while let Some(code) = typed("its code, or an empty line for later: ").filter(|code| !code.is_empty()) {
-        match hub.confirm_test_mail(&code).await {
+        match client.call(ProveMail { code: code.clone() }).await {
             Err(error) if error.code == Code::HUB_TRIAL_CODE => screen.say(&error.message),
             confirmed => return confirmed,
         }

@@ -7,7 +7,13 @@ use knackmesh_protocol::limits::ATTACHMENT_BYTES_MAX;
 use super::{answered, attachment, written};
 use crate::{
     Outcome, Screen,
-    api::{DisclosedRow, Occasion, wallet::versions::OwnName},
+    api::{
+        DisclosedRow, Occasion,
+        wallet::{
+            ListDisclosures,
+            versions::{ListOwnNames, OwnName},
+        },
+    },
     client,
     client::inquiry::Acceptance,
     home::Home,
@@ -74,12 +80,12 @@ impl Args {
             checked_name,
         };
         let shows_name = reply.shows_checked_name(client(home).privacy().is_discreet().await?);
-        let before = client(home).wallet().disclosures(RECENT).await?;
+        let before = client(home).call(ListDisclosures { newest: RECENT }).await?;
         let report = client(home).inquiry().reply(number, reply).await?;
-        let after = client(home).wallet().disclosures(RECENT).await?;
+        let after = client(home).call(ListDisclosures { newest: RECENT }).await?;
         let code = answered(home, screen, &report).await?;
         if !screen.json {
-            let names = if shows_name { client(home).wallet().checked_names().await? } else { Vec::new() };
+            let names = if shows_name { client(home).call(ListOwnNames {}).await? } else { Vec::new() };
             print_presented(added(&before, &after, &report.row.with), &names);
         }
         Ok(code)

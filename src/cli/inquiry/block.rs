@@ -3,7 +3,7 @@
 use std::process::ExitCode;
 
 use super::print_rules;
-use crate::{Outcome, Screen, client, home::Home};
+use crate::{Outcome, Screen, api::inquiry::BlockSearcher, client, home::Home};
 
 /// Block a sender, and delete their inquiries
 ///
@@ -22,7 +22,7 @@ pub struct Args {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let rules = client(home).inquiry().block(&self.who, !self.undo).await?;
+        let rules = client(home).call(BlockSearcher { who: self.who.clone(), blocked: !self.undo }).await?;
         screen.show(&rules, || print_rules(&rules));
         Ok(ExitCode::SUCCESS)
     }

@@ -4,7 +4,7 @@ use std::{path::PathBuf, process::ExitCode};
 
 use serde_json::json;
 
-use crate::{Outcome, Screen, client, client::writing::write_new, home::Home};
+use crate::{Outcome, Screen, api::inquiry::details::GetCv, client, client::writing::write_new, home::Home};
 
 /// Save the CV that came with a candidate's answer
 ///
@@ -23,7 +23,7 @@ pub struct Args {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let cv = client(home).inquiry().cv(self.number).await?;
+        let cv = client(home).call(GetCv { number: self.number }).await?;
         // The record outlasts an erasure, and a CV is usually named after its person.
         let recorded = self.out.clone().unwrap_or_else(|| format!("inquiry-{}-*", self.number).into());
         // A stranger's name alone could be that of a file which other programs obey.

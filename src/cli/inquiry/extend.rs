@@ -3,7 +3,13 @@
 use knackmesh_protocol::terms::Availability;
 
 use super::answered;
-use crate::{Outcome, Screen, api::inquiry::retention::Retention, client, home::Home, screen::instant};
+use crate::{
+    Outcome, Screen,
+    api::inquiry::retention::{AgreeToExtension, ListExpiring, ListUnreached, Retention},
+    client,
+    home::Home,
+    screen::instant,
+};
 
 /// Ask a candidate to let you keep an application longer, or agree to that
 ///
@@ -30,7 +36,7 @@ pub struct Args {
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let report = match self.until.filter(|_| self.agree) {
-            Some(until) => client(home).inquiry().agree_to_extension(self.number, until).await?,
+            Some(until) => client(home).call(AgreeToExtension { number: self.number, until }).await?,
             None => client(home).inquiry().request_extension(self.number, self.until).await?,
         };
         answered(home, screen, &report).await
@@ -49,13 +55,13 @@ pub(super) fn print(number: u64, is_employer: bool, retention: &Retention) {
 /// Tells an employer what is erased soon, and whom to write to outside Knack.
 pub(crate) async fn remind(home: &Home, screen: &Screen) {
     let client = client(home);
-    for one in screen.part("what is erased soon", client.inquiry().expiring().await).unwrap_or_default() {
+    for one in screen.part("what is erased soon", client.call(ListExpiring {}).await).unwrap_or_default() {
         let (number, until) = (one.inquiry, instant(one.until));
         screen.say(&format!(
             "inquiry {number} is erased {until}; to ask for longer: `knack inquiry extend {number}`"
         ));
     }
-    for one in screen.part("who was not reached", client.inquiry().unreached().await).unwrap_or_default() {
+    for one in screen.part("who was not reached", client.call(ListUnreached {}).await).unwrap_or_default() {
         screen.say(&format!(
             "the applicant of inquiry {} may not see your message; write to {}",
             one.inquiry, one.contact

@@ -9,7 +9,7 @@ use serde::Serialize;
 
 use crate::{
     Outcome, Screen,
-    api::{Error, Exit},
+    api::{AttestOrder, Error, Exit, issuer::AttestPromise},
     client,
     home::Home,
     issue::PromiseFile,
@@ -73,7 +73,11 @@ impl Args {
             });
             return Ok(ExitCode::SUCCESS);
         }
-        let attested = Attested { key: client(home).issuer().attest(text, !self.failed).await? };
+        let attested = Attested {
+            key: client(home)
+                .call(AttestPromise(AttestOrder { promise: text, passed: !self.failed }))
+                .await?,
+        };
         screen.show(&attested, || match &attested.key {
             Some(key) => data!("{key}"),
             None => data!("noted: not earned"),

@@ -13,7 +13,7 @@ use serde::Serialize;
 
 use crate::{
     Outcome, Screen,
-    api::{Error, Exit, Standing},
+    api::{Error, Exit, Standing, privacy::ListErasureRequests},
     client,
     client::{
         Client,
@@ -201,7 +201,7 @@ impl Args {
             Action::List(which) => {
                 let rows = issuer.all_pickups(&which.filter()).await?;
                 screen.show(&rows, || list(&rows, screen));
-                for number in client.privacy().register_requests().await? {
+                for number in client.call(ListErasureRequests {}).await? {
                     screen.say(&format!("the person of pickup {number} asks for erasure: decide under Recipients, in `knack open`"));
                 }
             }

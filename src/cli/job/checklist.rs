@@ -11,7 +11,7 @@ use serde::Serialize;
 
 use crate::{
     Outcome, Screen, announced,
-    api::{Error, Exit},
+    api::{Error, Exit, wallet::ListHoldings},
     client,
     client::jobs::checklist::{Question, SaveAnswers},
     home::Home,
@@ -66,7 +66,7 @@ impl Args {
         }
         let answers = SaveAnswers { yes, no, drops_claims: true };
         if !answers.yes.is_empty() || !answers.no.is_empty() {
-            knack.jobs().save_answers(&answers).await?;
+            knack.call(answers.clone()).await?;
         }
         if self.publish && !knack.publication().add_answers(&answers).await? {
             let message = "your answers are saved, but your profile needs a review before it is published";
@@ -86,7 +86,7 @@ impl Args {
         };
         let knack = client(home);
         let jobs = knack.jobs();
-        let ((holdings, _), answered) = (jobs.holdings().await?, jobs.answered().await?);
+        let ((holdings, _), answered) = (knack.call(ListHoldings {}).await?, jobs.answered().await?);
         let open = match named {
             Some((name, role)) => {
                 let board = jobs.board_of_name(name).await?;

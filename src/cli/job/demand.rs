@@ -8,7 +8,7 @@ use knackmesh_protocol::terms::Region;
 
 use crate::{
     Outcome, Screen, announced,
-    api::jobs::trends::TrendSource,
+    api::jobs::trends::{ForgetImported, TrendSource},
     client,
     client::jobs::DemandReport,
     having::Having,
@@ -75,7 +75,7 @@ impl Args {
             return trends::import(&self.import, &self.choices, home, screen).await;
         }
         if self.forget_imported {
-            client(home).jobs().forget_imported_postings().await?;
+            client(home).call(ForgetImported {}).await?;
             let forgotten = serde_json::json!({ "forgotten": true });
             screen.show(&forgotten, || data!("the counts of all imported postings are deleted"));
             return Ok(ExitCode::SUCCESS);

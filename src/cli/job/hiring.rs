@@ -10,7 +10,7 @@ use super::review::{self, Corrections};
 use crate::{
     Outcome, Screen,
     announced::input,
-    api::{Error, place},
+    api::{Error, hiring::methods::MarkSeen, place},
     client,
     client::{
         Client,
@@ -393,7 +393,7 @@ impl Candidates {
         };
         let page = client.hiring().candidates(number, &selection).await?;
         if self.stage == Stage::Matches && page.job.counts.new > 0 {
-            client.hiring().mark_seen(number).await?;
+            client.call(MarkSeen { number }).await?;
         }
         screen.show(&page, || print_page(&page));
         if screen.verbose || page.total == 0 || page.candidates.len() < page.total {

@@ -4,7 +4,7 @@ use std::process::ExitCode;
 
 use serde_json::json;
 
-use crate::{Outcome, Screen, client, home::Home, screen::instant};
+use crate::{Outcome, Screen, api::admin::ConfirmClock, client, home::Home, screen::instant};
 
 /// Confirm that the clock is right, after it jumped or a hub was off for long
 ///
@@ -15,7 +15,7 @@ pub struct Args {}
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let at = client(home).admin().confirm_clock().await?;
+        let at = client(home).call(ConfirmClock {}).await?;
         screen.show(&json!({ "confirmed": at.to_rfc3339_seconds() }), || {
             data!("confirmed that it is {}", instant(at))
         });

@@ -4,7 +4,13 @@ use std::process::ExitCode;
 
 use knackmesh_protocol::key::Did;
 
-use crate::{Outcome, Screen, api::Exit, client, home::Home, screen::instant};
+use crate::{
+    Outcome, Screen,
+    api::{Exit, search::LookUpRecord},
+    client,
+    home::Home,
+    screen::instant,
+};
 
 /// Look up a pseudonym's newest record in the DHT
 ///
@@ -20,7 +26,7 @@ pub struct Args {
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let bar = screen.progress("querying the DHT");
-        let answer = client(home).search().lookup(self.view).await;
+        let answer = client(home).call(LookUpRecord { view: self.view }).await;
         bar.finish_and_clear();
         let record = answer?;
         screen.show(&record, || match (&record.record, record.expires) {

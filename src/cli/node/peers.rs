@@ -4,7 +4,10 @@ use std::{process::ExitCode, time::Duration};
 
 use crate::{
     Outcome, Screen,
-    api::PeerRow,
+    api::{
+        PeerRow,
+        admin::{GetCondition, ListPeers},
+    },
     client,
     home::Home,
     screen::{counted, table},
@@ -21,7 +24,7 @@ pub struct Args {}
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let peers = client(home).admin().peers().await?;
+        let peers = client(home).call(ListPeers {}).await?;
         screen.show(&peers, || {
             let columns = ["peer id", "address", "dialled by", "path", "ping", "agent", "since", "role"];
             let mut rows = table(columns);
@@ -30,7 +33,7 @@ impl Args {
             }
             data!("{rows}");
         });
-        let network = client(home).admin().condition().await?.network;
+        let network = client(home).call(GetCondition {}).await?.network;
         for (node, version) in network.into_iter().flat_map(|network| network.other_versions) {
             screen.say(&format!("{node} {version}"));
         }

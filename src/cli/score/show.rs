@@ -2,7 +2,7 @@
 
 use std::process::ExitCode;
 
-use crate::{Outcome, Screen, client, home::Home, screen::print_why};
+use crate::{Outcome, Screen, api::search::ExplainRank, client, home::Home, screen::print_why};
 
 /// Explain a result of the last query
 ///
@@ -17,7 +17,7 @@ pub struct Args {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let report = client(home).search().why(self.rank).await?;
+        let report = client(home).call(ExplainRank { rank: self.rank }).await?;
         screen.show(&report, || {
             screen.say(&format!("query: {}", report.query));
             print_why(&report.result);

@@ -6,7 +6,7 @@ use knackmesh_protocol::limits::SCORE_FILE_BYTES_MAX;
 
 use crate::{
     Outcome, Screen,
-    api::{Error, Exit, ScoreFile, grouped},
+    api::{Error, Exit, ScoreFile, grouped, search::GetScoreFile},
     client,
     client::search::ScoreReport,
     home::Home,
@@ -38,7 +38,7 @@ pub struct Args {
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let file = match self.what.parse::<usize>() {
-            Ok(rank) => client(home).search().score(rank).await?,
+            Ok(rank) => client(home).call(GetScoreFile { rank }).await?,
             Err(_) => read(&self.what)?,
         };
         if let Some(out) = &self.out {

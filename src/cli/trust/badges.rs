@@ -6,7 +6,10 @@ use knackmesh_protocol::{key::Did, text::shown};
 
 use crate::{
     Outcome, Screen,
-    api::{Error, Exit, TrustReport, hub::confirmations::BadgeIssuer},
+    api::{
+        Error, Exit, TrustReport,
+        hub::confirmations::{BadgeIssuer, ListBadgeIssuers},
+    },
     client,
     home::Home,
 };
@@ -49,7 +52,7 @@ pub(super) async fn add(
     let found = knack.trust().find_badge_issuer(url).await?;
     let issuer = BadgeIssuer { name: name.filter(|_| found.is_site()).unwrap_or(found.name), id: found.id };
     knack.trust().set_badge_issuer(&issuer, true, "").await?;
-    screen.show(&knack.trust().badge_issuers().await?, || {
+    screen.show(&knack.call(ListBadgeIssuers {}).await?, || {
         print(&issuer);
         if issuer.is_site() {
             screen.say(&format!("whoever issues there, recruiters read \"Issued by {}\"", shown(&issuer.name)));
@@ -70,7 +73,7 @@ pub(super) async fn remove(issuer: Named, home: &Home) -> Result<TrustReport, Er
         Named::Url(url) => url.trim_end_matches('/'),
     };
     let accepted =
-        knack.trust().badge_issuers().await?.into_iter().find(|one| one.id.trim_end_matches('/') == id);
+        knack.call(ListBadgeIssuers {}).await?.into_iter().find(|one| one.id.trim_end_matches('/') == id);
     if let Some(accepted) = &accepted {
         knack.trust().set_badge_issuer(accepted, false, "").await?;
     }

@@ -18,7 +18,7 @@ use crate::{
     PATIENCE,
     api::{
         Code, Error, Exit,
-        admin::{Archived, NoteBackedUp, WriteArchive},
+        admin::{Archived, GetCondition, NoteBackedUp, WriteArchive},
     },
     backup::{self, BackupError, PASSPHRASE_CHARACTERS_MIN},
     clock::now,
@@ -83,7 +83,7 @@ impl Admin<'_> {
     pub async fn backup_bytes(&self, passphrase: &str) -> Result<(Vec<u8>, BackupReport), Error> {
         if !system::is_browser()
             && is_hub(self.client.home()?)
-            && (self.condition().await?.store_bytes > PAGE_BODY_BYTES_MAX as u64
+            && (self.client.call(GetCondition {}).await?.store_bytes > PAGE_BODY_BYTES_MAX as u64
                 || !self.client.hosting().list().await?.is_empty())
         {
             let message = format!(

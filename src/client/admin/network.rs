@@ -9,8 +9,8 @@ use super::{Admin, InviteReport, JoinReport};
 use crate::{
     Client,
     api::{
-        Code, Error, Exit, PeerRow,
-        admin::{JoinNetwork, ListPeers},
+        Code, Error, Exit,
+        admin::{GetCondition, JoinNetwork},
     },
     inconsistent,
     invitation::InvitationKind,
@@ -82,7 +82,7 @@ impl Admin<'_> {
     /// When no node runs, or it has no address that others could dial.
     pub async fn invite(&self) -> Result<InviteReport, Error> {
         self.check_no_hub().await?;
-        let Some(network) = self.condition().await?.network else {
+        let Some(network) = self.client.call(GetCondition {}).await?.network else {
             return Err(Error::new(
                 Exit::Failed,
                 "no node runs for this home, so there is nobody to be joined",
@@ -96,14 +96,6 @@ impl Admin<'_> {
                 "name addresses with `listen` in config.toml; `knack doctor` says more",
             )
         })
-    }
-
-    /// The connected nodes.
-    ///
-    /// # Errors
-    /// As [`Admin::status`].
-    pub async fn peers(&self) -> Result<Vec<PeerRow>, Error> {
-        self.client.call(ListPeers {}).await
     }
 
     /// A member's node dials its hubs alone, and listens nowhere.
@@ -152,7 +144,7 @@ impl Admin<'_> {
         let mut until = began + patience;
         let mut nodes = 0;
         while Instant::now() < until {
-            let network = self.condition().await?.network.ok_or_else(inconsistent)?;
+            let network = self.client.call(GetCondition {}).await?.network.ok_or_else(inconsistent)?;
             let asked = network.bootstrap.iter().filter(|known| addresses.contains(&known.address));
             let answers: Vec<_> = asked.map(|known| known.answered).collect();
             // A domain's addresses name no peer id before they are resolved.

@@ -4,7 +4,6 @@ use knackmesh_protocol::{
     hub::{
         HubAddress,
         request::{Action, Response},
-        succession::Succession,
     },
     id::NodeId,
     key::{Did, SecretKey},
@@ -17,10 +16,7 @@ use crate::{
     api::{
         Error,
         carried::Cbor,
-        hub::directory::{
-            ListFollowedSuccessions, ListMissingExcerpts, ListOverrides, TakeExcerpts, TakeLists,
-        },
-        party::caveats::Override,
+        hub::directory::{ListMissingExcerpts, TakeExcerpts, TakeLists},
     },
     hub::transport::unexpected,
     partial::Partial,
@@ -29,16 +25,6 @@ use crate::{
 
 #[knackmesh_macros::boxed]
 impl Associations<'_> {
-    /// The replaced keys that the followed hubs name. Nobody is asked.
-    pub async fn successions(&self) -> Result<Vec<Succession>, Error> {
-        self.client.call(ListFollowedSuccessions {}).await
-    }
-
-    /// The owner's trust entries that override a bar or a replaced key.
-    pub async fn overrides(&self) -> Result<Vec<Override>, Error> {
-        self.client.call(ListOverrides {}).await
-    }
-
     /// Stores the lists that have changed.
     pub(super) async fn fetch_lists(&self, hub: &HubAddress, key: &SecretKey) -> Result<(), Error> {
         let hubs = self.client.hub();

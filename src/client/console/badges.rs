@@ -25,7 +25,7 @@ use super::{Console, LicenceFile, Method};
 use crate::{
     api::{
         ChecksRow, Code, Error, Exit,
-        hub::confirmations::{BadgeIssuer, ListLicenceCases, origin},
+        hub::confirmations::{BadgeIssuer, ListBadgeIssuers, ListLicenceCases, origin},
     },
     clock::now,
     duties::Pass,
@@ -194,7 +194,7 @@ impl Console<'_> {
         // Anybody can make a certificate with any subject, so only a trust anchor identifies a seal.
         let is_sealed = checks.issuer.starts_with(knackmesh_protocol::credential::CERTIFIED_ISSUER_PREFIX);
         let is_accepted =
-            self.client.trust().badge_issuers().await?.iter().any(|one| one.covers(&checks.issuer));
+            self.client.call(ListBadgeIssuers {}).await?.iter().any(|one| one.covers(&checks.issuer));
         let (title, asked) = (&checks.credential, &file.check.licence);
         let obstacles = [
             (Obstacle::Unverified, !checks.verified),
@@ -247,7 +247,7 @@ impl Console<'_> {
         let cases = self.client.call(ListLicenceCases {}).await?.into_iter();
         let mut open: BTreeMap<u64, String> =
             cases.filter_map(|(number, _, by)| Some((number, by?.address?))).collect();
-        let issuers = self.client.trust().badge_issuers().await?;
+        let issuers = self.client.call(ListBadgeIssuers {}).await?;
         let has_same_issuers = std::mem::replace(&mut examined.issuers, issuers) == examined.issuers;
         examined.cases.retain(|number, (address, due)| {
             has_same_issuers && open.get(number) == Some(&*address) && Instant::now() < *due

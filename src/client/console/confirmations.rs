@@ -21,7 +21,9 @@ use crate::{
         Code, Error, Standing,
         admin::GetTrustedTime,
         hub::{
-            confirmations::{BadgeIssuer, Confirmation, GetRequester, ListConfirmations, SetConfirmation},
+            confirmations::{
+                BadgeIssuer, Confirmation, GetRequester, ListBadgeIssuers, ListConfirmations, SetConfirmation,
+            },
             console::GetCase,
         },
         issuer::pickup::{PickupFilter, PickupRow, PickupState},
@@ -196,7 +198,7 @@ impl Console<'_> {
         if self.client.hosting().association().await?.is_none() {
             return Ok(());
         }
-        let mut others = self.client.trust().badge_issuers().await?;
+        let mut others = self.client.call(ListBadgeIssuers {}).await?;
         others.retain(|one| one.id != removed.id);
         for one in self.still_valid(self.client.call(ListConfirmations { number: None }).await?).await? {
             let issuer = match (&one.issuer, &one.badge) {

@@ -97,10 +97,6 @@ impl Client {
 
 #[knackmesh_macros::boxed]
 impl Console<'_> {
-    pub async fn feeds(&self) -> Result<Vec<Feed>, Error> {
-        self.client.call(ListFeeds {}).await
-    }
-
     /// Adds a feed or a careers page, unless it cannot be read, and imports `most` of its jobs. A known one is read again.
     /// `remote` says that all its jobs are remote.
     pub async fn add_feed(
@@ -110,7 +106,7 @@ impl Console<'_> {
         remote: bool,
         most: usize,
     ) -> Result<Feed, Error> {
-        let (url, feeds) = (list_url(url)?, self.feeds().await?);
+        let (url, feeds) = (list_url(url)?, self.client.call(ListFeeds {}).await?);
         let known = feeds.iter().find(|feed| feed.url == url.as_str()).cloned();
         if known.is_none() && feeds.len() >= FEEDS_MAX {
             return Err(Error::new(
@@ -236,7 +232,7 @@ impl Console<'_> {
             *renewal = (!jobs.is_empty()).then(|| now().plus_ms(FEED_EVERY_MS));
         }
         pass.again_at(*renewal);
-        for mut feed in self.feeds().await? {
+        for mut feed in self.client.call(ListFeeds {}).await? {
             if feed.waiting > 0 || is_due(feed.checked.plus_ms(FEED_EVERY_MS)) {
                 feed = self.read_feed(&feed.id, usize::MAX).await?;
                 self.report_failure(feed.clone()).await?;
@@ -271,7 +267,8 @@ impl Console<'_> {
     async fn feed(&self, which: &str) -> Result<Feed, Error> {
         let url = list_url(which).map(String::from).unwrap_or_default();
         Ok(self
-            .feeds()
+            .client
+            .call(ListFeeds {})
             .await?
             .into_iter()
             .find(|feed| feed.id == which || feed.url == url)

@@ -21,13 +21,13 @@ use super::{
 };
 use crate::{
     Client,
-    api::issuer::pickup::{PickupFilter, PickupRow, PickupState},
-    api::{Code, Error, Exit},
     api::{
+        Code, Error, Exit,
         carried::Cbor,
         hub::confirmations::{
-            Confirmation, ListConfirmations, Requester, SetConfirmation, origin, unchecked,
+            Confirmation, ListBadgeIssuers, ListConfirmations, Requester, SetConfirmation, origin, unchecked,
         },
+        issuer::pickup::{PickupFilter, PickupRow, PickupState},
     },
     clock::now,
     files::picture,
@@ -332,7 +332,7 @@ impl Console<'_> {
                 (certificate.name, certificate.email) = (address.to_lowercase(), address.to_lowercase());
             }
             let criteria = method.sentence(language);
-            let accepted = badge.issuer.as_accepted(&self.client.trust().badge_issuers().await?);
+            let accepted = badge.issuer.as_accepted(&self.client.call(ListBadgeIssuers {}).await?);
             let issuer = accepted.as_ref().unwrap_or(&badge.issuer);
             let values = [
                 ("issuer", format!("{} ({})", issuer.name, issuer.id).into()),

@@ -47,10 +47,6 @@ pub fn check_colour(text: &str) -> Result<String, Error> {
 
 #[knackmesh_macros::boxed]
 impl Console<'_> {
-    pub async fn appearance(&self) -> Result<Appearance, Error> {
-        self.client.call(GetAppearance {}).await
-    }
-
     /// Saves the site's look. A new `logo` is encoded anew.
     pub async fn set_appearance(
         &self,
@@ -73,7 +69,7 @@ impl Console<'_> {
         let fits = new.register.len() <= HEADER_VALUE_BYTES_MAX
             && new.imprint.len().max(new.rules.len()) <= LETTER_TEXT_BYTES_MAX;
         (is_link && fits).then_some(()).ok_or(Objection::Illegal)?;
-        if new != self.appearance().await? {
+        if new != self.client.call(GetAppearance {}).await? {
             self.client.call(SetAppearance { appearance: new.clone() }).await?;
             self.record("site", "").await?;
         }

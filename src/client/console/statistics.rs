@@ -8,7 +8,7 @@ use crate::{
     Client,
     api::{
         Error,
-        hub::statistics::{CountJobView, GetHiringTotals, GetStatistics, HiringTotals},
+        hub::statistics::{GetHiringTotals, GetStatistics, HiringTotals},
     },
     files::table::writer,
 };
@@ -18,10 +18,6 @@ impl Console<'_> {
     /// Every month since counting began; the present one is the last. The client is the hub's, or its association's.
     pub async fn statistics(&self) -> Result<Vec<MonthlyTotals>, Error> {
         self.client.operated_hub().await?.call(GetStatistics {}).await
-    }
-
-    pub async fn count_job_view(&self) -> Result<(), Error> {
-        self.client.call(CountJobView {}).await
     }
 }
 

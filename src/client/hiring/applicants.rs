@@ -17,6 +17,7 @@ use crate::{
             applicants::CvReading,
             methods::{GetCvReading, ListUnreadCvs, MoveCandidates, PutCvReading, ReopenJob, TurnDown},
         },
+        inquiry::details::GetCv,
     },
     clock::today,
     files::{self, document, picture},
@@ -82,7 +83,8 @@ impl Hiring<'_> {
         if let Some(reading) = self.client.call(GetCvReading { inquiry }).await? {
             return Ok(reading);
         }
-        let (bytes, home) = (self.client.inquiry().cv(inquiry).await?.bytes, self.client.home()?.clone());
+        let (bytes, home) =
+            (self.client.call(GetCv { number: inquiry }).await?.bytes, self.client.home()?.clone());
         let mut reading = CvReading { is_picture: picture::is_picture(&bytes), ..CvReading::default() };
         #[cfg(not(target_os = "wasi"))]
         let is_safe =

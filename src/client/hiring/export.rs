@@ -12,7 +12,7 @@ use crate::{
     api::{
         Code, Error, Exit, ListedRow,
         hiring::methods::{GetBackgrounds, RecordExport},
-        inquiry::details::Attachment,
+        inquiry::details::{Attachment, GetCv},
     },
     files::{
         pack_bytes,
@@ -48,7 +48,7 @@ pub struct Exported {
 impl Hiring<'_> {
     /// Exports the shortlist with names, skills and their proof, contact details, notes and CVs.
     ///
-    /// The file states when it must be deleted. It is recorded first, so that [`Hiring::exports`] names it after an erasure request.
+    /// The file states when it must be deleted. It is recorded first, so that `ListExports` names it after an erasure request.
     ///
     /// # Errors
     /// When there is no such job, or the record cannot be written.
@@ -98,7 +98,7 @@ impl Hiring<'_> {
     }
 
     async fn cv_of(&self, inquiry: u64) -> Result<Option<Attachment>, Error> {
-        match self.client.inquiry().cv(inquiry).await {
+        match self.client.call(GetCv { number: inquiry }).await {
             Err(error) if [Code::CV_NOT_FOUND, Code::CV_DAMAGED].contains(&error.code) => Ok(None),
             cv => cv.map(Some),
         }

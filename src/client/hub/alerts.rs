@@ -17,10 +17,11 @@ use crate::{
     api::{
         Code, Error, Exit,
         hub::{
-            membership::Membership,
+            membership::{ListMemberships, Membership},
             site::{JOBS_PATH, job_code},
         },
-        jobs::alerts::{ListDueAlerts, STOP_ALERT_PATH, SettleAlert, StopAlert},
+        jobs::alerts::{ListDueAlerts, STOP_ALERT_PATH, SettleAlert},
+        place::GetPlace,
     },
     duties::Pass,
     language::{Language, Translate},
@@ -83,15 +84,9 @@ impl Hubs<'_> {
         town: Option<Town>,
         km: Option<u32>,
     ) -> Result<Alert, Error> {
-        let travel_km = self.client.wallet().place().await?.travel_km.map(|km| km.min(Within::KM_MAX));
+        let travel_km = self.client.call(GetPlace).await?.travel_km.map(|km| km.min(Within::KM_MAX));
         let km = km.or(travel_km).or(town.map(|_| Within::KM_DEFAULT));
         Ok(Alert::new(words, town.map(Town::id), km.filter(|_| town.is_some() || words.trim().is_empty())))
-    }
-
-    /// At the hub: whether an e-mail's token belongs to an alert. With `acts` that ends.
-    #[doc(hidden)]
-    pub async fn stop_alert(&self, token: &str, acts: bool) -> Result<bool, Error> {
-        self.client.call(StopAlert { token: token.to_owned(), acts }).await
     }
 
     /// At the hub: settles the due alerts. Each is a call of its own, so that requests are answered between them.
@@ -111,7 +106,7 @@ impl Hubs<'_> {
     }
 
     async fn alerting_hub(&self) -> Result<Membership, Error> {
-        self.memberships().await?.into_iter().find(Membership::is_used).ok_or_else(|| {
+        self.client.call(ListMemberships {}).await?.into_iter().find(Membership::is_used).ok_or_else(|| {
             Error::new(Exit::Usage, "you use no hub", "`knack join LINK` joins one").with_code(Code::HUB_NONE)
         })
     }

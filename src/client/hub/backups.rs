@@ -122,12 +122,6 @@ impl Hubs<'_> {
         Ok(self.client.call(GetEndingsState {}).await?.file)
     }
 
-    /// How far the hub's replica is; `None` if it has none.
-    #[doc(hidden)]
-    pub async fn replica(&self) -> Result<Option<ReplicaStatus>, Error> {
-        self.client.call(GetReplica {}).await
-    }
-
     /// Makes the journal follow `[backup]` in `hub.toml`.
     pub(crate) async fn configure_replica(&self) -> Result<(), Error> {
         if let Some(passphrase) = self.client.call(ConfigureReplica { key: None }).await? {
@@ -181,7 +175,9 @@ impl Hubs<'_> {
             return Ok(());
         }
         self.configure_replica().await?;
-        let Some((status, target)) = self.replica().await?.zip(Target::of(self.client.home()?)) else {
+        let Some((status, target)) =
+            self.client.call(GetReplica {}).await?.zip(Target::of(self.client.home()?))
+        else {
             return Ok(());
         };
         // The hub may have stopped just after a backup.
@@ -206,7 +202,7 @@ impl Hubs<'_> {
         is_duty: bool,
     ) -> Result<Vec<CheckRow>, Error> {
         let log = self.client.call(GetEndingsState {}).await?;
-        let status = self.replica().await?.unwrap_or_default();
+        let status = self.client.call(GetReplica {}).await?.unwrap_or_default();
         let mut checks = vec![match &settings.backup {
             Some(settings) => self
                 .backup_check(settings.destination(), log.prefix.clone(), &status, is_duty)

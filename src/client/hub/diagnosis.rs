@@ -7,7 +7,7 @@ use tokio::time::{Instant, timeout};
 use tracing::debug;
 
 use super::{Hubs, backups::blocking, is_mail_address};
-use crate::api::hub::index::IndexHubState;
+use crate::api::hub::{backups::GetReplica, index::IndexHubState};
 use crate::{
     Client,
     admin::diagnosis::{free_bytes, good, row},
@@ -179,7 +179,7 @@ impl Hubs<'_> {
         (base, probe): &mut (Option<Timestamp>, Probe),
     ) -> Result<Option<CheckRow>, Error> {
         let Some(target) = Target::of(self.client.home()?) else { return Ok(None) };
-        let backed_up = self.replica().await?.and_then(|status| status.backed_up);
+        let backed_up = self.client.call(GetReplica {}).await?.and_then(|status| status.backed_up);
         if std::mem::replace(base, backed_up) != backed_up || probe.is_due() {
             let place = target.destination.to_string();
             let find = blocking(move || match find_gap(&target.destination.open()?, &target) {

@@ -10,7 +10,10 @@ use super::{Hubs, transport::unexpected};
 use crate::{
     api::{
         Code, Error, Exit,
-        hub::employer::{AddJoinedHub, Admission, JoinedHub, ListAllJoinedHubs, RemoveJoinedHub},
+        hub::{
+            directory::HearAnybody,
+            employer::{AddJoinedHub, Admission, JoinedHub, ListAllJoinedHubs, RemoveJoinedHub},
+        },
     },
     clock::now,
 };
@@ -75,11 +78,7 @@ impl Hubs<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn joined(&self) -> Result<Vec<JoinedHub>, Error> {
-        Ok(self.admissions().await?.into_iter().map(JoinedHub::from).collect())
-    }
-
-    pub(crate) async fn admissions(&self) -> Result<Vec<Admission>, Error> {
-        self.client.call(ListAllJoinedHubs {}).await
+        Ok(self.client.call(ListAllJoinedHubs {}).await?.into_iter().map(JoinedHub::from).collect())
     }
 
     /// Forgets a joined hub, by its peer id, name or domain. The hub is asked to delete the e-mail address, and told nothing
@@ -95,7 +94,7 @@ impl Hubs<'_> {
             tracing::warn!(%error, "the hub still has the e-mail address; the link in its e-mails deletes it");
         }
         self.client.call(RemoveJoinedHub { node: admission.hub.node.clone() }).await?;
-        self.client.associations().forget_left().await?;
+        self.client.call(HearAnybody { anybody: None }).await?;
         self.client.jobs().follow_hubs().await?;
         Ok(admission.into())
     }
@@ -104,7 +103,7 @@ impl Hubs<'_> {
     pub(super) async fn admission(&self, hub: &str) -> Result<Admission, Error> {
         let is_meant =
             |known: &Admission| known.hub.node.to_string() == hub || known.name == hub || known.is_at(hub);
-        let admission = self.admissions().await?.into_iter().find(is_meant);
+        let admission = self.client.call(ListAllJoinedHubs {}).await?.into_iter().find(is_meant);
         admission.ok_or_else(|| {
             Error::new(Exit::Refused, format!("no joined hub is called {hub}"), "`knack hub join` lists them")
         })

@@ -20,9 +20,10 @@ use crate::{
     Client, Connection,
     api::{
         Code, Error, Exit,
+        admin::ListPeers,
         hub::{
-            employer::{AddJoinedHub, Admission, JoinedHub},
-            membership::Membership,
+            employer::{AddJoinedHub, Admission, JoinedHub, ListAllJoinedHubs},
+            membership::{ListMemberships, Membership},
             search::NoteHttpsContact,
         },
     },
@@ -51,7 +52,7 @@ impl Gateway {
 impl Hubs<'_> {
     /// The hubs that the home uses, then those that it has joined.
     pub(crate) async fn gateways(&self) -> Result<Vec<Gateway>, Error> {
-        let used = self.memberships().await?.into_iter().filter(Membership::is_used);
+        let used = self.client.call(ListMemberships {}).await?.into_iter().filter(Membership::is_used);
         let mut hubs: Vec<Gateway> = used
             .map(|one| Gateway {
                 label: one.label(),
@@ -60,7 +61,7 @@ impl Hubs<'_> {
                 hub: one.hub,
             })
             .collect();
-        for joined in self.admissions().await? {
+        for joined in self.client.call(ListAllJoinedHubs {}).await? {
             let (label, Admission { hub, is_guest, .. }) = (joined.label(), joined);
             if hubs.iter().all(|own| own.hub.node != hub.node) {
                 hubs.push(Gateway { hub, label, is_member: false, members_only: !is_guest });
@@ -80,7 +81,7 @@ impl Hubs<'_> {
     /// The peer ids to which a running node has a libp2p connection.
     pub(super) async fn connected(&self) -> Vec<String> {
         let Some(node) = self.running_node() else { return Vec::new() };
-        let peers = match node.admin().peers().await {
+        let peers = match node.call(ListPeers {}).await {
             Err(error) if error.code == crate::api::Code::NODE_STOPPED => Vec::new(),
             peers => peers.or_log("peers").unwrap_or_default(),
         };
@@ -112,7 +113,7 @@ impl Hubs<'_> {
 
     /// Remembers a hub that is open to everybody, so that it can search and pass messages on whenever no node is reached.
     pub(crate) async fn join_as_guest(&self, hub: HubAddress) -> Result<JoinedHub, Error> {
-        let joined = self.admissions().await?;
+        let joined = self.client.call(ListAllJoinedHubs {}).await?;
         let info = self.info(&hub).await?;
         let is_guest = joined.iter().all(|known| known.hub.node != hub.node || known.is_guest);
         if info.members_only && is_guest {
@@ -143,7 +144,7 @@ impl Hubs<'_> {
     /// A hub forgets a guest that does not greet it, also one that is connected.
     pub(crate) async fn renew_guests(&self) -> Result<(), Error> {
         let mut outcome = Ok(());
-        for joined in self.admissions().await? {
+        for joined in self.client.call(ListAllJoinedHubs {}).await? {
             if joined.is_guest {
                 outcome = outcome.and(self.greet_as_guest(&joined.hub).await);
             }

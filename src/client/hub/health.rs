@@ -16,7 +16,10 @@ use crate::{
     admin::diagnosis::row,
     api::{
         CheckRow, Error, State,
-        hub::health::{GetHealth, Health, NoteHealth},
+        hub::{
+            backups::GetReplica,
+            health::{Health, NoteHealth},
+        },
     },
     clock::{self, now},
     hub_settings::HubSettings,
@@ -35,15 +38,6 @@ struct Monitor<'a> {
     incidents: Incidents,
     ledger: Ledger,
     mail_at: Instant,
-}
-
-#[knackmesh_macros::boxed]
-impl Hubs<'_> {
-    /// The latest result of the checks; `None` just after the start.
-    #[doc(hidden)]
-    pub async fn health(&self) -> Result<Option<Health>, Error> {
-        self.client.call(GetHealth {}).await
-    }
 }
 
 impl Hubs<'_> {
@@ -85,7 +79,7 @@ impl Hubs<'_> {
     async fn examine(self, diagnosis: &mut Diagnosis) -> Health {
         let checks = self.client.admin().checks(diagnosis).await;
         let mut health = Health { figures: diagnosis.figures, ..Health::default() };
-        if let Ok(Some(replica)) = self.replica().await {
+        if let Ok(Some(replica)) = self.client.call(GetReplica {}).await {
             let failing_since = replica.failure.map(|(since, _)| since).or(replica.busy_since);
             let since = failing_since.or(replica.replicated.filter(|_| replica.has_second_copy));
             health.figures.has_second_copy = replica.has_second_copy;

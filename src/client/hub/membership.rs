@@ -20,9 +20,14 @@ use super::{Hubs, employer::is_employer_code, location, relocation::merged, tran
 use crate::{
     api::{
         Code, Error, Exit,
-        hub::membership::{
-            AddMembership, ApplyMemberships, AwaitSought, Change, ChangeMembership, HubChange, HubJoined,
-            HubLeft, HubList, HubRow, ListMemberships, Membership, TellLocation, UseHub, VisitCorrespondents,
+        hub::{
+            directory::HearAnybody,
+            employer::ListAllJoinedHubs,
+            membership::{
+                AddMembership, ApplyMemberships, AwaitSought, Change, ChangeMembership, HubChange, HubJoined,
+                HubLeft, HubList, HubRow, ListMemberships, Membership, TellLocation, UseHub,
+                VisitCorrespondents,
+            },
         },
     },
     clock::now,
@@ -47,7 +52,7 @@ impl Hubs<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn list(&self) -> Result<HubList, Error> {
-        Ok(HubList::of(&self.memberships().await?, now()))
+        Ok(HubList::of(&self.client.call(ListMemberships {}).await?, now()))
     }
 
     /// Opens a mailbox at a hub, makes the node a client of it, and moves the publication there. A second hub is the standby. For a
@@ -68,7 +73,7 @@ impl Hubs<'_> {
         if let Some(address) = &request.mail {
             check_address(address)?;
         }
-        let all = self.memberships().await?;
+        let all = self.client.call(ListMemberships {}).await?;
         let (hub, code) = match all.iter().find(|one| one.is_named(request.address.trim())) {
             Some(known) if !request.address.starts_with('/') => (known.hub.clone(), String::new()),
             _ => self.resolve(&request.address).await?,
@@ -89,12 +94,13 @@ impl Hubs<'_> {
     /// [`Code::HUB_NONE`].
     pub async fn leave(&self, hub: Option<&str>) -> Result<HubLeft, Error> {
         let node = self.used_hub(hub).await?.hub.node;
-        let used = self.memberships().await?.into_iter().filter(Membership::is_used).count();
+        let used =
+            self.client.call(ListMemberships {}).await?.into_iter().filter(Membership::is_used).count();
         if used == 1 && self.client.home()?.is_profile() {
             let hint = "use another hub first, or remove the profile: `knack profile remove NAME`".to_owned();
             return Err(Error { hint, ..needs_hub() });
         }
-        self.change_membership(&node, Change::Leave).await?;
+        self.client.call(ChangeMembership { hub: node.clone(), change: Change::Leave }).await?;
         self.with_node(self.follow_change(&node, Vec::new())).await
     }
 
@@ -108,7 +114,12 @@ impl Hubs<'_> {
         check_address(address)?;
         let Membership { hub, mail, mail_next, .. } = self.used_hub(hub).await?;
         if mail_next.is_some_and(|next| next != mail) && mail == address.trim() {
-            self.change_membership(&hub.node, Change::Mail { address: mail, confirmed: true }).await?;
+            self.client
+                .call(ChangeMembership {
+                    hub: hub.node.clone(),
+                    change: Change::Mail { address: mail, confirmed: true },
+                })
+                .await?;
         } else {
             self.with_node(self.ask_for_mail(&hub, address, language)).await?;
         }
@@ -120,7 +131,7 @@ impl Hubs<'_> {
     /// # Errors
     /// [`Code::HUB_CODE`]; [`Code::HUB_NONE`] when no address waits for a code.
     pub async fn confirm_mail(&self, code: &str) -> Result<HubRow, Error> {
-        let mut waiting = self.memberships().await?;
+        let mut waiting = self.client.call(ListMemberships {}).await?;
         waiting.retain(|one| one.is_used() && one.unconfirmed_mail().is_some());
         let hint = "name one: `knack hub use HUB --mail ADDRESS`";
         let none =
@@ -137,26 +148,26 @@ impl Hubs<'_> {
         end(temporary).await?;
         let Membership { hub, mail, mail_next, .. } = confirmed?;
         let address = mail_next.unwrap_or(mail);
-        self.change_membership(&hub.node, Change::Mail { address, confirmed: true }).await?;
+        self.client
+            .call(ChangeMembership {
+                hub: hub.node.clone(),
+                change: Change::Mail { address, confirmed: true },
+            })
+            .await?;
         self.watch_all(&hub).await?;
         self.hub_row(&hub.node).await
-    }
-
-    /// The first hub, the standby, then those that were left.
-    pub(crate) async fn memberships(&self) -> Result<Vec<Membership>, Error> {
-        self.client.call(ListMemberships {}).await
     }
 
     /// Whether the home uses a hub.
     #[doc(hidden)]
     pub async fn is_member(&self) -> Result<bool, Error> {
-        Ok(self.memberships().await?.iter().any(Membership::is_used))
+        Ok(self.client.call(ListMemberships {}).await?.iter().any(Membership::is_used))
     }
 
     /// Whether this home uses hubs, and each of them has it only as a visitor.
     #[doc(hidden)]
     pub async fn is_visitor(&self) -> Result<bool, Error> {
-        let mut used = self.memberships().await?;
+        let mut used = self.client.call(ListMemberships {}).await?;
         used.retain(Membership::is_used);
         Ok(!used.is_empty() && used.iter().all(|one| one.is_visitor))
     }
@@ -166,7 +177,9 @@ impl Hubs<'_> {
         match self.order_as_member(hub, Action::Admit { code }).await? {
             Response::Mailbox(mailbox) if mailbox.is_visitor => Ok(()),
             Response::Mailbox(_) => {
-                self.change_membership(&hub.node, Change::Visitor(false)).await?;
+                self.client
+                    .call(ChangeMembership { hub: hub.node.clone(), change: Change::Visitor(false) })
+                    .await?;
                 self.client.associations().refresh().await;
                 Ok(())
             }
@@ -180,7 +193,7 @@ impl Hubs<'_> {
         let is_at = |one: &Membership| {
             one.hub.url.as_deref().and_then(crate::hub_settings::domain_of) == Some(domain)
         };
-        Ok(self.memberships().await?.iter().any(|one| one.is_used() && is_at(one)))
+        Ok(self.client.call(ListMemberships {}).await?.iter().any(|one| one.is_used() && is_at(one)))
     }
 
     /// Accepts a hub's invitation, for members or for employers. Returns the first step that failed afterwards.
@@ -190,10 +203,6 @@ impl Hubs<'_> {
             return self.join(text).await.map(|_| None);
         }
         Ok(self.use_hub(&UseHub::new(text)).await?.problems.into_iter().next())
-    }
-
-    pub(super) async fn change_membership(&self, hub: &NodeId, change: Change) -> Result<(), Error> {
-        self.client.call(ChangeMembership { hub: hub.clone(), change }).await
     }
 
     /// Starts a node that listens nowhere if none runs, so that libp2p can be used. The caller stops it.
@@ -229,7 +238,7 @@ impl Hubs<'_> {
     /// If no profile stays, each hub first passes the erasure on, for which it needs her address.
     pub(crate) async fn close_mailboxes(&self, has_survivors: bool) -> Result<Vec<String>, Error> {
         let mut open = Vec::new();
-        for one in self.memberships().await? {
+        for one in self.client.call(ListMemberships {}).await? {
             let is_passed_on = has_survivors || self.pass_erasure_on(&one).await.is_ok();
             if !is_passed_on
                 || !matches!(self.order_as_member(&one.hub, Action::Close).await, Ok(Response::Done))
@@ -242,12 +251,14 @@ impl Hubs<'_> {
 
     /// Has a hub ask its issuers: when the mailbox is closed, or by a duty if her erasure stops before that.
     pub(crate) async fn owe_erasure(&self, hub: &NodeId) -> Result<(), Error> {
-        self.change_membership(hub, Change::ErasureDue(true)).await
+        self.client.call(ChangeMembership { hub: hub.clone(), change: Change::ErasureDue(true) }).await
     }
 
     /// Tells the hubs to which an erasure is owed.
     pub(crate) async fn pass_erasures_on(&self) -> Result<(), Error> {
-        let due = Vec::from_iter(self.memberships().await?.into_iter().filter(|one| one.is_erasure_due));
+        let due = Vec::from_iter(
+            self.client.call(ListMemberships {}).await?.into_iter().filter(|one| one.is_erasure_due),
+        );
         let mut result = Ok(());
         for one in &due {
             result = result.and(self.pass_erasure_on(one).await);
@@ -262,7 +273,9 @@ impl Hubs<'_> {
             return Err(unexpected());
         }
         if one.is_erasure_due {
-            self.change_membership(&one.hub.node, Change::ErasureDue(false)).await?;
+            self.client
+                .call(ChangeMembership { hub: one.hub.node.clone(), change: Change::ErasureDue(false) })
+                .await?;
         }
         Ok(())
     }
@@ -278,7 +291,8 @@ impl Hubs<'_> {
             let error = Error::new(Exit::Refused, "this hub sends no e-mail", "leave out --mail");
             return Err(error.with_code(Code::HUB_UNSUPPORTED));
         }
-        let known = self.memberships().await?.into_iter().find(|one| one.hub.node == hub.node);
+        let known =
+            self.client.call(ListMemberships {}).await?.into_iter().find(|one| one.hub.node == hub.node);
         hub.addresses = merged(&hub.addresses, &info.address.addresses);
         let lacks_invitation = info.invited_only && code.is_empty();
         // The hub's own word for its URL comes last, and only for HTTPS.
@@ -354,7 +368,7 @@ impl Hubs<'_> {
     /// Has the network and the publication follow a change that is saved.
     async fn follow_change(&self, hub: &NodeId, mut problems: Vec<Error>) -> Result<HubChange, Error> {
         problems.extend(self.client.call(ApplyMemberships {}).await.err());
-        problems.extend(self.client.associations().forget_left().await.err());
+        problems.extend(self.client.call(HearAnybody { anybody: None }).await.err());
         self.client.associations().refresh().await;
         problems.extend(self.client.jobs().follow_hubs().await.err());
         let (published_until, notes) = match self.sign_anew().await {
@@ -379,7 +393,12 @@ impl Hubs<'_> {
         self.order_as_member(hub, Action::Notify { address: address.clone(), language: language.to_owned() })
             .await
             .map_err(|error| about_mail(error, &address, language))?;
-        self.change_membership(&hub.node, Change::Mail { address, confirmed: false }).await
+        self.client
+            .call(ChangeMembership {
+                hub: hub.node.clone(),
+                change: Change::Mail { address, confirmed: false },
+            })
+            .await
     }
 
     pub(crate) async fn order_as_member(&self, hub: &HubAddress, action: Action) -> Result<Response, Error> {
@@ -394,7 +413,7 @@ impl Hubs<'_> {
 
     /// The used hub of that name, or the only one.
     async fn used_hub(&self, name: Option<&str>) -> Result<Membership, Error> {
-        let mut hubs = self.memberships().await?;
+        let mut hubs = self.client.call(ListMemberships {}).await?;
         hubs.retain(|one| one.is_used() && name.is_none_or(|name| one.is_named(name.trim())));
         let (message, hint) = match (hubs.pop(), name) {
             (Some(only), _) if hubs.is_empty() => return Ok(only),
@@ -416,7 +435,8 @@ impl Hubs<'_> {
     }
 
     pub(crate) async fn tend_hubs(&self, pass: &mut Pass<'_>) -> Result<(), Error> {
-        let (all, admissions) = (self.memberships().await?, self.admissions().await?);
+        let (all, admissions) =
+            (self.client.call(ListMemberships {}).await?, self.client.call(ListAllJoinedHubs {}).await?);
         if all.is_empty() && admissions.is_empty() {
             return Ok(());
         }
@@ -457,7 +477,12 @@ impl Hubs<'_> {
             (merged(&known, &info.address.addresses), plain(&info.name), plain(&info.contact));
         let has_moved = addresses != one.hub.addresses;
         if has_moved || (&name, &contact) != (&one.name, &one.contact) {
-            self.change_membership(node, Change::Described { addresses, name, contact }).await?;
+            self.client
+                .call(ChangeMembership {
+                    hub: node.clone(),
+                    change: Change::Described { addresses, name, contact },
+                })
+                .await?;
         }
         if has_moved {
             self.client.call(ApplyMemberships {}).await?;
@@ -468,11 +493,13 @@ impl Hubs<'_> {
     /// Notes that a hub no longer has the confirmed address, so that the member is told.
     pub(super) async fn check_mail_address(&self, one: &Membership, at_hub: &str) -> Result<(), Error> {
         if one.mail_confirmed && at_hub.is_empty() {
-            self.change_membership(&one.hub.node, Change::MailEnded).await?;
+            self.client
+                .call(ChangeMembership { hub: one.hub.node.clone(), change: Change::MailEnded })
+                .await?;
         } else if one.mail != at_hub && one.mail_next.as_deref() == Some(at_hub) {
             // The hub took the code, and its answer was lost.
             let change = Change::Mail { address: at_hub.to_owned(), confirmed: true };
-            self.change_membership(&one.hub.node, change).await?;
+            self.client.call(ChangeMembership { hub: one.hub.node.clone(), change }).await?;
         }
         Ok(())
     }
@@ -496,7 +523,9 @@ impl Hubs<'_> {
             {
                 Err(error)
             }
-            _ => self.change_membership(&one.hub.node, Change::Forget).await,
+            _ => {
+                self.client.call(ChangeMembership { hub: one.hub.node.clone(), change: Change::Forget }).await
+            }
         }
     }
 
@@ -504,7 +533,8 @@ impl Hubs<'_> {
     async fn locate_node(&self, node: NodeId) {
         let mut addresses = Vec::new();
         for one in self
-            .memberships()
+            .client
+            .call(ListMemberships {})
             .await
             .or_log("memberships")
             .unwrap_or_default()

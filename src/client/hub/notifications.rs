@@ -11,7 +11,7 @@ use super::{Hubs, is_mail_address, mail_texts::compose};
 use crate::{
     api::{
         Code, Error, Exit,
-        hub::operation::{DueMail, MailKind, MailOutcome, TestMail},
+        hub::operation::{DueMail, ListDueMails, MailKind, MailOutcome, TestMail},
     },
     duties::Pass,
     hub_settings::HubSettings,
@@ -34,7 +34,7 @@ const SETTINGS_RETRY: Duration = Duration::from_secs(30);
 #[knackmesh_macros::boxed]
 impl Hubs<'_> {
     /// Sends a test e-mail with the hub's mail settings. A hub that runs sends it itself, with the code for
-    /// [`Hubs::confirm_test_mail`] if its trial waits for that.
+    /// `ProveMail` if its trial waits for that.
     ///
     /// # Errors
     /// When mail is not set up, or the relay refuses.
@@ -88,7 +88,7 @@ impl Hubs<'_> {
                     Some(_) => 1,
                     None => MAIL_CONNECTIONS_MAX - 1,
                 };
-                let listed = self.due_mails().await;
+                let listed = self.client.call(ListDueMails {}).await;
                 for due in pass.or_retry(listed) {
                     if due.kind.is_code() || (numbers.len() < at_once && numbers.insert(due.number)) {
                         sending.push(deliver(mailer.clone(), compose(hub, &due), due));

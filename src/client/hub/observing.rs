@@ -17,9 +17,10 @@ use crate::{
         CheckRow, Code, Error, State,
         admin::GetTrustedTime,
         hub::{
-            membership::{Change, HubRow, Membership},
+            membership::{Change, ChangeMembership, HubRow, ListMemberships, Membership},
             observed::{Clocks, GetCheckInToken, IsForeignToken},
         },
+        publication::state::GetPublication,
     },
     clock::now,
     system::is_browser,
@@ -34,7 +35,7 @@ const CLOCK_CHANGE_MS: u64 = 10_000;
 impl Hubs<'_> {
     /// Runs both checks at every hub in use. One that does not answer soon keeps its last results.
     pub(crate) async fn observe_all(&self) -> Result<(), Error> {
-        let mut hubs = self.memberships().await?;
+        let mut hubs = self.client.call(ListMemberships {}).await?;
         hubs.retain(Membership::is_used);
         let checks = hubs.iter().map(|one| timeout(PATIENCE, Box::pin(self.observe(one))));
         for error in join_all(checks).await.into_iter().flatten().filter_map(Result::err) {
@@ -53,7 +54,9 @@ impl Hubs<'_> {
         if one.observed.clocks.is_none_or(|known| change_ms(known) >= CLOCK_CHANGE_MS)
             || (!is_browser() && !self.client.call(GetTrustedTime {}).await?.is_settled())
         {
-            self.change_membership(&one.hub.node, Change::Clocks(clocks)).await?;
+            self.client
+                .call(ChangeMembership { hub: one.hub.node.clone(), change: Change::Clocks(clocks) })
+                .await?;
         }
         Box::pin(self.follow_site(&one.hub, &info)).await?;
         match self.check_in(one).await {
@@ -76,7 +79,9 @@ impl Hubs<'_> {
         };
         let at = asked.minus_ms(ago_ms);
         if self.client.call(IsForeignToken { token, at }).await? {
-            self.change_membership(&one.hub.node, Change::OtherComputer(at)).await?;
+            self.client
+                .call(ChangeMembership { hub: one.hub.node.clone(), change: Change::OtherComputer(at) })
+                .await?;
         }
         Ok(())
     }
@@ -84,7 +89,7 @@ impl Hubs<'_> {
     /// Adds a member's checks to those of `knack doctor`. A member's node hears the time from its hubs alone.
     pub(crate) async fn diagnose_membership(&self, checks: &mut Vec<CheckRow>) -> Result<(), Error> {
         self.observe_all().await?;
-        let (memberships, list) = (self.memberships().await?, self.list().await?);
+        let (memberships, list) = (self.client.call(ListMemberships {}).await?, self.list().await?);
         let is_compared = memberships.iter().any(|one| one.is_used() && one.observed.clocks.is_some());
         checks.retain(|check| check.check != "time");
         checks.push(match list.used().find_map(HubRow::clock_notice) {
@@ -97,7 +102,7 @@ impl Hubs<'_> {
         if let Some(notice) = list.used().find_map(HubRow::other_computer_notice) {
             checks.push(row("one-computer", State::Weak, notice, HubRow::OTHER_COMPUTER_HINT));
         }
-        if let Some(obstacle) = self.client.publication().state().await?.obstacle {
+        if let Some(obstacle) = self.client.call(GetPublication).await?.obstacle {
             checks.push(row("visible", State::Weak, shown(&obstacle.to_string()), "see `knack status`"));
         }
         Ok(())

@@ -10,11 +10,10 @@ use crate::{
         Error, Exit,
         carried::Bytes,
         hub::{
-            membership::Membership,
+            membership::{ListMemberships, Membership},
             operation::{
-                AnswerRequest, CheckHideToken, CreateInvitation, DueMail, GetHubStatus, HasMailRecovery,
-                HideState, HubStatus, Invitation, ListDueMails, MailOutcome, ReloadHub, RemoveMailbox,
-                SettleMail, Unsubscribe, UseHideToken,
+                AnswerRequest, CreateInvitation, GetHubStatus, HubStatus, Invitation, MailOutcome, ReloadHub,
+                RemoveMailbox, SettleMail,
             },
         },
     },
@@ -46,7 +45,7 @@ impl Hubs<'_> {
 
     /// A member's node listens nowhere.
     async fn require_no_membership(&self) -> Result<(), Error> {
-        if self.memberships().await?.iter().any(Membership::is_used) {
+        if self.client.call(ListMemberships {}).await?.iter().any(Membership::is_used) {
             let hint = "give the hub a home of its own with --home DIR";
             return Err(Error::new(Exit::Refused, "this home is a member of a hub, and cannot be one", hint));
         }
@@ -90,36 +89,8 @@ impl Hubs<'_> {
         Ok(wire::encode(&self.client.call(asked).await?.0))
     }
 
-    /// The next e-mails to send, confirmation codes first.
-    pub(crate) async fn due_mails(&self) -> Result<Vec<DueMail>, Error> {
-        self.client.call(ListDueMails {}).await
-    }
-
     pub(crate) async fn settle_mail(&self, number: u64, outcome: MailOutcome) -> Result<(), Error> {
         let is_sent = matches!(outcome, MailOutcome::Sent);
         self.client.call(SettleMail { number, is_sent, outcome: Some(outcome) }).await
-    }
-
-    /// Deletes the address of the member whose e-mail had this token. False for an unknown token.
-    #[doc(hidden)]
-    pub async fn unsubscribe(&self, token: &str) -> Result<bool, Error> {
-        self.client.call(Unsubscribe { token: token.to_owned() }).await
-    }
-
-    #[doc(hidden)]
-    pub async fn check_hide_token(&self, token: &str) -> Result<HideState, Error> {
-        self.client.call(CheckHideToken { token: token.to_owned() }).await
-    }
-
-    /// Whether the address of the member whose e-mail had this token also recovers her sign-in key.
-    #[doc(hidden)]
-    pub async fn has_mail_recovery(&self, token: &str) -> Result<bool, Error> {
-        self.client.call(HasMailRecovery { token: token.to_owned() }).await
-    }
-
-    /// Withdraws the leases of the member whose e-mail had this token.
-    #[doc(hidden)]
-    pub async fn hide(&self, token: &str) -> Result<HideState, Error> {
-        self.client.call(UseHideToken { token: token.to_owned() }).await
     }
 }

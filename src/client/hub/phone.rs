@@ -9,7 +9,7 @@ use tracing::debug;
 use super::Hubs;
 use crate::api::{
     Error,
-    hub::membership::{Change, Membership},
+    hub::membership::{Change, ChangeMembership, ListMemberships, Membership},
 };
 use crate::partial::Partial;
 
@@ -18,7 +18,7 @@ use crate::partial::Partial;
 impl Hubs<'_> {
     /// Tells the node whether its hub answers.
     pub async fn note_reached(&self, is_reached: bool) -> Result<(), Error> {
-        for one in self.memberships().await?.iter().filter(|one| one.is_used()) {
+        for one in self.client.call(ListMemberships {}).await?.iter().filter(|one| one.is_used()) {
             self.note_https_contact(&one.hub.node, is_reached).await;
         }
         Ok(())
@@ -32,7 +32,7 @@ impl Hubs<'_> {
     /// Takes the origin that served the app for that of its hub.
     pub async fn note_origin(&self, hub: &NodeId, origin: &str) -> Result<(), Error> {
         let has_moved = |one: &Membership| one.hub.node == *hub && one.hub.url.as_deref() != Some(origin);
-        if self.memberships().await?.iter().any(has_moved) {
+        if self.client.call(ListMemberships {}).await?.iter().any(has_moved) {
             self.move_site(hub, origin.to_owned()).await
         } else {
             Ok(())
@@ -41,10 +41,10 @@ impl Hubs<'_> {
 
     /// Leaves every hub but the one at this origin, as a phone must. Returns whether that one is used.
     pub async fn keep_only(&self, origin: &str) -> Result<bool, Error> {
-        let used = self.memberships().await?.into_iter().filter(Membership::is_used);
+        let used = self.client.call(ListMemberships {}).await?.into_iter().filter(Membership::is_used);
         let (kept, others): (Vec<_>, Vec<_>) = used.partition(|one| one.hub.url.as_deref() == Some(origin));
         for one in others {
-            self.change_membership(&one.hub.node, Change::Leave).await?;
+            self.client.call(ChangeMembership { hub: one.hub.node.clone(), change: Change::Leave }).await?;
         }
         Ok(!kept.is_empty())
     }
@@ -59,7 +59,7 @@ impl Hubs<'_> {
 
     /// Has the home's hubs connect to a node that may be in another network.
     pub(crate) async fn introduce(&self, node: &HubAddress) {
-        for one in self.memberships().await.or_log("memberships").unwrap_or_default() {
+        for one in self.client.call(ListMemberships {}).await.or_log("memberships").unwrap_or_default() {
             if one.is_used()
                 && one.hub.node != node.node
                 && let Err(error) = self.order_as_member(&one.hub, Action::Dial(node.clone())).await

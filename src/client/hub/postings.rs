@@ -26,17 +26,17 @@ use crate::{
         Code, Error, Exit,
         admin::ListPeers,
         carried::{Bytes, Cbor},
-        hub::employer::ListJoinedHubs,
+        hub::{employer::ListJoinedHubs, membership::ListMemberships},
         jobs::{
             alerts::TakePostings,
             hosting::{
-                BoardJob, BoardPage, BoardRevision, GetBoardJob, GetBoardPage, GetBoardRevision,
                 HostedPostingRow, HostingDuty, HostingReceipt, HostingState, ListCursor, ListCursors,
                 ListHostedPostings, ListHostingDuties, NoteHosting, RemoveHostedPosting, SignHostings,
                 SignUnhosting, TakeListed, Version,
             },
             selection::Selection,
         },
+        place::GetPlace,
     },
     clock::now,
     duties::Pass,
@@ -157,21 +157,6 @@ impl Hubs<'_> {
         self.client.call(RemoveHostedPosting { posting }).await
     }
 
-    #[doc(hidden)]
-    pub async fn board_page(&self, after: Option<PublicKey>) -> Result<BoardPage, Error> {
-        self.client.call(GetBoardPage { after }).await
-    }
-
-    #[doc(hidden)]
-    pub async fn board_revision(&self) -> Result<BoardRevision, Error> {
-        self.client.call(GetBoardRevision {}).await
-    }
-
-    #[doc(hidden)]
-    pub async fn board_job(&self, posting: PublicKey) -> Result<Option<BoardJob>, Error> {
-        self.client.call(GetBoardJob { posting }).await
-    }
-
     /// Whether the home depends on a hub's list for postings, and has not read it to its end at the last attempt.
     #[doc(hidden)]
     pub async fn are_postings_partial(&self) -> Result<bool, Error> {
@@ -228,7 +213,8 @@ impl Hubs<'_> {
     }
 
     async fn own_hubs(&self) -> Result<Vec<OwnHub>, Error> {
-        let (memberships, joined) = (self.memberships().await?, self.client.call(ListJoinedHubs {}).await?);
+        let (memberships, joined) =
+            (self.client.call(ListMemberships {}).await?, self.client.call(ListJoinedHubs {}).await?);
         if memberships.is_empty() && joined.is_empty() {
             return Ok(Vec::new());
         }
@@ -268,7 +254,7 @@ impl Hubs<'_> {
     async fn own_region(&self) -> Option<Region> {
         let wallet = self.client.wallet();
         let stated = wallet.profile(Default::default()).await.or_log("the profile")?.terms.region;
-        wallet.place().await.or_log("the place")?.country().or(stated)
+        self.client.call(GetPlace).await.or_log("the place")?.country().or(stated)
     }
 
     /// Reads the list of the first hub that answers, unless that was done in the last `fresh_ms`.

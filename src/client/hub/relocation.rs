@@ -16,10 +16,10 @@ use super::Hubs;
 use crate::{
     api::{
         Error,
-        admin::JoinNetwork,
+        admin::{JoinNetwork, ListPeers},
         hub::{
-            employer::{AddJoinedHub, Admission},
-            membership::{Change, Membership},
+            employer::{AddJoinedHub, Admission, ListAllJoinedHubs},
+            membership::{Change, ChangeMembership, ListMemberships, Membership},
         },
         share::{AddFolderHub, FolderHub, ListFolderHubs},
     },
@@ -88,8 +88,12 @@ impl Hubs<'_> {
     /// Has the membership, the admission and the links name another origin.
     pub(super) async fn move_site(&self, node: &NodeId, origin: String) -> Result<(), Error> {
         info!(hub = %node, origin, "a hub has a new site");
-        self.change_membership(node, Change::Moved(origin.clone())).await?;
-        for mut admission in self.admissions().await?.into_iter().filter(|one| one.hub.node == *node) {
+        self.client
+            .call(ChangeMembership { hub: node.clone(), change: Change::Moved(origin.clone()) })
+            .await?;
+        for mut admission in
+            self.client.call(ListAllJoinedHubs {}).await?.into_iter().filter(|one| one.hub.node == *node)
+        {
             admission.hub.url = Some(origin.clone());
             self.client.call(AddJoinedHub { admission }).await?;
         }
@@ -103,7 +107,7 @@ impl Hubs<'_> {
     /// Where a member's other hub says that this one is.
     pub(super) async fn locate_hub(&self, hub: &Membership) -> Result<Option<Membership>, Error> {
         let (node, view) = (&hub.hub.node, self.client.home()?.keys()?.view);
-        let others = self.memberships().await?;
+        let others = self.client.call(ListMemberships {}).await?;
         let Some(other) = others.iter().find(|one| one.is_used() && one.hub.node != *node) else {
             return Ok(None);
         };
@@ -131,7 +135,7 @@ impl Hubs<'_> {
         if self.is_member().await? {
             bootstrap.clear();
         }
-        let joined = self.admissions().await?;
+        let joined = self.client.call(ListAllJoinedHubs {}).await?;
         let named =
             bootstrap.iter().filter_map(|entry| Some((node_at(entry)?, domain_in(entry)?.to_owned())));
         let mut sites: BTreeMap<NodeId, String> = named.rev().collect();
@@ -139,7 +143,7 @@ impl Hubs<'_> {
         if sites.is_empty() {
             return Ok(false);
         }
-        let peers = self.client.admin().peers().await?;
+        let peers = self.client.call(ListPeers {}).await?;
         sites.retain(|node, _| peers.iter().all(|peer| peer.peer_id != node.to_string()));
         let is_any_missing = !sites.is_empty();
         for (node, site) in sites {

@@ -10,7 +10,7 @@ use knackmesh_protocol::{
         request::{Action, Denial, Push, Response},
         sealed::{Body, Sealed},
     },
-    id::{Id, NodeId},
+    id::Id,
     key::{PublicKey, SecretKey},
     limits::HUBS_MAX,
     request::TypedRequest,
@@ -22,11 +22,16 @@ use crate::{
     api::{
         Code, Error,
         carried::{Bytes, Cbor},
-        hub::requests::{
-            AnswerRequests, GetNodeHubs, GetRequest, ListUnanswered, NoteNodeHub, NoteResponse, Subject,
-            Unanswered, node_and_hub,
+        hub::{
+            employer::ListAllJoinedHubs,
+            membership::ListMemberships,
+            requests::{
+                AnswerRequests, GetRequest, ListUnanswered, NoteNodeHub, NoteResponse, Subject, Unanswered,
+                node_and_hub,
+            },
         },
         publication::proofs::GetIssuesCopies,
+        team::HasContracts,
     },
     backoff::Backoff,
     duties::Pass,
@@ -93,7 +98,7 @@ impl Hubs<'_> {
         let is_part = |c: char| c.is_ascii_alphanumeric() || c == '/';
         let ends = text.split('@').skip(1).filter_map(|rest| rest.split(|c| !is_part(c)).next());
         match ends.filter_map(node_and_hub).next() {
-            Some((node, Some(hub))) => self.note_hub_of(node, HubAddress::of(hub)).await,
+            Some((node, Some(hub))) => self.client.call(NoteNodeHub { node, hub: HubAddress::of(hub) }).await,
             _ => Ok(()),
         }
     }
@@ -106,14 +111,6 @@ impl Hubs<'_> {
         let own =
             unanswered.iter().filter(|one| matches!(one.subject, Subject::Team(id, _) if id == contract));
         own.map(|one| one.is_at_hub).reduce(|all, one| all && one)
-    }
-
-    pub(crate) async fn note_hub_of(&self, node: NodeId, hub: HubAddress) -> Result<(), Error> {
-        self.client.call(NoteNodeHub { node, hub }).await
-    }
-
-    pub(crate) async fn hubs_of(&self, node: &NodeId) -> Result<Vec<HubAddress>, Error> {
-        self.client.call(GetNodeHubs { node: node.clone() }).await
     }
 
     /// Whether a hub could carry a request to a node with these hubs.
@@ -222,7 +219,7 @@ impl Hubs<'_> {
         {
             tracing::debug!(%error, "a change of hubs is announced later");
         }
-        if !crate::system::is_browser() || self.client.team().has_any().await? {
+        if !crate::system::is_browser() || self.client.call(HasContracts {}).await? {
             is_active |= self.client.team().collect_awaited(pass).await;
         }
         // What follows a failure must not overtake it.
@@ -253,7 +250,8 @@ impl Hubs<'_> {
     }
 
     async fn carriers(&self) -> Result<Vec<Carrier>, Error> {
-        let (memberships, joined) = (self.memberships().await?, self.admissions().await?);
+        let (memberships, joined) =
+            (self.client.call(ListMemberships {}).await?, self.client.call(ListAllJoinedHubs {}).await?);
         if memberships.is_empty() && joined.is_empty() {
             return Ok(Vec::new());
         }

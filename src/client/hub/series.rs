@@ -14,7 +14,7 @@ use crate::{
         Code, Error, Exit,
         carried::Cbor,
         hub::{
-            membership::{Change, Membership},
+            membership::{Change, ChangeMembership, ListMemberships, Membership},
             series::{
                 DropEndedClaims, Duties, GetDeposit, GetDuties, HubReceipt, NoteMailbox, NoteWithdrawn,
                 SignAnew, SignedAnew, SignedSeries, Withdrawal,
@@ -250,12 +250,15 @@ impl Hubs<'_> {
     async fn resume(&self, hub: &Membership) -> Result<Option<Mailbox>, Error> {
         let is_held =
             |one: &Membership| one.hub.node == hub.hub.node && (one.is_lost || one.observed.hold.is_some());
-        if !self.memberships().await?.iter().any(is_held) {
+        if !self.client.call(ListMemberships {}).await?.iter().any(is_held) {
             return Ok(None);
         }
         let node = NodeId::of(&self.client.home()?.keys()?.node.public());
         let Ok(mailbox) = self.mailbox_after(hub, Action::Resume { node }).await else { return Ok(None) };
-        self.change_membership(&hub.hub.node, Change::Resumed).await.map(|()| Some(mailbox))
+        self.client
+            .call(ChangeMembership { hub: hub.hub.node.clone(), change: Change::Resumed })
+            .await
+            .map(|()| Some(mailbox))
     }
 
     async fn mailbox_after(&self, hub: &Membership, action: Action) -> Result<Mailbox, Error> {

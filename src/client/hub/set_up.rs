@@ -53,7 +53,7 @@ impl Hubs<'_> {
     /// Makes this home a hub with a web site, creating the home if need be. It contacts only a destination for backups, to
     /// test it: the certificate is ordered when `knack up` runs.
     ///
-    /// A new hub is a trial until its backup and its e-mail work or are declined: see [`Hubs::confirm_test_mail`].
+    /// A new hub is a trial until its backup and its e-mail work or are declined: see [`Hubs::test_mail`].
     ///
     /// A second call changes only the options that it names, and keeps keys, mailboxes and invitations.
     ///

@@ -8,7 +8,7 @@ use knackmesh_protocol::hub::{
 use super::{Hubs, UseHub};
 use crate::{
     Client,
-    api::{Code, Error, Exit},
+    api::{Code, Error, Exit, hub::membership::ListMemberships},
     service::profiles::needs_hub,
 };
 
@@ -54,7 +54,7 @@ async fn invitation(sponsor: &Client, hub: &HubAddress) -> Result<Option<String>
     for home in [vec![sponsor.home()?.clone()], sponsor.profiles().others()?].concat() {
         let member = sponsor.profiles().switch_to(&home).await?;
         let hubs = member.hub();
-        if hubs.memberships().await?.iter().any(|one| one.is_used() && one.hub.node == hub.node)
+        if member.call(ListMemberships {}).await?.iter().any(|one| one.is_used() && one.hub.node == hub.node)
             && let Ok(Response::Invitation(code)) =
                 hubs.with_node(hubs.order_as_member(hub, Action::Invite)).await
         {

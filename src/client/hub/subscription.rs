@@ -13,8 +13,9 @@ use super::{
 use crate::api::{
     Code, Error, Exit,
     hub::{
-        employer::{JoinedHub, SetSubscription, Subscription},
+        employer::{JoinedHub, ListAllJoinedHubs, SetSubscription, Subscription},
         exchange::ListChannels,
+        membership::ListMemberships,
     },
     inquiry::retention::{GetUnannouncedReply, NoteAnnounced},
 };
@@ -66,7 +67,7 @@ impl Hubs<'_> {
         let hint = "name one: `knack hub join HUB --mail ADDRESS`";
         let mut failure =
             Error::new(Exit::Usage, "no e-mail address waits for a code", hint).with_code(Code::HUB_NONE);
-        for admission in self.admissions().await? {
+        for admission in self.client.call(ListAllJoinedHubs {}).await? {
             let (hub, Subscription::Unconfirmed(address)) = (&admission.hub, admission.mail) else {
                 continue;
             };
@@ -105,9 +106,14 @@ impl Hubs<'_> {
 
     /// Has a hub with this home's address e-mail about the replies that came directly, or through another hub.
     pub(crate) async fn announce_replies(self) -> Result<(), Error> {
-        let joined = self.admissions().await?.into_iter();
+        let joined = self.client.call(ListAllJoinedHubs {}).await?.into_iter();
         let joined = joined.filter(|one| matches!(one.mail, Subscription::Confirmed(_)));
-        let used = self.memberships().await?.into_iter().filter(|one| one.is_used() && one.mail_confirmed);
+        let used = self
+            .client
+            .call(ListMemberships {})
+            .await?
+            .into_iter()
+            .filter(|one| one.is_used() && one.mail_confirmed);
         let all = Vec::from_iter(joined.map(|one| (one.hub, false)).chain(used.map(|one| (one.hub, true))));
         let Some((hub, is_member)) = all.first() else { return Ok(()) };
         let hubs = all.iter().map(|(hub, _)| hub.node.clone()).collect();
@@ -120,12 +126,18 @@ impl Hubs<'_> {
     /// Does nothing unless the hub has a confirmed address of this home.
     pub(super) async fn watch(&self, hub: &HubAddress, conversations: Vec<PublicKey>) -> Result<(), Error> {
         let (keys, watch) = (self.client.home()?.keys()?, Action::Watch { conversations });
-        if let Some(own) =
-            self.memberships().await?.iter().find(|one| one.hub.node == hub.node && one.mail_confirmed)
+        if let Some(own) = self
+            .client
+            .call(ListMemberships {})
+            .await?
+            .iter()
+            .find(|one| one.hub.node == hub.node && one.mail_confirmed)
         {
             return self.order(&own.hub, &keys.view, watch).await.map(drop);
         }
-        let Some(joined) = self.admissions().await?.into_iter().find(|one| one.hub.node == hub.node) else {
+        let Some(joined) =
+            self.client.call(ListAllJoinedHubs {}).await?.into_iter().find(|one| one.hub.node == hub.node)
+        else {
             return Ok(());
         };
         let Subscription::Confirmed(address) = joined.mail else { return Ok(()) };

@@ -15,7 +15,7 @@ use super::Hubs;
 use crate::{
     api::{
         Error,
-        jobs::hosting::{GetPartnerJobs, ListPartnerBoards, NotePartnerBoard, PartnerJobs},
+        jobs::hosting::{ListPartnerBoards, NotePartnerBoard},
     },
     clock::now,
     duties::Pass,
@@ -24,11 +24,6 @@ use crate::{
 
 #[knackmesh_macros::boxed]
 impl Hubs<'_> {
-    #[doc(hidden)]
-    pub async fn partner_jobs(&self, after: Option<(PublicKey, PublicKey)>) -> Result<PartnerJobs, Error> {
-        self.client.call(GetPartnerJobs { after }).await
-    }
-
     pub(crate) async fn partner_jobs_pass(self, pass: &mut Pass<'_>) -> Result<(), Error> {
         let mut readings = Vec::new();
         for (partner, due) in self.client.call(ListPartnerBoards {}).await? {

@@ -15,7 +15,7 @@ use super::{
 };
 use crate::{
     Client,
-    api::{CheckRow, Error, Exit, State},
+    api::{CheckRow, Error, Exit, State, hub::health::GetHealth},
     home::{Home, shell_line},
     hub_settings::HubSettings,
     system,
@@ -96,7 +96,7 @@ pub fn is_service() -> bool {
 /// A node answers before its web server has a port, so only the result of its checks shows that the start is over.
 async fn first_faults(home: &Home) -> Result<Vec<CheckRow>, Error> {
     loop {
-        if let Ok(Some(health)) = Client::of_socket(home).hub().health().await {
+        if let Ok(Some(health)) = Client::of_socket(home).call(GetHealth {}).await {
             // The site cannot answer until its first certificate has arrived.
             let is_fault = |row: &CheckRow| row.state == State::Wrong && row.check != "https";
             return Ok(health.checks.into_iter().filter(is_fault).collect());

@@ -24,7 +24,8 @@ use crate::{
     api::{
         Code, Error, Exit,
         hub::{
-            membership::{Change, Membership},
+            employer::ListAllJoinedHubs,
+            membership::{Change, ChangeMembership, ListMemberships, Membership},
             site::{REQUEST_PATH, WELL_KNOWN_PATH, WellKnown},
         },
     },
@@ -114,7 +115,8 @@ impl Hubs<'_> {
     pub(super) async fn probe(&self, patience: Duration) -> Result<(Vec<String>, bool), Error> {
         let mut hubs = Vec::from_iter(self.gateways().await?.into_iter().map(|own| (own.label, own.hub)));
         hubs.extend(
-            self.memberships()
+            self.client
+                .call(ListMemberships {})
                 .await?
                 .into_iter()
                 .filter(|one| !one.is_used())
@@ -214,7 +216,7 @@ impl Hubs<'_> {
     /// A full disk must not fail a withdrawal, so an error is only logged.
     async fn note_of_hub(&self, hub: &NodeId, change: Option<Change>) {
         if let Some(change) = change
-            && let Err(error) = self.change_membership(hub, change).await
+            && let Err(error) = self.client.call(ChangeMembership { hub: hub.clone(), change }).await
         {
             debug!(%error, "what a hub answered was not saved");
         }
@@ -228,7 +230,7 @@ impl Hubs<'_> {
         body: &E,
     ) -> Result<E::Response, Error> {
         let mut failure = None;
-        for one in self.memberships().await?.into_iter().filter(Membership::is_used) {
+        for one in self.client.call(ListMemberships {}).await?.into_iter().filter(Membership::is_used) {
             match self.forward_by(&one.hub, &to, body).await {
                 Err(error) => failure = failure.or(Some(error)),
                 answer => return answer,
@@ -259,7 +261,7 @@ impl Hubs<'_> {
         if self.is_host(node) {
             return Ok(None);
         }
-        Ok(self.memberships().await?.into_iter().find(|one| one.hub.node == *node))
+        Ok(self.client.call(ListMemberships {}).await?.into_iter().find(|one| one.hub.node == *node))
     }
 
     async fn send_order(
@@ -339,7 +341,12 @@ impl Hubs<'_> {
     }
 
     async fn note_offer_of_mail(&self, node: &NodeId, offers_mail: bool) -> Result<(), Error> {
-        if self.admissions().await?.iter().any(|one| one.hub.node == *node && one.offers_mail != offers_mail)
+        if self
+            .client
+            .call(ListAllJoinedHubs {})
+            .await?
+            .iter()
+            .any(|one| one.hub.node == *node && one.offers_mail != offers_mail)
         {
             self.client
                 .call(crate::api::hub::employer::NoteOfferOfMail { node: node.clone(), offers_mail })

@@ -12,7 +12,10 @@ use crate::{
     admin::diagnosis::row,
     api::{
         CheckRow, Code, Error, Exit, State,
-        hub::operation::{HubStatus, ProveMail, ReloadHub},
+        hub::{
+            membership::ListMemberships,
+            operation::{HubStatus, ReloadHub},
+        },
     },
     hub_settings::HubSettings,
     invitation::{InvitationKind, beside_code},
@@ -27,15 +30,6 @@ pub struct TrialStep {
 
 #[knackmesh_macros::boxed]
 impl Hubs<'_> {
-    /// Proves that a [test e-mail](Hubs::test_mail) has arrived, by its code. A new hub is a trial until then, and until it has read
-    /// a backup back.
-    ///
-    /// # Errors
-    /// [`Code::HUB_TRIAL_CODE`], [`Code::HUB_TRIAL_UNSENT`], or when the home is no hub.
-    pub async fn confirm_test_mail(&self, code: &str) -> Result<(), Error> {
-        self.client.call(ProveMail { code: code.to_owned() }).await
-    }
-
     /// Runs the hub without these safeguards. Its trial does not wait for them, and people read that before they join.
     ///
     /// # Errors
@@ -54,7 +48,7 @@ impl Hubs<'_> {
     /// What is to be read before an invitation, or a certificate's link with one, makes this home a member of a hub that is new to it.
     #[doc(hidden)]
     pub async fn caveats(&self, text: &str) -> Result<BTreeSet<Caveat>, Error> {
-        let used = self.memberships().await?;
+        let used = self.client.call(ListMemberships {}).await?;
         let invitation = match InvitationKind::of(text) {
             InvitationKind::HubEmployer => None,
             InvitationKind::Collection if self.is_member().await? => None,

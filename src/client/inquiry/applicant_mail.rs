@@ -30,15 +30,11 @@ const RETRY: Duration = Duration::from_secs(600);
 
 #[knackmesh_macros::boxed]
 impl Inquiries<'_> {
-    /// The applicants who may not know what this home wrote in the last days.
-    #[doc(hidden)]
-    pub async fn unreached(&self) -> Result<Vec<Unreached>, Error> {
-        self.client.call(ListUnreached {}).await
-    }
-
     pub(crate) async fn applicant_mail_pass(self, pass: &mut Pass<'_>) -> Result<(), Error> {
         let mut keep_alive = None;
-        for one in self.unreached().await?.iter().filter(|one| one.mail == ApplicantMail::Due) {
+        for one in
+            self.client.call(ListUnreached {}).await?.iter().filter(|one| one.mail == ApplicantMail::Due)
+        {
             match self.mail_applicant(one, &mut keep_alive).await? {
                 ApplicantMail::Due => pass.again_in(RETRY),
                 mail => {

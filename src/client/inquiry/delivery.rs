@@ -2,16 +2,12 @@
 
 use std::time::Duration;
 
-use knackmesh_protocol::id::Id;
 use tokio::time::Instant;
 
 use super::Inquiries;
 use crate::api::{
     Error, InquiryReport, InquiryRow, InquiryState,
-    inquiry::delivery::{
-        AcknowledgeEvent, Delivery, ErasuresAtHub, Event, ListErasuresAtHub, ListEvents, Track, Tracked,
-        Tracking,
-    },
+    inquiry::delivery::{Delivery, Track, Tracked, Tracking},
 };
 
 /// How long the other node is waited for before an item is reported as queued.
@@ -33,18 +29,6 @@ pub enum Pending {
 
 #[knackmesh_macros::boxed]
 impl Inquiries<'_> {
-    /// The delivery state of inquiries, by number.
-    #[doc(hidden)]
-    pub async fn track(&self, numbers: Vec<u64>) -> Result<Tracked, Error> {
-        self.client.call(Track(numbers)).await
-    }
-
-    /// Which erasure requests wait at a hub.
-    #[doc(hidden)]
-    pub async fn erasures_at_hub(&self) -> Result<ErasuresAtHub, Error> {
-        self.client.call(ListErasuresAtHub {}).await
-    }
-
     /// Waits for the delivery of inquiries that were just sent, and updates their states.
     #[doc(hidden)]
     pub async fn await_sent(&self, rows: &mut [InquiryRow]) -> Result<Dispatch, Error> {
@@ -73,7 +57,7 @@ impl Inquiries<'_> {
         let is_running = self.client.admin().status().await?.running;
         let end = Instant::now() + DELIVERY_WAIT;
         loop {
-            let tracked = self.track(numbers.clone()).await?;
+            let tracked = self.client.call(Track(numbers.clone())).await?;
             if !tracked.0.values().any(Tracking::is_queued) {
                 return Ok(Dispatch { tracked, pending: None });
             }
@@ -85,15 +69,5 @@ impl Inquiries<'_> {
             self.client.release().await;
             tokio::time::sleep(Duration::from_millis(50)).await;
         }
-    }
-
-    /// Unseen inquiries and unreported erasures.
-    pub(crate) async fn events(&self) -> Result<Vec<Event>, Error> {
-        self.client.call(ListEvents).await
-    }
-
-    /// Records that the webhook accepted an event.
-    pub(crate) async fn acknowledge_event(&self, id: Id) -> Result<(), Error> {
-        self.client.call(AcknowledgeEvent(id)).await
     }
 }

@@ -1,16 +1,15 @@
 //! The list of conversations, templates for messages, and interviews.
 
-use super::{Acceptance, Attachment, Inquiries};
+use super::{Attachment, Inquiries};
 use crate::{
     api::{
         Error, InquiryReport,
         inquiry::{
-            inbox::{
-                Conversation, ConversationPage, ConversationQuery, GetConversation, ListConversations,
-                ListPeopleOutside, ListTemplates, PageConversations, SetTemplate, Template,
-            },
+            delivery::Track,
+            details::GetStandings,
+            inbox::{ListTemplates, SetTemplate, Template},
             interview::{AnswerInterview, GetCalendar, Interview, Proposal, ProposeInterview},
-            kept_reply::{ForgetReply, GetKeptReply, KeepReply, KeptReply},
+            kept_reply::GetKeptReply,
         },
     },
     language::{Language, Translate},
@@ -19,31 +18,6 @@ use crate::{
 
 #[knackmesh_macros::boxed]
 impl Inquiries<'_> {
-    /// The conversations that this home began, or those that others did, the latest first. Nothing is marked as read.
-    ///
-    /// # Errors
-    /// When the home cannot be read.
-    pub async fn conversations(&self, sent: bool) -> Result<Vec<Conversation>, Error> {
-        self.client.call(ListConversations { sent }).await
-    }
-
-    /// One page of those that this home began.
-    #[doc(hidden)]
-    pub async fn conversation_page(&self, query: ConversationQuery) -> Result<ConversationPage, Error> {
-        self.client.call(PageConversations(query)).await
-    }
-
-    #[doc(hidden)]
-    pub async fn conversation(&self, number: u64) -> Result<Conversation, Error> {
-        self.client.call(GetConversation { number }).await
-    }
-
-    /// The pseudonyms that have conversations, but none about these saved jobs.
-    #[doc(hidden)]
-    pub async fn people_outside(&self, jobs: Vec<u64>) -> Result<Vec<String>, Error> {
-        self.client.call(ListPeopleOutside { jobs }).await
-    }
-
     /// The home's templates for messages, by name.
     ///
     /// # Errors
@@ -52,28 +26,10 @@ impl Inquiries<'_> {
         self.client.call(ListTemplates {}).await
     }
 
-    /// The name, contact and CV's name with which the form of a reply begins.
-    #[doc(hidden)]
-    pub async fn kept_reply(&self) -> Result<KeptReply, Error> {
-        self.client.call(GetKeptReply { only_names: Some(true) }).await
-    }
-
     /// That CV with its content.
     #[doc(hidden)]
     pub async fn kept_cv(&self) -> Result<Option<super::Attachment>, Error> {
         Ok(self.client.call(GetKeptReply { only_names: None }).await?.cv)
-    }
-
-    /// Keeps those of a reply.
-    #[doc(hidden)]
-    pub async fn keep_reply(&self, reply: Acceptance) -> Result<(), Error> {
-        self.client.call(KeepReply(reply)).await
-    }
-
-    /// Deletes them.
-    #[doc(hidden)]
-    pub async fn forget_reply(&self) -> Result<(), Error> {
-        self.client.call(ForgetReply {}).await
     }
 
     /// Adds a template or replaces the one of its name, and returns all.
@@ -103,7 +59,10 @@ impl Inquiries<'_> {
             .into_iter()
             .find(|one| one.name == name)
             .ok_or_else(|| no_template(name))?;
-        let (role, other) = (self.show(number, true).await?.row.role, self.standings(&[number]).await?.pop());
+        let (role, other) = (
+            self.show(number, true).await?.row.role,
+            self.client.call(GetStandings { numbers: vec![number] }).await?.pop(),
+        );
         Ok(template.filled(other.and_then(|one| one.name).as_deref(), &role))
     }
 
@@ -113,7 +72,7 @@ impl Inquiries<'_> {
     /// When there is no such inquiry.
     pub async fn interview(&self, number: u64) -> Result<Option<Interview>, Error> {
         self.show(number, true).await?;
-        Ok(self.track(vec![number]).await?.of(number).details.interview.clone())
+        Ok(self.client.call(Track(vec![number])).await?.of(number).details.interview.clone())
     }
 
     /// Proposes a time to the other party of an accepted inquiry. Either party can.
@@ -150,7 +109,7 @@ impl Inquiries<'_> {
         self.client.call(AnswerInterview { number, round, accepts: false, message: message.to_owned() }).await
     }
 
-    /// The interview as an iCalendar file. An employer's is recorded among the [exports](crate::hiring::Hiring::exports).
+    /// The interview as an iCalendar file. An employer's is recorded among the exports.
     ///
     /// # Errors
     /// When none was proposed.

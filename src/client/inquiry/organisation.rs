@@ -1,7 +1,5 @@
 //! The home's own organisation, the names of others, and the checks of their websites.
 
-use std::collections::BTreeMap;
-
 use knackmesh_protocol::{
     credential::Signer,
     did::{
@@ -22,9 +20,8 @@ use crate::{
         inquiry::{
             delivery::Track,
             details::{
-                Directory, GetDirectory, GetIssuerNames, GetOrganisation, OrganisationProfile,
-                RecordWebsiteCheck, SetOrganisation, VerificationFile, WebsiteCheck, WebsiteState, domain_of,
-                origin_of,
+                Directory, GetDirectory, GetOrganisation, OrganisationProfile, RecordWebsiteCheck,
+                SetOrganisation, VerificationFile, WebsiteCheck, WebsiteState, domain_of, origin_of,
             },
         },
     },
@@ -158,12 +155,6 @@ impl Inquiries<'_> {
     pub async fn directory(&self) -> Result<Directory, Error> {
         self.client.associations().look_up(Vec::new()).await;
         self.client.call(GetDirectory {}).await
-    }
-
-    /// The names that the credentials presented for an inquiry state for their issuers.
-    #[doc(hidden)]
-    pub async fn issuer_names(&self, number: u64) -> Result<BTreeMap<String, String>, Error> {
-        self.client.call(GetIssuerNames { number }).await
     }
 
     async fn own_website(&self) -> Result<String, Error> {

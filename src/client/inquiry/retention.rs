@@ -10,7 +10,11 @@ use super::{Inquiries, Retention};
 use crate::{
     api::{
         Code, Error, InquiryReport,
-        inquiry::retention::{AgreeToExtension, Expiring, GetLastRetention, ListExpiring, RequestExtension},
+        hub::membership::ListMemberships,
+        inquiry::{
+            delivery::Track,
+            retention::{GetLastRetention, RequestExtension},
+        },
     },
     clock::now,
     duties::Pass,
@@ -24,7 +28,7 @@ impl Inquiries<'_> {
     /// When there is no such inquiry.
     pub async fn retention(&self, number: u64) -> Result<Option<Retention>, Error> {
         self.show(number, true).await?;
-        Ok(self.track(vec![number]).await?.of(number).details.retention)
+        Ok(self.client.call(Track(vec![number])).await?.of(number).details.retention)
     }
 
     /// Asks a candidate to let this home keep the conversation until the end of a day (UTC); by default 180 days longer.
@@ -40,20 +44,6 @@ impl Inquiries<'_> {
         Ok(self.signed(self.client.call(RequestExtension { number, until }).await?).await)
     }
 
-    /// Agrees to [`Retention::requested`], which `until` repeats so that a later request is not agreed to unseen.
-    ///
-    /// # Errors
-    /// [`Code::EXTENSION_NOT_REQUESTED`].
-    pub async fn agree_to_extension(&self, number: u64, until: Availability) -> Result<InquiryReport, Error> {
-        self.client.call(AgreeToExtension { number, until }).await
-    }
-
-    /// The conversations that are erased within the warning period, the earliest first.
-    #[doc(hidden)]
-    pub async fn expiring(&self) -> Result<Vec<Expiring>, Error> {
-        self.client.call(ListExpiring {}).await
-    }
-
     /// Has the owner's hubs keep her mailbox for as long as an employer may write, or as her vault.
     /// `kept` is what each was told.
     pub(crate) async fn mailbox_pass(
@@ -61,7 +51,7 @@ impl Inquiries<'_> {
         pass: &mut Pass<'_>,
         kept: &mut BTreeMap<NodeId, Timestamp>,
     ) -> Result<(), Error> {
-        let mut hubs = self.client.hub().memberships().await?;
+        let mut hubs = self.client.call(ListMemberships {}).await?;
         hubs.retain(|one| one.is_used() && !one.is_lost);
         if hubs.is_empty() {
             return Ok(());

@@ -8,7 +8,7 @@ use crate::{
     api::{
         Error, Exit,
         issuer::mailing::{
-            AddressTask, CodeHub, CodeMail, CountLinkCode, FinishAddressTask, FinishTying, GetLinkRecipient,
+            AddressTask, CodeHub, CodeMail, CountLinkCode, FinishAddressTask, FinishTying,
             GetPickupRecipient, ListCodeHubs, Recipient, TakeAddressTask, TieEarlierLinks,
         },
         openid4vci::AskForAddressCode,
@@ -35,12 +35,6 @@ impl Issuer<'_> {
         self.tie_earlier_links().await?;
         pass.again_at(self.do_address_tasks().await?);
         Ok(())
-    }
-
-    /// Whose address a personal link of this home's site needs a proof of.
-    #[doc(hidden)]
-    pub async fn link_recipient(&self, control: ControlKey) -> Result<Option<Recipient>, Error> {
-        self.client.call(GetLinkRecipient { control }).await
     }
 
     /// E-mails the code for that link, within the day's limit.

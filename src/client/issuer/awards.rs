@@ -19,7 +19,10 @@ use serde_json::{Map, Value};
 use self::register::Register;
 use super::{Issuer, SkipReason, Skipped};
 use crate::{
-    api::{Code, Error, Exit, IssueOrder, Issued, Standing, StatusOrder, issuer::batch::Rejection},
+    api::{
+        Code, Error, Exit, IssueOrder, Issued, Standing, StatusOrder,
+        issuer::{SetStatus, batch::Rejection},
+    },
     batch::{Batch, Row, TableFault},
 };
 
@@ -238,7 +241,7 @@ impl Awards {
             }
             let reason = Some("replaced by a new one".to_owned());
             let order = StatusOrder { id: id.clone(), purpose: Purpose::Revocation, set: true, reason };
-            issuer.set_status(order).await?;
+            issuer.client.call(SetStatus(order)).await?;
             revoked.push(id.clone());
         }
         Ok(kept)

@@ -19,11 +19,13 @@ use crate::{
     api::{
         Code, Error, Exit, ImportOrder,
         admin::JoinNetwork,
+        hub::{membership::ListMemberships, requests::GetNodeHubs},
         issuer::pickup::{
             Collection, CollectionState, KeptCollection, ListCollections, NoteCollectionAtHub, SetCollection,
             refusal_of, wrong_address_code,
         },
         publication::proofs::{NoteSource, Source},
+        wallet::ImportCredential,
         workspace::Wake,
     },
     backoff::Backoff,
@@ -116,7 +118,7 @@ impl Wallet<'_> {
         };
         match collection {
             Collection { state: CollectionState::Refused, error: Some(error), id, .. } => {
-                self.forget_collection(&id).await?;
+                self.client.call(SetCollection { id: id.clone(), kept: None }).await?;
                 Err(error)
             }
             Collection { state: CollectionState::NeedsCode, error: Some(error), .. } => Err(error),
@@ -128,7 +130,7 @@ impl Wallet<'_> {
     async fn visits(&self, invitation: &str) -> Result<bool, Error> {
         let is_there =
             |url: &String| invitation.strip_prefix(url.as_str()).is_some_and(|path| path.starts_with('/'));
-        let all = self.client.hub().memberships().await?;
+        let all = self.client.call(ListMemberships {}).await?;
         Ok(all
             .iter()
             .any(|own| own.is_used() && own.is_visitor && own.hub.url.as_ref().is_some_and(is_there)))
@@ -187,14 +189,6 @@ impl Wallet<'_> {
     /// When the home cannot be read.
     pub async fn collections(&self) -> Result<Vec<Collection>, Error> {
         Ok(self.client.call(ListCollections {}).await?.into_iter().map(|kept| kept.collection).collect())
-    }
-
-    /// Stops trying a code, or dismisses its refusal. A credential that was collected stays.
-    ///
-    /// # Errors
-    /// When the home cannot be written.
-    pub async fn forget_collection(&self, id: &str) -> Result<(), Error> {
-        self.client.call(SetCollection { id: id.to_owned(), kept: None }).await
     }
 
     /// Tries the waiting codes that are due.
@@ -312,7 +306,7 @@ impl Wallet<'_> {
     async fn voucher(&self, code: &CollectionCode) -> Result<Option<AddressProof>, Error> {
         let (named, hubs) = (self.hubs_for(code).await?, self.client.hub());
         let own =
-            hubs.memberships().await?.into_iter().find(|own| {
+            self.client.call(ListMemberships {}).await?.into_iter().find(|own| {
                 own.is_used() && own.offers_mail && named.iter().any(|hub| hub.node == own.hub.node)
             });
         let Some(own) = own else { return Ok(None) };
@@ -327,7 +321,7 @@ impl Wallet<'_> {
     /// The same proof admits a visitor to the issuer's hub. It goes first, since collecting ends the link's invitation.
     async fn ask_for_admission(&self, code: &CollectionCode, asking: Asking) -> Result<(), Error> {
         let (named, hubs) = (self.hubs_for(code).await?, self.client.hub());
-        for own in hubs.memberships().await? {
+        for own in self.client.call(ListMemberships {}).await? {
             if own.is_used() && own.is_visitor && named.iter().any(|hub| hub.node == own.hub.node) {
                 let typed = asking.address_code.map(|given| given.to_string()).unwrap_or_default();
                 match hubs.prove_listed_address(&own.hub, typed).await {
@@ -378,8 +372,10 @@ impl Wallet<'_> {
         let credential = credential.ok_or_else(|| {
             Error::new(Exit::NotVerified, "the issuer sent no credential about you", "tell the issuer")
         })?;
-        let stored =
-            self.store(ImportOrder { name: "the certificate".to_owned(), text, email: None }).await?;
+        let stored = self
+            .client
+            .call(ImportCredential(ImportOrder { name: "the certificate".to_owned(), text, email: None }))
+            .await?;
         self.fetch_status(&credential).await?;
         note(self.collect_copies(NoteSource { id: credential.id(), topic, source }, original).await);
         note(self.fetch_updates_from(Some(&code.node())).await);
@@ -431,7 +427,7 @@ impl Wallet<'_> {
     /// The hub that a code names. The code of an enrolment has no address, and its course has named the hub.
     async fn hubs_for(&self, code: &CollectionCode) -> Result<Vec<HubAddress>, Error> {
         match code.addresses().is_empty() {
-            true => self.client.hub().hubs_of(&code.node()).await,
+            true => self.client.call(GetNodeHubs { node: code.node() }).await,
             false => Ok(Vec::from_iter(hub_in(code))),
         }
     }

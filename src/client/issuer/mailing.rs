@@ -10,7 +10,7 @@ use crate::{
         Code, Error, Exit,
         issuer::mailing::{GetMailDue, GetRelay, NextMail, QueueMails, SetRelay, SettlePickupMail},
         share::LinkState,
-        workspace::{MailPermit, MailStanding},
+        workspace::{GetTeam, MailPermit, MailStanding},
     },
     clock::now,
     duties::Pass,
@@ -200,7 +200,7 @@ impl Issuer<'_> {
 
     /// The organisation's contact if a colleague signs in with it, else an owner's address.
     async fn reply_address(&self, papers: &Papers) -> Result<Option<String>, Error> {
-        let team = self.client.workspace().team().await?;
+        let team = self.client.call(GetTeam {}).await?;
         let contact = team
             .accounts
             .iter()

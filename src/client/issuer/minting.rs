@@ -21,7 +21,10 @@ use super::{Certificate, Issuer};
 use crate::{
     api::{
         Code, Error, Exit, Registered, SignOrder,
-        issuer::once::{FindSigned, SignOnce},
+        issuer::{
+            SignDocument,
+            once::{FindSigned, SignOnce},
+        },
         share::WorkEvidence,
     },
     clock::now,
@@ -230,7 +233,7 @@ impl Issuer<'_> {
                 Some(known) if known.text.is_none() => {
                     self.client.call(SignOnce { name: names.remove(0), order }).await?
                 }
-                _ => self.sign(order).await?,
+                _ => self.client.call(SignDocument(order)).await?,
             };
             minted.push(Minted::new(row, *level, text, &minted)?);
         }

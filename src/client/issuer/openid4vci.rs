@@ -4,11 +4,7 @@ use std::net::SocketAddr;
 
 use super::Issuer;
 use crate::{
-    api::{
-        Code, Error, Exit,
-        hub::site::CertificateSource,
-        openid4vci::{CheckPin, GetOffered, HandOverToWallet, Offered, WalletClaim},
-    },
+    api::{Code, Error, Exit, hub::site::CertificateSource, openid4vci::CheckPin},
     hub::set_up::{Origin, is_mail_address, plan_https},
     hub_settings::HubSettings,
     wallet_settings::WalletSettings,
@@ -72,21 +68,9 @@ impl Issuer<'_> {
         Ok(WalletSettings { url: origin.url(), contact, https: Some(https) })
     }
 
-    /// What the link with this id leads to.
-    #[doc(hidden)]
-    pub async fn offered(&self, id: &str) -> Result<Offered, Error> {
-        self.client.call(GetOffered { id: id.to_owned() }).await
-    }
-
     /// Checks that the pickup waits, and that `pin` is its transaction code or it has none.
     #[doc(hidden)]
     pub async fn check_pin(&self, id: &str, pin: Option<String>) -> Result<(), Error> {
         self.client.call(CheckPin { id: id.to_owned(), pin }).await?
-    }
-
-    /// Issues a pickup's credential, once.
-    #[doc(hidden)]
-    pub async fn hand_over(&self, claim: WalletClaim) -> Result<String, Error> {
-        self.client.call(HandOverToWallet { claim }).await
     }
 }

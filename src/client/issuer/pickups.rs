@@ -8,16 +8,15 @@ use super::{Issuer, WalletLinks, awards::register::Register, badge::awarded, col
 use crate::{
     admin::InviteReport,
     api::{
-        Code, Error, Exit, IssuedPage, Registered, Standing,
+        Code, Error, Exit, Registered, Standing,
+        admin::GetCondition,
+        hub::{employer::ListAllJoinedHubs, membership::ListMemberships},
         issuer::pickup::{
-            AddCheckLinks, Certificate, CheckPickups, Class, CorrectName, CreatePickups, GetPickups,
-            GetStatusUrl, ListClasses, ListIssuedDirectly, ListPickups, Pickup, PickupFilter, PickupPage,
-            PickupRow, Prepared, ResendPickup, RevokePickup, Verdict,
+            AddCheckLinks, Certificate, CheckPickups, CorrectName, CreatePickups, GetPickups, GetStatusUrl,
+            ListPickups, Pickup, PickupFilter, PickupPage, PickupRow, Prepared, ResendPickup, RevokePickup,
+            Verdict,
         },
-        jobs::enrolments::{
-            CountOpenEnrolments, EnrolledClass, ListEnrolledClasses, MarkResults, NewResult, RecordResults,
-            ResultReceipt,
-        },
+        jobs::enrolments::{MarkResults, NewResult, RecordResults, ResultReceipt},
     },
     inconsistent,
     network::{Audience, audience},
@@ -279,23 +278,6 @@ impl Issuer<'_> {
         Ok(pickups)
     }
 
-    #[doc(hidden)]
-    pub async fn classes(&self, skip: u64, most: u64) -> Result<Vec<Class>, Error> {
-        self.client.call(ListClasses { skip, most }).await
-    }
-
-    /// The students who have enrolled in posted courses and have no result.
-    #[doc(hidden)]
-    pub async fn enrolled_classes(&self) -> Result<Vec<EnrolledClass>, Error> {
-        self.client.call(ListEnrolledClasses {}).await
-    }
-
-    /// How many they are.
-    #[doc(hidden)]
-    pub async fn open_enrolments(&self) -> Result<usize, Error> {
-        self.client.call(CountOpenEnrolments {}).await
-    }
-
     /// Records the result of enrolled students. Those who passed get a pickup, whose numbers are returned.
     #[doc(hidden)]
     pub async fn mark_results(&self, students: &[Id], passed: bool) -> Result<Vec<u64>, Error> {
@@ -320,17 +302,6 @@ impl Issuer<'_> {
         Ok(receipts)
     }
 
-    /// Credentials that were issued without a pickup and mention `text`, newest first.
-    #[doc(hidden)]
-    pub async fn issued_directly(
-        &self,
-        text: &str,
-        before: Option<u64>,
-        most: usize,
-    ) -> Result<IssuedPage, Error> {
-        self.client.call(ListIssuedDirectly { text: text.to_owned(), before, most }).await
-    }
-
     /// The addresses that codes name. Without a node there are no codes, which a home with a wallet server can do without.
     async fn code_addresses(&self) -> Result<Vec<String>, Error> {
         match self.pickup_reach().await {
@@ -348,16 +319,16 @@ impl Issuer<'_> {
     /// The addresses that codes name, and for whom they work. A member's and a workspace's lead through its hub.
     #[doc(hidden)]
     pub async fn pickup_reach(&self) -> Result<InviteReport, Error> {
-        let mut hubs = self.client.hub().memberships().await?;
+        let mut hubs = self.client.call(ListMemberships {}).await?;
         hubs.retain(|one| one.is_used() && !one.hub.addresses.is_empty());
-        let mut joined = self.client.hub().admissions().await?;
+        let mut joined = self.client.call(ListAllJoinedHubs {}).await?;
         let host = self.client.home()?.host().map(|host| host.keys()).transpose()?;
         joined.retain(|one| host.as_ref().is_some_and(|host| one.hub.node.key() == Some(host.node.public())));
         if let Some(hub) = hubs.first().map(|one| &one.hub).or(joined.first().map(|one| &one.hub)) {
             let widest = hub.addresses.iter().filter_map(|address| audience(address)).max();
             return Ok(InviteReport::at(widest.unwrap_or(Audience::Internet), addresses_at(hub)));
         }
-        let network = self.client.admin().condition().await?.network;
+        let network = self.client.call(GetCondition {}).await?.network;
         network.as_ref().and_then(InviteReport::of).ok_or_else(|| {
             let message = "a collection code names your node's address, and no node with an address runs";
             Error::new(

@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 
 use super::{Issuer, SkipReason, awards::register::Register};
 use crate::{
-    api::{Error, Exit, IssuedRow, Registered, SignOrder, Standing},
+    api::{Error, Exit, IssuedRow, Registered, SignOrder, Standing, issuer::SignDocument},
     clock::now,
     home::Home,
     node::{id_of, signer},
@@ -103,7 +103,7 @@ impl Issuer<'_> {
         plan: &ReissuePlan,
         deliver: impl FnOnce(&str) -> Result<(), Error>,
     ) -> Result<(), Error> {
-        deliver(&self.sign(plan.order.clone()).await?)?;
+        deliver(&self.client.call(SignDocument(plan.order.clone())).await?)?;
         if let (Some(id), true) = (&plan.replaced, plan.revokes) {
             self.revoke(id, Some("issued anew to another DID of its holder")).await?;
         }

@@ -10,7 +10,10 @@ use knackmesh_protocol::{
 
 use super::{Issuer, StatusChange};
 use crate::{
-    api::{Code, Error, Exit, IssuedRow, Standing, StatusOrder},
+    api::{
+        Code, Error, Exit, IssuedRow, Standing, StatusOrder,
+        issuer::{ListIssued, SetStatus},
+    },
     batch::Table,
     files,
     node::id_of,
@@ -51,7 +54,7 @@ impl Issuer<'_> {
     pub async fn register(&self, filter: &Filter) -> Result<Vec<IssuedRow>, Error> {
         let (mut rows, mut next) = (Vec::new(), Some(0));
         while let Some(from) = next {
-            let page = self.issued_page(from).await?;
+            let page = self.client.call(ListIssued { from }).await?;
             rows.extend(page.rows.into_iter().filter(|row| filter.matches(row)));
             next = page.next;
         }
@@ -91,7 +94,13 @@ impl Issuer<'_> {
         (purpose, set): (Purpose, bool),
         reason: Option<&str>,
     ) -> Result<StatusChange, Error> {
-        self.set_status(StatusOrder { id: id.to_owned(), purpose, set, reason: reason.map(str::to_owned) })
+        self.client
+            .call(SetStatus(StatusOrder {
+                id: id.to_owned(),
+                purpose,
+                set,
+                reason: reason.map(str::to_owned),
+            }))
             .await
     }
 

@@ -16,10 +16,10 @@ use super::{ExportedList, Issuer};
 use crate::{
     Client,
     api::{
-        Error, Exit, LogState, PublishedList, StatusListRow,
+        Error, Exit, PublishedList, StatusListRow,
         exports::ExportedLists,
-        issuer::pickup::SetStatusUrl,
-        tlog::{EnterInLog, GetLogState},
+        issuer::{SignStatusList, pickup::SetStatusUrl},
+        tlog::EnterInLog,
     },
     clock::now,
     fetch::{FetchConfig, FetchError, Fetcher, Freshness, Kind},
@@ -123,7 +123,7 @@ impl Issuer<'_> {
     /// Exports one list for a download, and returns its text.
     #[doc(hidden)]
     pub async fn export_status_list(&self, name: &str) -> Result<String, Error> {
-        let text = self.status_list(name.to_owned(), Format::Jcs).await?;
+        let text = self.client.call(SignStatusList { name: name.to_owned(), format: Format::Jcs }).await?;
         let list = document(&text).unwrap_or_default();
         let url = list["id"].as_str().or(list["sub"].as_str()).ok_or_else(inconsistent)?;
         self.record_export(url, &text, None).await?;
@@ -165,12 +165,6 @@ impl Issuer<'_> {
             });
         }
         Ok(found)
-    }
-
-    /// The state of the issuer's transparency log.
-    #[doc(hidden)]
-    pub async fn log_state(&self) -> Result<LogState, Error> {
-        self.client.call(GetLogState {}).await
     }
 
     /// The lists, signed after what is published now was read: what `out` has, and what is at `from`.

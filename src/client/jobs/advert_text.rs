@@ -2,12 +2,7 @@
 
 use std::{collections::BTreeMap, time::Duration};
 
-use knackmesh_protocol::{
-    advert::GetAdvert,
-    growth::Need,
-    id::{Id, NodeId},
-    key::PublicKey,
-};
+use knackmesh_protocol::{advert::GetAdvert, growth::Need, id::NodeId, key::PublicKey};
 use tokio::time::timeout;
 
 use super::{Advert, Board, Job, Jobs, PostedAdvert, postings::closed};
@@ -39,7 +34,7 @@ impl Jobs<'_> {
                 Error::new(Exit::Refused, "this job was posted without its advert", "ask the employer for it")
                     .with_code(Code::ADVERT_NOT_POSTED)
             })?;
-        if let Some(text) = self.stored_advert(digest).await? {
+        if let Some(text) = self.client.call(GetStoredAdvert(digest)).await? {
             return Ok(PostedAdvert { title, text });
         }
         let text = self.fetch_advert(GetAdvert::new(digest), details.hub_node, node).await?;
@@ -57,7 +52,7 @@ impl Jobs<'_> {
     ) -> Result<(Option<String>, BTreeMap<Need, String>), Error> {
         let details = board.details(job.notice);
         let Some(digest) = details.text else { return Ok(Default::default()) };
-        let (mut text, hubs) = (self.stored_advert(digest).await?, self.client.hub());
+        let (mut text, hubs) = (self.client.call(GetStoredAdvert(digest)).await?, self.client.hub());
         if text.is_none()
             && !self.client.privacy().is_discreet().await?
             && let Ok(Some(fetched)) =
@@ -108,12 +103,6 @@ impl Jobs<'_> {
             let message = "the employer has changed or withdrawn this advert";
             Error::new(Exit::Refused, message, "try again in a few minutes").with_code(Code::ADVERT_CHANGED)
         })
-    }
-
-    /// The text with this digest, if the home has it. Nobody is asked.
-    #[doc(hidden)]
-    pub async fn stored_advert(&self, digest: Id) -> Result<Option<String>, Error> {
-        self.client.call(GetStoredAdvert(digest)).await
     }
 }
 

@@ -23,6 +23,10 @@ use super::{Applicant, ApplicationPreview, ApplicationRow, Jobs, postings::close
 use crate::{
     api::{
         Code, Error, Exit,
+        hub::{
+            membership::ListMemberships,
+            requests::{GetNodeHubs, NoteNodeHub},
+        },
         inquiry::details::{Acceptance, job_of_posting},
         jobs::applications::{
             CancelApplication, GetApplication, GetCompleteApplication, ListApplicants, ListApplications,
@@ -88,7 +92,7 @@ impl Jobs<'_> {
             }
         }
         if let Some(hub) = hub {
-            self.client.hub().note_hub_of(vacancy.node.clone(), hub).await?;
+            self.client.call(NoteNodeHub { node: vacancy.node.clone(), hub }).await?;
         }
         let queued = self.client.call(QueueApplication { vacancy, reply, seen }).await?;
         let mut attempt = Box::pin(self.attempt(posting));
@@ -116,7 +120,7 @@ impl Jobs<'_> {
 
     async fn require_address_for(&self, vacancy: &Vacancy, has_contact: bool) -> Result<(), Error> {
         let hubs = self.client.hub();
-        let mut used = hubs.memberships().await?;
+        let mut used = self.client.call(ListMemberships {}).await?;
         used.retain(|one| one.is_used());
         let is_settled = !used.first().is_some_and(|first| first.offers_mail && !first.is_lost)
             || used.iter().any(|one| one.mail_confirmed || one.mail_stopped);
@@ -220,7 +224,8 @@ impl Jobs<'_> {
 
     /// The pseudonym signs it, which proves that the summary is the sender's.
     async fn sealed(&self, to: &NodeId, topic: Id, bytes: Vec<u8>) -> Result<NodeRequest, Error> {
-        let (hubs, from) = (self.client.hub().hubs_of(to).await?, self.client.home()?.keys()?.view);
+        let (hubs, from) =
+            (self.client.call(GetNodeHubs { node: to.clone() }).await?, self.client.home()?.keys()?.view);
         Ok(NodeRequest::new(to.clone(), hubs, from, topic, bytes))
     }
 

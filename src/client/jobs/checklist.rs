@@ -96,11 +96,6 @@ impl Jobs<'_> {
         Ok(Answered(self.client.call(ListAnswered {}).await?))
     }
 
-    #[doc(hidden)]
-    pub async fn save_answers(&self, answers: &SaveAnswers) -> Result<(), Error> {
-        self.client.call(answers.clone()).await
-    }
-
     /// The unanswered requirements of each job. An assumed occupation stands for another person, who has none.
     #[doc(hidden)]
     pub async fn unanswered(

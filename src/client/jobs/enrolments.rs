@@ -16,8 +16,10 @@ use super::{Board, Jobs, NoticeRow};
 use crate::{
     api::{
         Code, Error, Exit,
+        hub::requests::{GetNodeHubs, NoteNodeHub},
         issuer::pickup::CollectionState,
         jobs::enrolments::{AddEnrolment, ChangeEnrolment, Enrolment, EnrolmentState, ListEnrolments},
+        publication::state::GetPublication,
     },
     backoff::Backoff,
     clock::now,
@@ -60,7 +62,7 @@ impl Jobs<'_> {
         let details = board.details(notice);
         let node = details.node.clone().ok_or_else(inconsistent)?;
         if let Some(hub) = details.hub() {
-            self.client.hub().note_hub_of(node.clone(), hub).await?;
+            self.client.call(NoteNodeHub { node: node.clone(), hub }).await?;
         }
         let enrolment = Enrolment {
             request: Enrol::new(course, name, email, now()),
@@ -76,23 +78,17 @@ impl Jobs<'_> {
         self.attempt_enrolment(course).await
     }
 
-    /// The owner's enrolments, oldest first.
-    #[doc(hidden)]
-    pub async fn enrolments(&self) -> Result<Vec<Enrolment>, Error> {
-        self.client.call(ListEnrolments {}).await
-    }
-
     /// The same for a screen: whether a certificate is published is read from the present publication.
     #[doc(hidden)]
     pub async fn current_enrolments(&self) -> Result<Vec<Enrolment>, Error> {
         use EnrolmentState::{Certified, Published};
-        let mut all = self.enrolments().await?;
+        let mut all = self.client.call(ListEnrolments {}).await?;
         if !all.iter().any(|one| [Certified, Published].contains(&one.state)) {
             return Ok(all);
         }
         let wallet = self.client.wallet();
         let (published, collections) =
-            (self.client.publication().state().await?.published, wallet.collections().await?);
+            (self.client.call(GetPublication).await?.published, wallet.collections().await?);
         for one in all.iter_mut().filter(|one| [Certified, Published].contains(&one.state)) {
             let Some(content) = &published else {
                 one.state = Certified;
@@ -124,7 +120,7 @@ impl Jobs<'_> {
     }
 
     async fn enrolment(&self, course: PublicKey) -> Result<Option<Enrolment>, Error> {
-        Ok(self.enrolments().await?.into_iter().find(|one| one.request.course == course))
+        Ok(self.client.call(ListEnrolments {}).await?.into_iter().find(|one| one.request.course == course))
     }
 
     async fn attempt_enrolment(&self, course: PublicKey) -> Result<(), Error> {
@@ -143,7 +139,7 @@ impl Jobs<'_> {
         retries: &mut Retries<PublicKey>,
     ) -> Result<(), Error> {
         let (open, mut all): (Vec<_>, Vec<_>) =
-            self.enrolments().await?.into_iter().partition(|one| one.state.is_open());
+            self.client.call(ListEnrolments {}).await?.into_iter().partition(|one| one.state.is_open());
         // These wait for their collection, whose end wakes the duty.
         all.retain(|one| one.state == EnrolmentState::Passed);
         all.extend(retries.due(pass, open, |one| one.request.course));
@@ -197,7 +193,8 @@ impl Jobs<'_> {
         // The hub sees the topic, which must not name the course.
         let context = [root.seed().as_slice(), one.request.course.as_bytes()].concat();
         let topic = Id(blake3::derive_key("knackmesh/1 enrolment topic", &context));
-        let (of_school, bytes) = (hubs.hubs_of(&one.node).await?, one.request.to_request());
+        let (of_school, bytes) =
+            (self.client.call(GetNodeHubs { node: one.node.clone() }).await?, one.request.to_request());
         let is_quiet = one.state == EnrolmentState::Enrolled;
         let dial = if hubs.is_member().await? { Dial::Never } else { Dial::Fallback };
         let request = NodeRequest {

@@ -12,7 +12,7 @@ use knackmesh_protocol::{
 };
 
 use super::{ApplicationRow, Board, Job, JobRow, Jobs, checklist::Answered};
-use crate::api::inquiry::details::Directory;
+use crate::api::{inquiry::details::Directory, wallet::ListHoldings};
 use crate::{
     api::{
         Error,
@@ -20,7 +20,7 @@ use crate::{
             alerts::radius,
             selection::{Selection, Words},
         },
-        place::Place,
+        place::{GetPlace, Place},
     },
     clock::now,
 };
@@ -121,8 +121,8 @@ impl Jobs<'_> {
 
     /// The holder's side, with an empty board.
     pub(crate) async fn market(&self) -> Result<Market, Error> {
-        let (board, (holdings, _)) = (self.empty_board().await?, self.holdings().await?);
-        let (place, applications) = (self.client.wallet().place().await?, self.applications().await?);
+        let (board, (holdings, _)) = (self.empty_board().await?, self.client.call(ListHoldings {}).await?);
+        let (place, applications) = (self.client.call(GetPlace).await?, self.applications().await?);
         let (answered, names) = (self.answered().await?, self.client.inquiry().directory().await?);
         Ok(Market { board, holdings, answered, place, applications, names })
     }

@@ -65,14 +65,6 @@ impl Matches {
 
 #[knackmesh_macros::boxed]
 impl Jobs<'_> {
-    /// Every claim of the holder, published or not, and the credentials that back none, each with the reason.
-    ///
-    /// # Errors
-    /// When the home cannot be read.
-    pub async fn holdings(&self) -> Result<(Vec<Holding>, Vec<String>), Error> {
-        self.client.call(ListHoldings {}).await
-    }
-
     /// The holder's claims with what is assumed. `on_note` is told what was left out or guessed.
     ///
     /// # Errors
@@ -91,7 +83,7 @@ impl Jobs<'_> {
             }
             None if self.client.is_home_missing() => Vec::new(),
             None => {
-                let (holdings, left_out) = self.holdings().await?;
+                let (holdings, left_out) = self.client.call(ListHoldings {}).await?;
                 left_out.iter().for_each(|line| on_note(&format!("left out: {line}")));
                 holdings
             }
@@ -192,7 +184,8 @@ impl Jobs<'_> {
         if alive.is_subset(seen) {
             return Ok(Vec::new());
         }
-        let ((holdings, _), mut board) = (self.holdings().await?, self.empty_board().await?);
+        let ((holdings, _), mut board) =
+            (self.client.call(ListHoldings {}).await?, self.empty_board().await?);
         if holdings.is_empty() {
             *seen = alive;
             return Ok(Vec::new());

@@ -13,8 +13,7 @@ use crate::{
     api::{
         Error, Exit,
         jobs::trends::{
-            CountImported, Counted, ForgetImported, GetTrends, PostingImport, TrendReport, TrendSamples,
-            TrendSource,
+            CountImported, Counted, GetTrends, PostingImport, TrendReport, TrendSamples, TrendSource,
         },
     },
     clock::now,
@@ -111,11 +110,6 @@ impl Jobs<'_> {
             }
         }
         Ok(report)
-    }
-
-    /// Deletes the counts of all imported postings. Those from the network stay.
-    pub async fn forget_imported_postings(&self) -> Result<(), Error> {
-        self.client.call(ForgetImported {}).await
     }
 }
 

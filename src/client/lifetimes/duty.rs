@@ -21,6 +21,7 @@ use crate::{
         issuer::mailing::QueueExpiryMails,
         lifetimes::{GetWarned, SetLinkage, SetWarned, WarnMember},
         staff_map::EraseExpiredStaff,
+        workspace::GetTeam,
     },
     clock::now,
     duties::Pass,
@@ -203,7 +204,7 @@ impl Lifetimes<'_> {
     /// Who is warned. Without a team, that is its contact.
     async fn readers(&self) -> Result<Vec<Account>, Error> {
         let own = self.client.call(GetOrganisation { with_logo: false }).await?.unwrap_or_default();
-        let mut readers = self.client.workspace().team().await?.accounts;
+        let mut readers = self.client.call(GetTeam {}).await?.accounts;
         readers.retain(|one| one.is_active() && (one.roles.owner || !one.is_quiet));
         if readers.is_empty() && is_mail_address(&own.contact) {
             let roles = Roles { owner: true, ..Roles::default() };

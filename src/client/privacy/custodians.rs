@@ -19,8 +19,8 @@ use super::Privacy;
 use crate::{
     api::{
         Code, Error, Exit,
-        hub::membership::Membership,
-        privacy::{Custodian, KeepRegisterEntry, ListCustodians, ListErasureRequests, Recipient},
+        hub::membership::{ListMemberships, Membership},
+        privacy::{Custodian, ListCustodians, ListRecipients, Recipient},
     },
     hub::outbox::{DIRECT_WAIT, Dial, NodeRequest},
 };
@@ -30,18 +30,16 @@ const LOOKUP_WAIT: Duration = Duration::from_millis(2 * ISSUER_LOOKUP_WAIT_MS);
 
 #[knackmesh_macros::boxed]
 impl Privacy<'_> {
-    /// Who has this profile's data besides its [recipients](Privacy::recipients).
-    #[doc(hidden)]
-    pub async fn custodians(&self) -> Result<Vec<Custodian>, Error> {
-        self.client.call(ListCustodians { hosted: Vec::new() }).await
-    }
-
     /// The same with the issuers that her hubs host, and of which this home may know nothing. Also returns the hubs that
     /// have not named all of theirs.
     pub(super) async fn all_custodians(&self) -> Result<(Vec<Custodian>, Vec<Membership>), Error> {
         let (mut hosted, mut incomplete) = (Vec::new(), Vec::new());
-        for one in
-            self.client.hub().memberships().await?.into_iter().filter(|one| one.is_used() && one.offers_mail)
+        for one in self
+            .client
+            .call(ListMemberships {})
+            .await?
+            .into_iter()
+            .filter(|one| one.is_used() && one.offers_mail)
         {
             let (found, is_complete) = match timeout(LOOKUP_WAIT, self.issuers_at(&one.hub)).await {
                 Ok(Ok(answer)) => answer,
@@ -82,25 +80,15 @@ impl Privacy<'_> {
     /// Whom erasing this profile alone concerns: its recipients, and the employers who wrote to it.
     #[doc(hidden)]
     pub async fn holders(&self) -> Result<Vec<Recipient>, Error> {
-        let mut all = self.recipients().await?;
-        for Custodian { recipient, custody, .. } in self.custodians().await? {
+        let mut all = self.client.call(ListRecipients {}).await?;
+        for Custodian { recipient, custody, .. } in
+            self.client.call(ListCustodians { hosted: Vec::new() }).await?
+        {
             if !custody.is_by_did() && !all.iter().any(|one| one.reachable && one.to == recipient.to) {
                 all.push(recipient);
             }
         }
         Ok(all)
-    }
-
-    /// At an issuer: the pickups whose people have asked for erasure, and wait for a decision.
-    #[doc(hidden)]
-    pub async fn register_requests(&self) -> Result<Vec<u64>, Error> {
-        self.client.call(ListErasureRequests {}).await
-    }
-
-    /// At an issuer: answers such a request by keeping the entry. Its check link stays ended.
-    #[doc(hidden)]
-    pub async fn keep_register_entry(&self, number: u64) -> Result<(), Error> {
-        self.client.call(KeepRegisterEntry { number }).await
     }
 
     /// Sends a custodian the request unless a hub has it, and says whether it is confirmed.

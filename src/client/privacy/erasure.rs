@@ -14,10 +14,14 @@ use crate::{
     admin::reserve,
     api::{
         Code, Error, Exit,
-        hub::membership::Membership,
-        inquiry::delivery::Delivery,
-        jobs::{applications::ApplicationState, enrolments::EnrolmentState},
-        privacy::{Custodian, Custody, MayBeListed},
+        hub::membership::{ListMemberships, Membership},
+        inquiry::delivery::{Delivery, ListErasuresAtHub},
+        jobs::{
+            applications::ApplicationState,
+            enrolments::{EnrolmentState, ListEnrolments},
+        },
+        privacy::{Custodian, Custody, ListRecipients, MayBeListed},
+        publication::consent::ListDeletions,
     },
     association::CheckState,
     home::{Config, Home},
@@ -60,7 +64,7 @@ impl Privacy<'_> {
             let client = self.client.profiles().switch_to(&home).await?;
             plan.profiles.push(home.profile_file().name);
             plan.issued += client.admin().status().await?.issued;
-            plan.recipients.extend(client.privacy().recipients().await?);
+            plan.recipients.extend(client.call(ListRecipients {}).await?);
             let (custodians, incomplete) = client.privacy().all_custodians().await?;
             plan.incomplete_hubs.extend(incomplete.iter().map(Membership::label));
             for one in custodians {
@@ -257,7 +261,7 @@ impl ProfileErasure {
         for portfolio in client.shares().portfolios().await? {
             client.shares().end_portfolio(&portfolio.id).await?;
         }
-        self.report.contact_yourself = client.privacy().recipients().await?;
+        self.report.contact_yourself = client.call(ListRecipients {}).await?;
         self.report.contact_yourself.retain(|one| !one.reachable);
         self.list_custodians(has_survivors).await?;
         client.workforce().withdraw_from_staff_maps().await?;
@@ -282,7 +286,7 @@ impl ProfileErasure {
         self.report.issuers = issuers.map(|one| one.recipient.clone()).collect();
         all.retain(|one| one.source.is_some());
         (self.senders, self.custodians) = all.into_iter().partition(|one| one.custody == Custody::Summary);
-        for one in self.client.jobs().enrolments().await? {
+        for one in self.client.call(ListEnrolments {}).await? {
             // One that has not arrived yet could overtake the request.
             if one.state == EnrolmentState::Sent || (has_survivors && one.state.is_open()) {
                 self.client.jobs().end_enrolment(one.request.course).await?;
@@ -296,7 +300,7 @@ impl ProfileErasure {
         if !has_closed && let Err(error) = self.client.hub().pass_erasures_on().await {
             debug!(%error, "a hub is told of an erasure later");
         }
-        let all = self.client.hub().memberships().await?;
+        let all = self.client.call(ListMemberships {}).await?;
         self.note_all(Step::Issuers, all.iter().filter(|one| one.is_erasure_due).map(Membership::label));
         Ok(())
     }
@@ -334,8 +338,8 @@ impl ProfileErasure {
 
     /// Whether a member has an erasure request that no hub has yet. It would be lost with the home.
     async fn has_queued_requests(&self) -> Result<bool, Error> {
-        let at_hub = self.client.inquiry().erasures_at_hub().await?;
-        let waiting = self.client.publication().deletions().await?.waiting;
+        let at_hub = self.client.call(ListErasuresAtHub {}).await?;
+        let waiting = self.client.call(ListDeletions {}).await?.waiting;
         let is_queued =
             waiting.iter().any(|row| row.to.is_some() && matches!(row.delivery(&at_hub), Delivery::Queued));
         Ok(is_queued && self.client.hub().is_member().await?)
@@ -355,7 +359,7 @@ impl ProfileErasure {
             .filter_map(|one| Some((Step::Link, one.link?.url)));
         let mut open: Vec<_> =
             hubs.chain(postings).chain(links).map(|(step, name)| self.unconfirmed(step, name)).collect();
-        for one in client.privacy().recipients().await?.into_iter().filter(|one| one.reachable) {
+        for one in client.call(ListRecipients {}).await?.into_iter().filter(|one| one.reachable) {
             let deletion = self.unconfirmed(Step::Deletion, one.label().to_owned());
             open.push(Unconfirmed { contact: one.contact, ..deletion });
         }

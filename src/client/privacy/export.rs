@@ -11,15 +11,33 @@ use crate::{
     Client,
     api::{
         Code, Error, Exit, ProfileOrder,
-        hub::{directory::Association, membership::Membership},
-        inquiry::details::Attachment,
-        jobs::{alerts::AlertReport, enrolments::Enrolment},
+        hub::{
+            directory::{Association, ListAssociations},
+            membership::{ListMemberships, Membership},
+        },
+        inquiry::{
+            delivery::Track,
+            details::{Attachment, GetCv, GetIssuerNames},
+            kept_reply::GetKeptReply,
+        },
+        jobs::{
+            alerts::AlertReport,
+            enrolments::{Enrolment, ListEnrolments},
+        },
         method::encode,
-        place::PlaceReport,
+        place::{GetPlace, PlaceReport},
         privacy::{FindCandidate, GetPreferences, GetWaitingReply, ListJoinedSurveys},
+        publication::{consent::ListDeletions, state::GetPublication},
         rfc3339,
         search::number::person,
+        share::GetPortfolio,
+        staff_map::ListStaffConsents,
         trust::witnesses::GetPresented,
+        wallet::{
+            ListDisclosures, ListHoldings,
+            paper::DeclarePapers,
+            words::{GetIntroduction, GetOwnWords},
+        },
     },
     clock::now,
     files,
@@ -174,11 +192,11 @@ impl Privacy<'_> {
         let mut conversations = Vec::new();
         for &number in &record.inquiries {
             let mut shown = conversation(client, number).await?;
-            export.labels.extend(client.inquiry().issuer_names(number).await?);
+            export.labels.extend(client.call(GetIssuerNames { number }).await?);
             let texts = client.call(GetPresented { inquiry: number }).await?;
             let named = |(at, text)| export.add_document(format!("credentials/inquiry-{number}-{at}"), text);
             let mut files: Vec<String> = (1..).zip(texts).map(named).collect();
-            if let Ok(cv) = client.inquiry().cv(number).await {
+            if let Ok(cv) = client.call(GetCv { number }).await {
                 files.push(format!("cv/inquiry-{number}-{}", cv.name));
                 export.files.push(Attachment::new(files[files.len() - 1].clone(), cv.bytes));
             }
@@ -211,7 +229,7 @@ impl Privacy<'_> {
 /// A conversation with its stated name and CV. It is not marked as read.
 async fn conversation(client: &Client, number: u64) -> Result<Value, Error> {
     let mut shown = encode(&client.inquiry().show(number, true).await?)?;
-    let tracked = client.inquiry().track(vec![number]).await?;
+    let tracked = client.call(Track(vec![number])).await?;
     let details = &tracked.of(number).details;
     shown["name"] = json!(details.name);
     let is_employer = shown["sent"] == true;
@@ -258,7 +276,7 @@ async fn add_section(
     match section {
         S::Profile => export.add("Profile", profile(client).await?),
         S::Checklist => {
-            let answers = client.jobs().answered().await?.answers(&client.jobs().holdings().await?.0);
+            let answers = client.jobs().answered().await?.answers(&client.call(ListHoldings {}).await?.0);
             let answers = answers.into_iter().map(|(asked, can)| {
                 json!({ "skill": asked.skill, "level": asked.level, "text": asked.wording, "answer": can })
             });
@@ -266,15 +284,14 @@ async fn add_section(
         }
         S::Publication => {
             let until = client.admin().status().await?.published_until.map(|until| until.to_string());
-            let published = publication.state().await?.published;
+            let published = client.call(GetPublication).await?.published;
             export
                 .add("Published now", published.map(|content| json!({ "until": until, "summary": content })))
         }
         S::Credentials => add_credentials(export, client).await,
         S::Collections => export.add("Certificates collected from schools", wallet.collections().await?),
-        S::Enrolments => {
-            export.add("Enrolments", Vec::from_iter(client.jobs().enrolments().await?.iter().map(enrolment)))
-        }
+        S::Enrolments => export
+            .add("Enrolments", Vec::from_iter(client.call(ListEnrolments {}).await?.iter().map(enrolment))),
         S::Conversations => {
             let mut conversations = Vec::new();
             for row in client.inquiry().list(false).await? {
@@ -284,7 +301,7 @@ async fn add_section(
         }
         S::Applications => add_applications(export, client).await,
         S::SavedReply => {
-            let kept = client.inquiry().kept_reply().await?;
+            let kept = client.call(GetKeptReply { only_names: Some(true) }).await?;
             let cv = client.inquiry().kept_cv().await?.map(|cv| export.add_cv(cv));
             export.add(
                 "Saved for my next reply",
@@ -298,8 +315,10 @@ async fn add_section(
             }
             export.add("Consents", publication.consents(usize::MAX, false).await?)
         }
-        S::Disclosures => export.add("Credentials shown", wallet.disclosures(usize::MAX).await?),
-        S::ErasureRequests => export.add("Erasure requests", publication.deletions().await?),
+        S::Disclosures => {
+            export.add("Credentials shown", client.call(ListDisclosures { newest: usize::MAX }).await?)
+        }
+        S::ErasureRequests => export.add("Erasure requests", client.call(ListDeletions {}).await?),
         S::Portfolios => add_portfolios(export, client).await,
         S::Projects => {
             let mut contracts = Vec::new();
@@ -309,13 +328,13 @@ async fn add_section(
             export.add("Projects", contracts)
         }
         S::Surveys => export.add("Workforce surveys", client.call(ListJoinedSurveys {}).await?),
-        S::StaffMaps => export.add("Staff maps", client.workforce().staff_consents().await?),
+        S::StaffMaps => export.add("Staff maps", client.call(ListStaffConsents {}).await?),
         S::Hubs => {
-            export.add("Hubs", Vec::from_iter(client.hub().memberships().await?.iter().map(membership)))
+            export.add("Hubs", Vec::from_iter(client.call(ListMemberships {}).await?.iter().map(membership)))
         }
         S::JoinedHubs => export.add("Hubs joined as an employer", client.hub().joined().await?),
         S::Associations => {
-            let (all, _) = client.associations().list().await?;
+            let (all, _) = client.call(ListAssociations {}).await?;
             export.add("Associations", Vec::from_iter(all.iter().map(|(_, one)| association(one))))
         }
         S::ContactRules => export.add("Who may contact me", client.inquiry().rules(Rules::default()).await?),
@@ -329,10 +348,10 @@ async fn add_section(
 async fn profile(client: &Client) -> Result<Value, Error> {
     let wallet = client.wallet();
     let mut profile = encode(&wallet.profile(ProfileOrder::default()).await?)?;
-    profile["place"] = encode(&PlaceReport::from(&wallet.place().await?))?;
-    profile["own_words"] = encode(&wallet.own_words().await?)?;
-    profile["introduction"] = encode(&wallet.introduction().await?)?;
-    profile["paper_certificates"] = encode(&wallet.declare(Vec::new()).await?)?;
+    profile["place"] = encode(&PlaceReport::from(&client.call(GetPlace).await?))?;
+    profile["own_words"] = encode(&client.call(GetOwnWords {}).await?)?;
+    profile["introduction"] = encode(&client.call(GetIntroduction {}).await?)?;
+    profile["paper_certificates"] = encode(&client.call(DeclarePapers { certificates: Vec::new() }).await?)?;
     profile["discreet"] = json!(client.privacy().is_discreet().await?);
     Ok(profile)
 }
@@ -366,7 +385,7 @@ async fn add_applications(export: &mut DataExport, client: &Client) -> Result<()
 async fn add_portfolios(export: &mut DataExport, client: &Client) -> Result<(), Error> {
     let portfolios = client.shares().portfolios().await?;
     for one in &portfolios {
-        if let Ok(text) = client.shares().portfolio_text(&one.id).await {
+        if let Ok(text) = client.call(GetPortfolio { id: one.id.clone() }).await {
             export.add_document(format!("portfolios/{}", one.id), text);
         }
     }

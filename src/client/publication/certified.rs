@@ -5,10 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use knackmesh_protocol::{skill::SkillId, summary::Content, vocabulary::licence};
 
 use super::Publication;
-use crate::api::{
-    Error,
-    publication::certified::{ChooseLevel, GetLevelChoices, GetOwnLevels, GetTitles, LevelChoice},
-};
+use crate::api::{Error, publication::certified::GetTitles};
 
 #[knackmesh_macros::boxed]
 impl Publication<'_> {
@@ -25,21 +22,5 @@ impl Publication<'_> {
         let claims = contents.iter().flatten().flat_map(|content| content.claims());
         let claims: Vec<SkillId> = claims.map(|claim| claim.skill().clone()).collect();
         self.titles(claims).await
-    }
-
-    /// The skills whose credential states a lower level than the profile.
-    pub async fn level_choices(&self) -> Result<Vec<LevelChoice>, Error> {
-        self.client.call(GetLevelChoices).await
-    }
-
-    /// The skills whose self-declared level the owner prefers.
-    #[doc(hidden)]
-    pub async fn own_levels(&self) -> Result<BTreeSet<SkillId>, Error> {
-        self.client.call(GetOwnLevels).await
-    }
-
-    /// Chooses the level for later publications.
-    pub async fn choose_level(&self, choice: ChooseLevel) -> Result<(), Error> {
-        self.client.call(choice).await
     }
 }

@@ -5,19 +5,15 @@ use knackmesh_protocol::{
     did::Documents,
     json,
     limits::CREDENTIAL_BYTES_MAX,
-    time::Timestamp,
 };
 use serde_json::{Value, value::RawValue};
 
 use super::{ErasureReport, Publication, RecordCheck};
 use crate::{
     api::{
-        ConsentRow, DeletionsReport, Error,
+        ConsentRow, Error,
         exports::ConsentRecords,
-        inquiry::delivery::GetRecordGap,
-        publication::consent::{
-            GetConsent, ListConsents, ListDeletions, RequestErasure, RequestUnrecordedErasure,
-        },
+        publication::consent::{GetConsent, ListConsents, RequestErasure, RequestUnrecordedErasure},
     },
     inconsistent,
 };
@@ -96,20 +92,6 @@ impl Publication<'_> {
         }
         self.client.shares().deliver().await;
         Ok(report)
-    }
-
-    /// The nodes that were asked to delete something since the last withdrawal, and those that have.
-    ///
-    /// # Errors
-    /// When the home cannot be read.
-    pub async fn deletions(&self) -> Result<DeletionsReport, Error> {
-        self.client.call(ListDeletions {}).await
-    }
-
-    /// The date of the backup that this home was restored from, while recipients unknown to it may hold data.
-    #[doc(hidden)]
-    pub async fn unrecorded_since(&self) -> Result<Option<Timestamp>, Error> {
-        self.client.call(GetRecordGap).await
     }
 }
 

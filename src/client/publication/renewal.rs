@@ -1,26 +1,14 @@
 //! Renewing a publication through a hub: the same content, for the period that its owner chose.
 
-use knackmesh_protocol::summary::Content;
-
 use super::Publication;
 use crate::api::{
     Error,
-    publication::state::{GetRenewal, PreviewRenewal, Renew, RenewAtEveryVisit, Renewal},
+    publication::state::{GetPublication, Renew},
 };
 
 #[doc(hidden)]
 #[knackmesh_macros::boxed]
 impl Publication<'_> {
-    /// The owner's choices, and whether there is anything to renew.
-    pub async fn renewal(&self) -> Result<Renewal, Error> {
-        self.client.call(GetRenewal {}).await
-    }
-
-    /// What [`Publication::renew`] would publish.
-    pub async fn preview_renewal(&self) -> Result<Option<Content>, Error> {
-        self.client.call(PreviewRenewal {}).await
-    }
-
     /// Publishes the last series again, without later edits and without the claims of credentials that have ended.
     /// Returns false, and signs nothing, if the owner has to review her profile.
     pub async fn renew(&self) -> Result<bool, Error> {
@@ -31,17 +19,12 @@ impl Publication<'_> {
         hubs.deliver_series().await.map(|_| is_signed)
     }
 
-    /// Has the phone app renew a visible profile whenever it is opened.
-    pub async fn renew_at_every_visit(&self, is_on: bool) -> Result<(), Error> {
-        self.client.call(RenewAtEveryVisit { is_on }).await
-    }
-
     /// The names of the other profiles whose publication is about to expire, or has expired.
     pub async fn expiring_others(&self) -> Result<Vec<String>, Error> {
         let states = self
             .client
             .profiles()
-            .ask_others(|other| async move { other.publication().state().await })
+            .ask_others(|other| async move { other.call(GetPublication).await })
             .await?;
         let expiring =
             states.into_iter().filter(|(_, state)| state.lease_ending.or(state.lease_ended).is_some());

@@ -7,8 +7,10 @@ use knackmesh_protocol::{
 use super::{ClaimsOrder, Publication, Publish};
 use crate::api::{
     Error, Exit, PreviewReport, ProofsOrder,
-    publication::proofs::{AddIssuer, Issuers, OfferedPreview, PreviewProofs},
-    publication::state::{Change, ListOverLimit, PublicationState},
+    publication::{
+        proofs::{AddIssuer, Issuers, OfferedPreview, PreviewProofs},
+        state::{Change, GetPublication, PublicationState},
+    },
     wallet::checklist::SaveAnswers,
 };
 
@@ -155,7 +157,8 @@ impl Publication<'_> {
         if !self.client.hub().deliver_series().await?.rules_out_hiding() {
             return Err(Error::new(Exit::Network, "your hub was not reached", "try again later"));
         }
-        let (state, until) = (self.state().await?, self.client.admin().status().await?.published_until);
+        let (state, until) =
+            (self.client.call(GetPublication).await?, self.client.admin().status().await?.published_until);
         let lease_ms = until.map_or(0, |until| until.since_ms(crate::clock::now()));
         let (Some(published), Some(draft)) = (&state.published, self.review(None, Vec::new()).await?) else {
             return Ok(None);
@@ -180,12 +183,6 @@ impl Publication<'_> {
             && lease_ms >= LEASE_MIN_MS
             && !self.client.privacy().is_discreet().await?;
         Ok(is_safe.then_some(lease_ms))
-    }
-
-    /// The claims that the owner holds, and for which the draft has no room.
-    #[doc(hidden)]
-    pub async fn over_limit(&self) -> Result<Vec<SkillId>, Error> {
-        self.client.call(ListOverLimit {}).await
     }
 
     /// The edits that are not published yet. Empty if nothing is published.

@@ -2,23 +2,12 @@
 
 pub use crate::api::place::{AreaAndHours, Place};
 use crate::{
-    api::{
-        Error,
-        place::{GetPlace, SetPlace},
-    },
+    api::{Error, place::SetPlace},
     wallet::Wallet,
 };
 
 #[knackmesh_macros::boxed]
 impl Wallet<'_> {
-    /// The owner's town, travel distance and hours.
-    ///
-    /// # Errors
-    /// When the home cannot be read.
-    pub async fn place(&self) -> Result<Place, Error> {
-        self.client.call(GetPlace).await
-    }
-
     /// Replaces them. Others see the area and the hours after the next publication.
     ///
     /// # Errors

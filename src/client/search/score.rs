@@ -9,20 +9,12 @@ use knackmesh_protocol::{
 
 use super::{ScoreReport, Search};
 use crate::{
-    api::{Error, Exit, ScoreFile, search::GetScoreFile},
+    api::{Error, Exit, ScoreFile},
     taxonomies,
 };
 
 #[knackmesh_macros::boxed]
 impl Search<'_> {
-    /// The signed score of a result of the last query, with the summary that it was computed from.
-    ///
-    /// # Errors
-    /// When there was no query, or it has no such rank.
-    pub async fn score(&self, rank: usize) -> Result<ScoreFile, Error> {
-        self.client.call(GetScoreFile { rank }).await
-    }
-
     /// Computes a signed score again from its inputs.
     ///
     /// # Errors

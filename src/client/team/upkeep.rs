@@ -21,11 +21,7 @@ use crate::{
     api::{
         Error,
         carried::Bytes,
-        team::{
-            ListAwaited, ListRevocableAwards, ListWaitingInContracts, RefreshSeats, ReviewContracts,
-            TakeAwaited,
-        },
-        workspace::Waiting,
+        team::{HasContracts, ListAwaited, ListRevocableAwards, RefreshSeats, ReviewContracts, TakeAwaited},
     },
     duties::Pass,
 };
@@ -77,19 +73,13 @@ impl Team<'_> {
 
     /// Suspends the seats whose credentials were revoked, and closes the contracts that are over.
     pub(crate) async fn seats_pass(self, pass: &mut Pass<'_>) -> Result<(), Error> {
-        if self.has_any().await? {
+        if self.client.call(HasContracts {}).await? {
             self.refresh_seats().await?;
             if self.client.call(ReviewContracts {}).await? {
                 pass.again();
             }
         }
         Ok(())
-    }
-
-    /// What the sponsor's recruiters are e-mailed about.
-    #[doc(hidden)]
-    pub async fn waiting(&self) -> Result<Vec<Waiting>, Error> {
-        self.client.call(ListWaitingInContracts {}).await
     }
 
     /// An award that can be revoked proves nothing without a recent status list. `fetched` says when each was asked for.

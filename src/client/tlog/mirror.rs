@@ -15,7 +15,10 @@ use super::{
     entries::{Entries, published},
 };
 use crate::{
-    api::{Error, Exit, tlog::GetMirroredCheckpoint},
+    api::{
+        Error, Exit,
+        tlog::{AnswerLog, GetMirroredCheckpoint},
+    },
     inconsistent,
 };
 
@@ -36,7 +39,7 @@ impl Tlog<'_> {
         let (size, mut entries) = (state.state().size, Entries::default());
         while entries.size() < size {
             let call = Call::Entries { log: log.clone(), from: entries.size() };
-            match self.answer(call).await? {
+            match self.client.call(AnswerLog(call)).await? {
                 Answer::Entries(page) if !page.0.is_empty() => entries.extend(&page.0, size),
                 _ => return Err(inconsistent()),
             }

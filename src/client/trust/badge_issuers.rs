@@ -6,7 +6,7 @@ use super::Trust;
 use crate::{
     api::{
         Code, Error, Exit,
-        hub::confirmations::{BadgeIssuer, ListBadgeIssuers, SetBadgeIssuer},
+        hub::confirmations::{BadgeIssuer, SetBadgeIssuer},
     },
     fetch::{Freshness, Kind},
     hub_settings::HubSettings,
@@ -15,11 +15,6 @@ use crate::{
 
 #[knackmesh_macros::boxed]
 impl Trust<'_> {
-    #[doc(hidden)]
-    pub async fn badge_issuers(&self) -> Result<Vec<BadgeIssuer>, Error> {
-        self.client.call(ListBadgeIssuers {}).await
-    }
-
     /// The issuer whose profile is at `url`. A URL without a path means every issuer at that site.
     #[doc(hidden)]
     pub async fn find_badge_issuer(&self, url: &str) -> Result<BadgeIssuer, Error> {

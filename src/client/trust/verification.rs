@@ -12,6 +12,7 @@ use super::{Examined, Trust, VerifyReport};
 use crate::{
     api::{
         Error, Exit, TrustRow,
+        hub::directory::ListFollowedSuccessions,
         tlog::{ListDisavowals, NoteCheckpoint},
         trust::anchors::AnchorRow,
     },
@@ -141,7 +142,7 @@ impl Verify {
         if let Some(file) = &self.witness_policy {
             logs.policy = file.policy()?;
         } else if let Some(home) = home
-            && let Some(stored) = home.witness_policy_if_known().await?
+            && let Some(stored) = home.witness_policy().await?
         {
             logs = stored.logs()?;
         }
@@ -210,7 +211,7 @@ async fn examine(
     };
     let replaced =
         match home.filter(|_| options.trust_list.is_none() && rows.iter().any(|row| row.distrusted)) {
-            Some(home) => home.client.associations().successions().await?,
+            Some(home) => home.client.call(ListFollowedSuccessions {}).await?,
             None => Vec::new(),
         };
     let trust = listed(rows.clone())?.with_anchors(anchors);

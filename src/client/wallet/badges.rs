@@ -4,10 +4,7 @@ use knackmesh_protocol::text::shown;
 
 use super::{File, Wallet, source};
 use crate::{
-    api::{
-        Code, Error, Exit,
-        hub::confirmations::{HeldBadge, ListHeldBadges},
-    },
+    api::{Code, Error, Exit},
     fetch::{Freshness, Kind},
 };
 
@@ -34,12 +31,6 @@ impl Wallet<'_> {
             return Err(Error::new(Exit::NotVerified, message, HINT).with_code(Code::BADGE_LINK));
         }
         Ok(file)
-    }
-
-    /// The badges whose titles are in the profile as self-declared.
-    #[doc(hidden)]
-    pub async fn held_badges(&self) -> Result<Vec<HeldBadge>, Error> {
-        self.client.call(ListHeldBadges {}).await
     }
 }
 

@@ -15,6 +15,7 @@ use super::Wallet;
 use crate::{
     api::{
         Error, Exit,
+        admin::ListPeers,
         publication::proofs::{KeepCopies, ListUncopied, NoteSource, Source, Uncopied},
     },
     backoff::Backoff,
@@ -128,7 +129,7 @@ impl Wallet<'_> {
         let joined =
             joined.filter_map(|address| Some((address.rsplit_once("/p2p/")?.1.parse().ok()?, Some(address))));
         let peers = if dials {
-            self.client.admin().peers().await.or_log("peers").unwrap_or_default()
+            self.client.call(ListPeers {}).await.or_log("peers").unwrap_or_default()
         } else {
             Vec::new()
         };

@@ -25,7 +25,7 @@ use super::{
 use crate::api::{
     Code, Error, Exit, ProfileOrder,
     place::Place,
-    wallet::words::{Declined, GetDeclined, SetDeclined},
+    wallet::words::{GetDeclined, SetDeclined},
 };
 
 /// Licences of an occupation that are offered.
@@ -322,12 +322,6 @@ impl ProfileDraft {
 
 #[knackmesh_macros::boxed]
 impl Wallet<'_> {
-    /// What the owner has left out of the profile.
-    #[doc(hidden)]
-    pub async fn declined(&self) -> Result<Declined, Error> {
-        self.client.call(GetDeclined {}).await
-    }
-
     /// Saves a profile. Nothing is saved if it adds to more claims than can be published.
     #[doc(hidden)]
     pub async fn save_profile(&self, profile: ConfirmedProfile) -> Result<(), Error> {
@@ -353,7 +347,7 @@ impl Wallet<'_> {
             drop: dropped.iter().map(ToString::to_string).collect(),
         };
         self.profile(order).await?;
-        let before = self.declined().await?;
+        let before = self.client.call(GetDeclined {}).await?;
         let mut declined = before.clone();
         decided.iter().for_each(|(text, is_declined)| declined.note(text, *is_declined));
         if declined != before {

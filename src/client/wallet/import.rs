@@ -31,7 +31,7 @@ use crate::{
         Code, Error, Exit, ImportOrder, ImportedRow, ProfileOrder,
         method::Call,
         tlog::{KeepLogProof, NoteCheckpoint},
-        wallet::words::ReviewCv,
+        wallet::{ImportCredential, paper::DeclarePapers, words::ReviewCv},
     },
     clock::now,
     drafting::Model,
@@ -214,7 +214,7 @@ impl<'a> Importer<'a> {
         }
         let email = self.options.email.clone();
         let order = ImportOrder { name: piece.name.clone(), text: piece.text.clone(), email };
-        let mut row = self.wallet.store(order).await?;
+        let mut row = self.wallet.client.call(ImportCredential(order)).await?;
         self.keep_proof(&piece.text, &mut row).await?;
         Ok(row)
     }
@@ -237,7 +237,8 @@ impl<'a> Importer<'a> {
     async fn claim(&self, claims: &mut Claims) -> Result<(), Error> {
         if let Some(certificate) = &claims.certificate {
             self.wallet
-                .declare(vec![certificate.clone()])
+                .client
+                .call(DeclarePapers { certificates: vec![certificate.clone()] })
                 .await
                 .map_err(|error| Error { message: format!("{}: {}", claims.file, error.message), ..error })?;
         }

@@ -18,6 +18,7 @@ use crate::{
         Code, Error, Exit,
         openid4vci::{KeyProof, SignKeyProof},
         openid4vp::{Share, ShareOrder, Shared},
+        wallet::ListCredentials,
     },
     clock::now,
     fetch::Fetcher,
@@ -92,7 +93,7 @@ impl Wallet<'_> {
         }
         // Before the code is used up: a home that cannot store must not collect.
         let folder = self.client.home()?.dir().join(RECEIVED);
-        self.credentials_page(Vec::new(), 0, Some(0)).await?;
+        self.client.call(ListCredentials { names: Vec::new(), skip: 0, most: Some(0) }).await?;
         private_dir(&folder)?;
         let token =
             web.token(&server.token_endpoint, offer.token_request(server, pin), offer.pin.is_some()).await?;

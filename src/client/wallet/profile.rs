@@ -96,7 +96,7 @@ impl Wallet<'_> {
                 claim.push(read(&name, level, &vocabulary, on_reading)?);
             }
         }
-        let own = self.own_words().await?;
+        let own = self.client.call(GetOwnWords {}).await?;
         let edited = self.edited_words(&WordsEdit { titles, keywords, drop: drop.clone() }).await?;
         // A claim of the same name stays, until it is dropped too.
         drop.retain(|name| words::named(&own, name).is_none());
@@ -107,21 +107,13 @@ impl Wallet<'_> {
         Ok(report)
     }
 
-    /// The owner's introduction and career stage. [`Wallet::edit_profile`] changes them.
-    ///
-    /// # Errors
-    /// When the home cannot be read.
-    pub async fn introduction(&self) -> Result<Introduction, Error> {
-        self.client.call(GetIntroduction {}).await
-    }
-
     /// `None` if the edit changes nothing.
     pub(super) async fn edited_introduction(
         &self,
         text: Option<&str>,
         career: Option<Option<CareerStage>>,
     ) -> Result<Option<Introduction>, Error> {
-        let before = self.introduction().await?;
+        let before = self.client.call(GetIntroduction {}).await?;
         let after = Introduction::new(text.unwrap_or(before.text()), career.unwrap_or(before.career()))?;
         Ok((after != before).then_some(after))
     }
@@ -131,17 +123,9 @@ impl Wallet<'_> {
         self.client.call(SetIntroduction { introduction }).await
     }
 
-    /// The owner's own job titles and keywords. [`Wallet::edit_profile`] changes them.
-    ///
-    /// # Errors
-    /// When the home cannot be read.
-    pub async fn own_words(&self) -> Result<OwnWords, Error> {
-        self.client.call(GetOwnWords {}).await
-    }
-
     /// The own words after an edit; `None` if it changes nothing. New titles come first, and new keywords last.
     pub(super) async fn edited_words(&self, edit: &WordsEdit) -> Result<Option<OwnWords>, Error> {
-        let before = self.own_words().await?;
+        let before = self.client.call(GetOwnWords {}).await?;
         let mut kept = before.clone();
         kept.retain(|text| {
             !edit.drop.iter().any(|name| words::named(&before, name) == Some(text) || is_same(name, text))

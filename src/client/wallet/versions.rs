@@ -15,7 +15,7 @@ use super::Wallet;
 use crate::{
     api::{
         Error, Exit,
-        wallet::versions::{KeepUpdates, ListOwnNames, ListVersionChecks, OwnName, VersionCheck},
+        wallet::versions::{KeepUpdates, ListVersionChecks, VersionCheck},
     },
     backoff::Backoff,
     duties::{Pass, Retries},
@@ -79,12 +79,6 @@ impl Wallet<'_> {
             }
         }
         Ok(answers)
-    }
-
-    /// The names that a reply can show with the owner's credentials.
-    #[doc(hidden)]
-    pub async fn checked_names(&self) -> Result<Vec<OwnName>, Error> {
-        self.client.call(ListOwnNames {}).await
     }
 
     pub(crate) async fn versions_pass(self, pass: &mut Pass<'_>, state: &mut Checking) -> Result<(), Error> {

@@ -5,7 +5,6 @@ use std::{collections::BTreeSet, time::Duration};
 use knackmesh_protocol::{
     hub::{HubAddress, request::Action},
     id::{Id, NodeId},
-    key::PublicKey,
     staff_map::{Invitation, Receipt, StaffConsent},
     time::Timestamp,
     wire,
@@ -17,9 +16,10 @@ use super::Workforce;
 use crate::{
     api::{
         Code, Error,
+        hub::membership::ListMemberships,
         staff_map::{
             Countable, EndStaffConsent, GetCountable, GiveStaffConsent, HasStaffConsents, ListStaffConsents,
-            NoteStaffReceipt, Participation, RefreshStaffConsents, Selection,
+            NoteStaffReceipt, Participation, RefreshStaffConsents,
         },
     },
     clock::now,
@@ -43,39 +43,22 @@ pub(crate) struct Delivered {
 #[doc(hidden)]
 #[knackmesh_macros::boxed]
 impl Workforce<'_> {
-    pub async fn has_staff_consents(&self) -> Result<bool, Error> {
-        self.client.call(HasStaffConsents {}).await
-    }
-
-    pub async fn staff_consents(&self) -> Result<Vec<Participation>, Error> {
-        self.client.call(ListStaffConsents {}).await
-    }
-
     /// What the owner can have counted by the sender of a link.
     pub async fn countable(&self, link: &str) -> Result<Countable, Error> {
         self.client.wallet().fetch_collected_statuses().await?;
         self.client.call(GetCountable { code: link.to_owned() }).await
     }
 
-    /// Gives or changes a consent, and returns its end. The duty delivers it.
-    pub async fn give_staff_consent(&self, link: &str, selection: Selection) -> Result<Timestamp, Error> {
-        self.client.call(GiveStaffConsent { code: link.to_owned(), selection }).await
-    }
-
-    pub async fn end_staff_consent(&self, employer: PublicKey) -> Result<(), Error> {
-        self.client.call(EndStaffConsent { employer: Some(employer) }).await
-    }
-
     pub(crate) async fn renew_staff_consent(&self, employer: &str) -> Result<Timestamp, Error> {
-        let all = self.staff_consents().await?;
+        let all = self.client.call(ListStaffConsents {}).await?;
         let one =
             all.into_iter().find(|one| one.employer.to_string() == employer).ok_or_else(inconsistent)?;
-        self.give_staff_consent(&one.code, one.selection).await
+        self.client.call(GiveStaffConsent { code: one.code.clone(), selection: one.selection }).await
     }
 
     /// Ends all consents before an erasure. It fails unless a hub has each withdrawal.
     pub(crate) async fn withdraw_from_staff_maps(&self) -> Result<(), Error> {
-        if self.has_staff_consents().await? {
+        if self.client.call(HasStaffConsents {}).await? {
             self.client.call(EndStaffConsent { employer: None }).await?;
             for (one, request) in self.client.call(RefreshStaffConsents {}).await? {
                 if one.receipt != Some(Receipt::Recorded) {
@@ -91,7 +74,11 @@ impl Workforce<'_> {
         pass: &mut Pass<'_>,
         state: &mut Delivered,
     ) -> Result<(), Error> {
-        if self.has_staff_consents().await? { self.deliver_consents(pass, state).await } else { Ok(()) }
+        if self.client.call(HasStaffConsents {}).await? {
+            self.deliver_consents(pass, state).await
+        } else {
+            Ok(())
+        }
     }
 
     /// A hub that has no answer to a request gets it again, which repairs a restore of the hub or of the employer.
@@ -145,7 +132,7 @@ impl Workforce<'_> {
 
     /// A hub drops its reminders with an address, so a new address gets them again.
     async fn order_reminders(&self, ends: Vec<Timestamp>, state: &mut Delivered) -> Result<(), Error> {
-        let mut own = self.client.hub().memberships().await?;
+        let mut own = self.client.call(ListMemberships {}).await?;
         own.retain(|one| one.is_used() && !one.is_lost);
         let digest = Some(Id::of(&wire::encode(&(
             &ends,

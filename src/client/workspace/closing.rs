@@ -15,8 +15,12 @@ use crate::{
     api::{
         Error,
         admin::GetTrustedTime,
-        inquiry::{delivery::Tracking, retention::ApplicantMail},
-        workspace::CloseConversations,
+        inquiry::{
+            delivery::{Track, Tracking},
+            retention::{ApplicantMail, ListUnreached},
+        },
+        key_replacement::ListDownloads,
+        workspace::{ChangeHosted, CloseConversations, GetTeam},
     },
     home::Home,
     hub_settings::HubSettings,
@@ -41,7 +45,7 @@ impl Hosting<'_> {
         if hosted.is_closed || hosted.arrived.is_some() || self.check_keys(&hosted).is_err() {
             return self.delete(&hosted).await.map(|()| true);
         }
-        self.change(id, HostedChange::BeginClosing).await?;
+        self.client.call(ChangeHosted { id: id.to_owned(), change: HostedChange::BeginClosing }).await?;
         let is_running = control::is_listening(&self.client.home()?.socket());
         for _ in 0..ATTEMPTS {
             if !is_running || !home.dir().exists() {
@@ -90,7 +94,7 @@ impl Hosting<'_> {
     pub(crate) async fn deletion_due(&self, hosted: &Hosted) -> Option<Timestamp> {
         let (since, arrived) = hosted.leaving.zip(hosted.arrived)?;
         let own = Client::open(self.home_of(&hosted.id).ok()?.dir()).ok()?;
-        let downloads = own.key_replacement().downloads().await;
+        let downloads = own.call(ListDownloads {}).await;
         own.release().await;
         let downloaded = downloads.ok()?.iter().map(|one| one.at).max().filter(|at| *at >= since)?;
         Some(downloaded.max(arrived).plus_ms(WORKSPACE_LEAVING_MS))
@@ -105,7 +109,7 @@ impl Hosting<'_> {
         {
             warn!(%error, "the owners of a deleted workspace were not told");
         }
-        self.change(&hosted.id, HostedChange::Close).await
+        self.client.call(ChangeHosted { id: hosted.id.clone(), change: HostedChange::Close }).await
     }
 
     /// In the hub's own name, so that a barred workspace is told too. `path` is the screen that the e-mail links to.
@@ -119,7 +123,7 @@ impl Hosting<'_> {
         let Some(hub) = HubSettings::load(home)? else { return Ok(()) };
         let Some(mailer) = hub_mailer(home, &hub) else { return Ok(()) };
         let own = Client::open(self.home_of(&hosted.id)?.dir())?;
-        let team = own.workspace().team().await;
+        let team = own.call(GetTeam {}).await;
         own.release().await;
         let owners: Vec<Account> = team?.owners().cloned().collect();
         let link = hub.workspaces_url().zip(path).map(|(origin, path)| format!("\n{origin}{path}\n"));
@@ -171,13 +175,13 @@ impl Workspace<'_> {
 
     /// Closes the open conversations, and says whether every message and e-mail to applicants has left.
     async fn tell_applicants(&self) -> Result<bool, Error> {
-        let team = self.team().await?;
+        let team = self.client.call(GetTeam {}).await?;
         let language = team.owners().find_map(|owner| Language::of_tag(&owner.language)).unwrap_or_default();
         let numbers =
             self.client.call(CloseConversations { message: language.say("workspace-last-message") }).await?;
-        let inquiries = self.client.inquiry();
-        let is_queued = inquiries.track(numbers).await?.0.values().any(Tracking::is_queued);
-        Ok(!is_queued && inquiries.unreached().await?.iter().all(|one| one.mail != ApplicantMail::Due))
+        let is_queued = self.client.call(Track(numbers)).await?.0.values().any(Tracking::is_queued);
+        Ok(!is_queued
+            && self.client.call(ListUnreached {}).await?.iter().all(|one| one.mail != ApplicantMail::Due))
     }
 }
 

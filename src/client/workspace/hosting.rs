@@ -12,14 +12,15 @@ use knackmesh_protocol::{
 use serde::Serialize;
 use tracing::warn;
 
-use super::{Hosted, HostedChange, Roles, invitation_link};
+use super::{Hosted, Roles, invitation_link};
 use crate::{
     Client,
     api::{
         Error, Exit,
+        hub::console::{GetDesk, GetInvitedName},
         inquiry::details::OrganisationProfile,
         rfc3339,
-        workspace::{AddHosted, ChangeHosted, IsEmployerCode, ListHosted, StopMails},
+        workspace::{AddHosted, ListHosted},
     },
     clock::now,
     home::{Home, HomeError},
@@ -123,10 +124,6 @@ impl Hosting<'_> {
         fs::metadata(home.own()).map_or(0, |file| file.len()) + crate::store::cv_bytes(home)
     }
 
-    pub async fn is_invited(&self, code: &str) -> Result<bool, Error> {
-        self.client.call(IsEmployerCode { code: code.to_owned() }).await
-    }
-
     /// Creates a workspace. Returns its id, and the secret of its owner's invitation.
     pub async fn create(&self, founding: &Founding) -> Result<(String, String), Error> {
         let kind = if founding.is_school { Kind::School } else { Kind::Employer };
@@ -164,7 +161,7 @@ impl Hosting<'_> {
             own.inquiry().set_organisation(profile).await?;
         }
         own.release().await;
-        let organisations = self.client.console("").desk().await?.organisations;
+        let organisations = self.client.call(GetDesk {}).await?.organisations;
         let listed = organisations.iter().find(|one| one.kind == Kind::Association);
         if !is_former(listed.map_or(&hosted.name, |one| &one.name)) {
             return Ok(());
@@ -191,7 +188,7 @@ impl Hosting<'_> {
         let invited = match &founding.code {
             Some(code) => {
                 self.client.console("").check_invited(code, &founding.owner).await?;
-                self.client.console("").invited_name(code).await?
+                self.client.call(GetInvitedName { code: code.to_owned() }).await?
             }
             None => None,
         };
@@ -233,15 +230,6 @@ impl Hosting<'_> {
     pub async fn invite_owner(&self, id: &str, email: &str) -> Result<String, Error> {
         let own = Client::open(self.home_of(id)?.dir())?;
         self.link(id, &own.workspace().invite_owner(email).await?)
-    }
-
-    pub async fn change(&self, id: &str, change: HostedChange) -> Result<(), Error> {
-        self.client.call(ChangeHosted { id: id.to_owned(), change }).await
-    }
-
-    /// Whether the token of an unsubscribe link is genuine. With `acts`, its e-mails end.
-    pub async fn stop_mails(&self, token: &str, acts: bool) -> Result<bool, Error> {
-        self.client.call(StopMails { token: token.to_owned(), acts }).await
     }
 }
 

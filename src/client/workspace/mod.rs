@@ -31,10 +31,7 @@ use crate::{
     Client,
     api::{
         Code, Error, Exit,
-        workspace::{
-            ConfirmRestore, GetAuthors, GetSession, GetTeam, ListActivity, PutSession, PutTeam,
-            RecordActivity,
-        },
+        workspace::{GetTeam, PutTeam, RecordActivity},
     },
     clock::now,
     hub::is_mail_address,
@@ -100,10 +97,6 @@ impl Client {
 }
 
 impl Workspace<'_> {
-    pub async fn team(&self) -> Result<Team, Error> {
-        self.client.call(GetTeam {}).await
-    }
-
     /// Changes the team, again if somebody else changed it meanwhile. It must keep an owner.
     pub async fn change<T>(&self, change: impl Fn(&mut Team) -> Result<T, Error>) -> Result<T, Error> {
         self.change_with(false, change).await
@@ -115,7 +108,7 @@ impl Workspace<'_> {
         change: impl Fn(&mut Team) -> Result<T, Error>,
     ) -> Result<T, Error> {
         loop {
-            let mut team = self.team().await?;
+            let mut team = self.client.call(GetTeam {}).await?;
             let had_owner = team.owners().next().is_some();
             let owners = owners::numbers(&team);
             let output = change(&mut team)?;
@@ -191,31 +184,5 @@ impl Workspace<'_> {
         if let Err(error) = self.client.call(RecordActivity { activity, topics }).await {
             tracing::warn!(%error, action, "the activity log lacks an entry");
         }
-    }
-
-    pub async fn activity(
-        &self,
-        before: Option<String>,
-        most: usize,
-    ) -> Result<Vec<(String, Activity)>, Error> {
-        self.client.call(ListActivity { before, most }).await
-    }
-
-    /// The accounts that wrote each last.
-    pub async fn authors(&self, topics: Vec<Topic>) -> Result<Vec<Option<u64>>, Error> {
-        self.client.call(GetAuthors { topics }).await
-    }
-
-    pub async fn session(&self, digest: String) -> Result<Option<SessionRow>, Error> {
-        self.client.call(GetSession { digest }).await
-    }
-
-    pub async fn put_session(&self, digest: String, row: Option<SessionRow>) -> Result<(), Error> {
-        self.client.call(PutSession { digest, row }).await
-    }
-
-    /// Lets colleagues sign in and status lists be served again, after a restore from a backup.
-    pub async fn confirm_restore(&self) -> Result<(), Error> {
-        self.client.call(ConfirmRestore {}).await
     }
 }

@@ -11,7 +11,10 @@ use knackmesh_protocol::{
 };
 
 use super::{AccountState, Hosting, Team, Workspace};
-use crate::{Client, api::Error};
+use crate::{
+    Client,
+    api::{Error, workspace::GetTeam},
+};
 
 /// The accounts that have the role, also while their sign-in is being reset.
 pub(super) fn numbers(team: &Team) -> BTreeSet<u64> {
@@ -23,7 +26,7 @@ pub(super) fn numbers(team: &Team) -> BTreeSet<u64> {
 impl Workspace<'_> {
     /// Makes an owner the organisation's contact, if that is the address of a colleague who was removed.
     pub async fn replace_removed_contact(&self) -> Result<(), Error> {
-        let team = self.team().await?;
+        let team = self.client.call(GetTeam {}).await?;
         let mut removed = team.accounts.clone();
         removed.retain(|one| one.state == AccountState::Removed);
         let owner = team.owners().next().map(|owner| owner.email.clone());
@@ -44,7 +47,7 @@ impl Hosting<'_> {
     pub async fn owners_of(&self, did: &Did) -> Result<(Vec<String>, Vec<String>), Error> {
         let Some((hosted, _)) = self.workspace_of(did).await? else { return Ok(Default::default()) };
         let own = Client::open(self.home_of(&hosted.id)?.dir())?;
-        let owners = own.workspace().team().await?.owners().map(|owner| owner.email.clone()).collect();
+        let owners = own.call(GetTeam {}).await?.owners().map(|owner| owner.email.clone()).collect();
         Ok((owners, own.key_replacement().exposed_to().await?))
     }
 

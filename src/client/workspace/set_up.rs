@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use super::{OWN, Roles, Workspace, address, invitation_link};
 use crate::{
-    api::{Error, Exit, hub::site::CertificateSource},
+    api::{Error, Exit, hub::site::CertificateSource, workspace::GetTeam},
     hub::{Origin, plan_https, write_service},
     hub_settings::HubSettings,
     mail::MailSettings,
@@ -53,7 +53,7 @@ impl Workspace<'_> {
             let message = "this home is a hub's or a professional's, so it cannot be a workspace";
             return Err(Error::new(Exit::Usage, message, "name another folder with --home DIR"));
         }
-        let known = self.team().await?.owners().next().map(|owner| owner.email.clone());
+        let known = self.client.call(GetTeam {}).await?.owners().next().map(|owner| owner.email.clone());
         let contact = earlier.map(|earlier| earlier.contact).or(owner.clone()).or(known);
         let contact = contact.ok_or_else(|| {
             Error::new(Exit::Usage, "a workspace needs an owner", "add --owner you@example.org")
@@ -80,14 +80,9 @@ impl Workspace<'_> {
         })
     }
 
-    /// What an own server does before it serves.
-    pub async fn begin(&self) -> Result<(), Error> {
-        self.client.call(crate::api::workspace::BeginWithoutHost {}).await
-    }
-
     /// Invites an owner, or resets one, who keeps her other roles. Returns the invitation's secret.
     pub(super) async fn invite_owner(&self, email: &str) -> Result<String, Error> {
-        let (team, email) = (self.team().await?, address(email)?);
+        let (team, email) = (self.client.call(GetTeam {}).await?, address(email)?);
         let roles = team.accounts.iter().find(|one| one.email == email).map(|one| one.roles.clone());
         let (number, secret) =
             self.invite(&email, &Roles { owner: true, ..roles.unwrap_or_default() }).await?;

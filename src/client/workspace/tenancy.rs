@@ -24,11 +24,13 @@ use crate::{
     api::{
         Error,
         carried::Bytes,
-        hub::employer::{AddJoinedHub, Admission},
-        hub::statistics::{HiringTotals, ReportHiringTotals},
+        hub::{
+            employer::{AddJoinedHub, Admission, ListAllJoinedHubs},
+            statistics::{HiringTotals, ReportHiringTotals},
+        },
         workspace::{
             AnswerHosted, AwaitArrivals, CountMail, EndPickupInvitation, GetNextEnding, HoldsEverybody,
-            InviteWithPickup, ListUnread, MailPermit, PermitMail, RecallEndings, ReplayEndings, Wake,
+            InviteWithPickup, MailPermit, PermitMail, RecallEndings, ReplayEndings, Wake,
         },
     },
     clock::now,
@@ -171,7 +173,8 @@ impl Host {
         client.call(crate::api::key_replacement::AdoptKeys {}).await?;
         // The hub's domain may have changed.
         let info = client.hub().info(&HubAddress::of(self.node.clone())).await?;
-        let known = client.hub().admissions().await?.into_iter().find(|known| known.hub.node == self.node);
+        let known =
+            client.call(ListAllJoinedHubs {}).await?.into_iter().find(|known| known.hub.node == self.node);
         if known.as_ref().is_none_or(|known| known.hub != info.address || known.name != info.name) {
             let admission = Admission {
                 hub: info.address,
@@ -312,10 +315,5 @@ impl Workspace<'_> {
             () = listening => {}
             () = self.follow_erasures(tenancy, tenancy.host.erasures.subscribe()) => {}
         }
-    }
-
-    /// The numbers of the conversations with candidates that have news.
-    pub async fn unread(&self) -> Result<Vec<super::Waiting>, Error> {
-        self.client.call(ListUnread {}).await
     }
 }

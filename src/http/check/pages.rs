@@ -8,7 +8,7 @@ use knackmesh_protocol::{time::Timestamp, vocabulary::licence};
 use maud::{Markup, PreEscaped, html};
 
 use crate::{
-    api::{Error, hub::confirmations::unchecked, party::PartyStanding},
+    api::{Error, hub::confirmations::unchecked, party::PartyStanding, share::GetPortfolio},
     client::{
         Client,
         share::{OwnWords, ShareReport, SharedCredential, Validity},
@@ -23,7 +23,7 @@ use crate::{
 /// One of the home's portfolios, verified now, as a self-contained page to print.
 pub async fn portfolio_page(client: &Client, id: &str, language: Language) -> Result<String, Error> {
     let shares = client.shares();
-    let report = shares.check(&shares.portfolio_text(id).await?, None).await?;
+    let report = shares.check(&client.call(GetPortfolio { id: id.to_owned() }).await?, None).await?;
     let link =
         shares.portfolios().await?.into_iter().find(|one| one.id.starts_with(id)).and_then(|one| one.link);
     Ok(printable(language, &report, link.as_ref().map(|link| link.url.as_str())))

@@ -9,7 +9,7 @@ use axum::{
 };
 
 use super::{State, frame::Accepted, mail_links::show};
-use crate::api::jobs::alerts::STOP_ALERT_PATH;
+use crate::api::jobs::alerts::{STOP_ALERT_PATH, StopAlert};
 
 pub(super) fn routes() -> Router<State> {
     Router::new().route(&format!("{STOP_ALERT_PATH}/{{token}}"), get(stop).post(stop))
@@ -22,7 +22,7 @@ async fn stop(
     Path(token): Path<String>,
 ) -> Response {
     let acts = method == Method::POST;
-    let outcome = match state.client.hub().stop_alert(&token, acts).await {
+    let outcome = match state.client.call(StopAlert { token: token.clone(), acts }).await {
         Ok(true) if acts => (StatusCode::OK, "alert-link-done", "alert-link-why", None),
         Ok(true) => (StatusCode::OK, "alert-link-title", "alert-link-why", Some("alert-link-title")),
         Ok(false) => (StatusCode::NOT_FOUND, "link-gone", "alert-link-unknown", None),

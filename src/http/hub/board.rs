@@ -34,9 +34,12 @@ use super::{
 use crate::{
     advert_markup,
     api::{
-        hub::site::{JOBS_PATH, job_code},
+        hub::{
+            site::{JOBS_PATH, job_code},
+            statistics::CountJobView,
+        },
         jobs::{
-            hosting::{BoardJob, PartnerBoard},
+            hosting::{BoardJob, GetBoardJob, PartnerBoard},
             postings::Listing,
         },
         party::{Party, PartyStanding},
@@ -93,12 +96,14 @@ async fn job(
             Err(_) => return unavailable(&state, language),
         },
     };
-    let Ok(found) = state.client.hub().board_job(key).await else { return unavailable(&state, language) };
+    let Ok(found) = state.client.call(GetBoardJob { posting: key }).await else {
+        return unavailable(&state, language);
+    };
     let Some(BoardJob { listing, text, party, partner }) = &found else { return gone(&state, language) };
     let Some(job) = Job::of(listing, party, partner.as_ref()) else { return gone(&state, language) };
     if method == Method::GET && state.views.is_new(&key, from.ok().map(|from| from.0), &headers) {
         // The page matters more than its count.
-        let _ = state.client.console("").count_job_view().await;
+        let _ = state.client.call(CountJobView {}).await;
     }
     let (title, url) = (shown(job.role.title()), job.url(&state));
     let button = job.apply_button(language, state.app.is_some());

@@ -24,11 +24,14 @@ use super::{
 use crate::{
     api::{
         Code, Error,
+        hub::console::GetVisitorCase,
         inquiry::details::{domain_of, origin_of},
     },
     batch::people::is_email,
-    client::console::{Visit, decision_text, named},
-    client::partial::Partial,
+    client::{
+        console::{Visit, decision_text, named},
+        partial::Partial,
+    },
     page::sent::Sent,
     public::ClientAddress,
     words::{Language, Translate},
@@ -217,9 +220,7 @@ async fn outcome(
     Path(token): Path<String>,
 ) -> Response {
     let case = match token.parse() {
-        Ok(token) => {
-            state.client.console("").visit_outcome(token).await.or_log("a report's outcome").flatten()
-        }
+        Ok(token) => state.client.call(GetVisitorCase { token }).await.or_log("a report's outcome").flatten(),
         Err(_) => None,
     };
     let Some(case) = case else {

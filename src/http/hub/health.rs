@@ -10,7 +10,7 @@ use axum::{
 use tokio::time::{sleep, timeout};
 
 use super::State;
-use crate::public::overload::NoRefusal;
+use crate::{api::hub::health::GetHealth, public::overload::NoRefusal};
 
 /// How long the node may take to answer, and the first checks after a start to finish.
 const PATIENCE: Duration = Duration::from_secs(10);
@@ -19,7 +19,7 @@ const PAUSE: Duration = Duration::from_millis(250);
 pub(super) async fn answer(extract::State(state): extract::State<State>) -> Response {
     let is_healthy = async {
         loop {
-            match state.client.hub().health().await {
+            match state.client.call(GetHealth {}).await {
                 Ok(Some(health)) => return health.is_healthy(),
                 Ok(None) => sleep(PAUSE).await,
                 Err(_) => return false,

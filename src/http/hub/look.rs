@@ -15,7 +15,7 @@ use base64::{Engine, engine::general_purpose::STANDARD};
 use tokio::time::Instant;
 
 use super::State;
-use crate::{client::console::Appearance, public::frame::STYLE};
+use crate::{api::hub::console::GetAppearance, client::console::Appearance, public::frame::STYLE};
 
 /// For how long a reading serves visitors.
 const FRESH: Duration = Duration::from_millis(500);
@@ -44,7 +44,9 @@ pub(super) async fn refresh(
 ) -> Response {
     if request.method() == Method::GET && state.looks.get().read.is_none_or(|at| at.elapsed() > FRESH) {
         let console = state.client.console("");
-        if let (Ok(appearance), Ok(settings)) = (console.appearance().await, console.settings()) {
+        if let (Ok(appearance), Ok(settings)) =
+            (state.client.call(GetAppearance {}).await, console.settings())
+        {
             let look = Look { name: settings.name, appearance, read: Some(Instant::now()) };
             *state.looks.0.write().unwrap_or_else(PoisonError::into_inner) = Arc::new(look);
         }

@@ -16,7 +16,10 @@ use super::{
     frame::{Accepted, page},
 };
 use crate::{
-    api::hub::operation::HideState,
+    api::{
+        hub::operation::{CheckHideToken, HasMailRecovery, HideState, Unsubscribe, UseHideToken},
+        workspace::StopMails,
+    },
     client::issuer::papers::UNSUBSCRIBE_PATH,
     words::{Language, Translate},
 };
@@ -37,9 +40,11 @@ async fn hide(
     method: Method,
     Path(token): Path<String>,
 ) -> Response {
-    let hub = state.client.hub();
-    let found =
-        if method == Method::POST { hub.hide(&token).await } else { hub.check_hide_token(&token).await };
+    let found = if method == Method::POST {
+        state.client.call(UseHideToken { token: token.clone() }).await
+    } else {
+        state.client.call(CheckHideToken { token: token.clone() }).await
+    };
     let outcome = match found {
         Ok(HideState::Findable) => (StatusCode::OK, "hide-title", "hide-why", Some("hide-button")),
         Ok(HideState::Hidden) => (StatusCode::OK, "hide-done", "hide-done-why", None),
@@ -55,11 +60,15 @@ async fn unsubscribe(
     method: Method,
     Path(token): Path<String>,
 ) -> Response {
-    let (hub, acts) = (state.client.hub(), method == Method::POST);
-    let address_stays = hub.has_mail_recovery(&token).await;
+    let acts = method == Method::POST;
+    let address_stays = state.client.call(HasMailRecovery { token: token.clone() }).await;
     let is_known = match acts {
-        true => hub.unsubscribe(&token).await,
-        false => hub.check_hide_token(&token).await.map(|found| !matches!(found, HideState::Unknown)),
+        true => state.client.call(Unsubscribe { token: token.clone() }).await,
+        false => state
+            .client
+            .call(CheckHideToken { token: token.clone() })
+            .await
+            .map(|found| !matches!(found, HideState::Unknown)),
     };
     let outcome = match is_known.and_then(|is_known| Ok(is_known.then_some(address_stays?))) {
         Ok(Some(true)) if acts => (StatusCode::OK, "unsubscribe-stopped", "unsubscribe-stays", None),
@@ -84,7 +93,7 @@ async fn stop_certificates(
     Path(token): Path<String>,
 ) -> Response {
     let acts = method == Method::POST;
-    let outcome = match state.client.hosting().stop_mails(&token, acts).await {
+    let outcome = match state.client.call(StopMails { token: token.clone(), acts }).await {
         Ok(true) if acts => (StatusCode::OK, "unsubscribe-done", "unsubscribe-school-done", None),
         Ok(true) => (StatusCode::OK, "unsubscribe-title", "unsubscribe-school", Some("unsubscribe-button")),
         Ok(false) => (StatusCode::NOT_FOUND, "link-gone", "hub-not-found-advice", None),

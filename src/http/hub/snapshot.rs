@@ -23,7 +23,9 @@ use crate::{
         Error,
         hub::site::job_code,
         jobs::{
-            hosting::{BoardRevision, PartnerBoard},
+            hosting::{
+                BoardRevision, GetBoardJob, GetBoardPage, GetBoardRevision, GetPartnerJobs, PartnerBoard,
+            },
             postings::Listing,
         },
         party::Party,
@@ -86,7 +88,7 @@ impl Entry {
     /// Whether each of these words is in what is [searched](Entry::searched), or begins a word of the advert.
     pub async fn mentions(&self, state: &State, words: &str, language: Language) -> Result<bool, Error> {
         let read = || async {
-            let job = state.client.hub().board_job(self.listing.key).await?;
+            let job = state.client.call(GetBoardJob { posting: self.listing.key }).await?;
             Ok::<_, Error>(distinct_words(&job.map(|job| job.text).unwrap_or_default()).into())
         };
         let missing: Vec<&str> =
@@ -142,7 +144,7 @@ pub(super) async fn key_of(state: &State, code: &str) -> Result<Option<PublicKey
 async fn add_partner_jobs(state: &State, entries: &mut Vec<Entry>) -> Result<(), Error> {
     let (own, mut after) = (BTreeSet::from_iter(entries.iter().map(|entry| entry.code.clone())), None);
     while entries.len() < NOTICES_MAX {
-        let part = state.client.hub().partner_jobs(after).await?;
+        let part = state.client.call(GetPartnerJobs { after }).await?;
         let jobs = part.jobs.into_iter().map(|(listing, party, partner)| {
             let edited = listing.issued;
             Entry { partner: Some(partner), ..Entry::new(((listing, party), edited)) }
@@ -165,13 +167,13 @@ async fn read(state: &State, is_enough: impl Fn(&Snapshot) -> bool) -> Result<Ar
         return Ok(last.entries.clone());
     }
     // Before the pages, so that a change between them causes another reading.
-    let revision = state.client.hub().board_revision().await?;
+    let revision = state.client.call(GetBoardRevision {}).await?;
     if let Some(last) = cache.as_ref().filter(|last| last.revision == revision) {
         return Ok(last.entries.clone());
     }
     let (mut entries, mut after) = (Vec::new(), None);
     while board::is_open(&state.settings) {
-        let part = state.client.hub().board_page(after).await?;
+        let part = state.client.call(GetBoardPage { after }).await?;
         entries.extend(part.jobs.into_iter().zip(part.parties).zip(part.edited).map(Entry::new));
         after = part.next;
         if after.is_none() || entries.len() >= NOTICES_MAX {

@@ -16,11 +16,16 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::Error,
-    client::partial::Partial,
+    api::{
+        Error,
+        hub::{confirmations::ListHeldBadges, directory::ListAssociations},
+        inquiry::BlockSearcher,
+        wallet::ListHoldings,
+    },
     client::{
         association::{Association, CheckState, Choice, Complaint},
         console::decision_text,
+        partial::Partial,
     },
 };
 
@@ -51,7 +56,7 @@ fn button(action: &str, hub: &str, back: &str, text: &str, is_main: bool) -> Mar
 
 /// Why the owner cannot be found, if each of her hubs has removed her.
 pub(super) async fn removal(site: &Site, language: Language) -> Result<Option<(String, Markup)>, Error> {
-    let (all, title) = (site.client().associations().list().await?.0, language.say("home-hidden"));
+    let (all, title) = (site.client().call(ListAssociations {}).await?.0, language.say("home-hidden"));
     let removals: Option<Vec<Markup>> =
         all.iter().map(|(_, known)| Some(sentences(language, known, known.removal()?))).collect();
     Ok(removals.filter(|removals| !removals.is_empty()).map(|removals| {
@@ -64,8 +69,7 @@ pub(super) async fn removal(site: &Site, language: Language) -> Result<Option<(S
 pub(super) async fn banner(site: &Site, language: Language, here: &str) -> Markup {
     let all = site
         .client()
-        .associations()
-        .list()
+        .call(ListAssociations {})
         .await
         .or_log("associations")
         .map(|(all, _)| all)
@@ -108,7 +112,7 @@ pub(super) async fn banner(site: &Site, language: Language, here: &str) -> Marku
 async fn show(site: &Site, language: Language) -> Outcome {
     site.client().associations().refresh().await;
     let ((all, hears_anybody), title) =
-        (site.client().associations().list().await?, language.say("association"));
+        (site.client().call(ListAssociations {}).await?, language.say("association"));
     let is_member = site.client().hub().is_member().await?;
     let body = html! {
         div.head { h1 { (title) } @if all.is_empty() { p { (language.say("error-association-none")) } } }
@@ -178,7 +182,8 @@ fn complaint(sent: &Sent) -> Option<(Complaint, &'static str, &'static str)> {
 
 async fn begin_report(site: &Site, form: Form) -> Outcome {
     let Some((_, kind, place)) = complaint(&form.sent) else { return Ok(Answer::Nothing) };
-    let (language, known) = (form.language, site.client().associations().list().await?.0.into_iter().next());
+    let (language, known) =
+        (form.language, site.client().call(ListAssociations {}).await?.0.into_iter().next());
     let Some((_, known)) = known else {
         return Screen::of(
             language.say("report"),
@@ -229,7 +234,7 @@ async fn report(site: &Site, mut form: Form) -> Outcome {
         };
     let (language, is_blocked) = (form.language, !form.sent.get("block").is_empty() && place == "/inbox");
     if is_blocked {
-        site.client().inquiry().block(form.sent.get("request"), true).await?;
+        site.client().call(BlockSearcher { who: form.sent.get("request").to_owned(), blocked: true }).await?;
     }
     let title = language.say(if is_blocked { "report-done-blocked" } else { "report-done" });
     let body = html! {
@@ -268,7 +273,7 @@ async fn licence(site: &Site, mut form: Form) -> Outcome {
     let (language, associations) = (form.language, site.client().associations());
     let Some(name) = associations.office().await? else { return Ok(Answer::Go("/profile".to_owned())) };
     if form.sent.get("licence").is_empty() {
-        let (holdings, _) = site.client().jobs().holdings().await?;
+        let (holdings, _) = site.client().call(ListHoldings {}).await?;
         form.sent.set(
             "licence",
             holdings
@@ -278,7 +283,7 @@ async fn licence(site: &Site, mut form: Form) -> Outcome {
                 .unwrap_or_default(),
         );
     }
-    let badges = site.client().wallet().held_badges().await?;
+    let badges = site.client().call(ListHeldBadges {}).await?;
     let (checks, hub) = (associations.checks().await?, || [("hub", name.as_str().into())]);
     let (is_waiting, title) =
         (checks.iter().any(|(_, state)| *state == CheckState::Waiting), language.say("licence-confirm"));

@@ -15,7 +15,11 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Error, privacy::Custody},
+    api::{
+        Error,
+        hiring::methods::RecordCopy,
+        privacy::{Custody, ListCustodians},
+    },
     client::privacy::{DataExport, Erase, EraseReport, Recipient, Step, Unconfirmed},
 };
 
@@ -31,7 +35,7 @@ screens! { v:
 async fn download_candidate(site: &Site, who: &str) -> Outcome {
     const NAME: &str = "candidate.zip";
     let export = site.client().privacy().export_candidate(who).await?;
-    site.client().hiring().record_copy(who, NAME).await?;
+    site.client().call(RecordCopy { who: who.to_owned(), file: NAME.to_owned() }).await?;
     download(&export, NAME)
 }
 
@@ -109,7 +113,7 @@ fn remains(language: Language, issuers: &[Recipient], incomplete_hubs: &[String]
 
 /// For Privacy: the schools and issuers that have her name.
 pub(super) async fn schools(site: &Site, language: Language, names: &Names) -> Result<Markup, Error> {
-    let mut all = site.client().privacy().custodians().await?;
+    let mut all = site.client().call(ListCustodians { hosted: Vec::new() }).await?;
     all.retain(|one| one.custody.is_by_did() && one.recipient.reachable);
     Ok(html! {
         @if !all.is_empty() {

@@ -13,7 +13,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Code, Error, Exit},
+    api::{Code, Error, Exit, workspace::GetAuthors},
     client::{
         Client,
         workspace::{Account, Team, Topic},
@@ -132,7 +132,7 @@ impl Site {
     pub(crate) async fn authors(&self, topics: Vec<Topic>) -> Result<Vec<Option<String>>, Error> {
         let Some(seat) = self.seat() else { return Ok(vec![None; topics.len()]) };
         let name = |number: Option<u64>| Some(seat.team.account(number?)?.label().to_owned());
-        Ok(seat.client.workspace().authors(topics).await?.into_iter().map(name).collect())
+        Ok(seat.client.call(GetAuthors { topics }).await?.into_iter().map(name).collect())
     }
 
     /// The colleague who wrote something last, or "A colleague".

@@ -15,7 +15,7 @@ use super::{
     problem::Problem,
     server::{Api, Profile, json_answer},
 };
-use crate::api::{PresentOrder, Registered, SignOrder};
+use crate::api::{PresentOrder, Registered, SignOrder, issuer::SignDocument, wallet::SignPresentation};
 
 /// Signs `credential`.
 pub(super) async fn issue(State(api): State<Api>, body: Body) -> Result<Response, Problem> {
@@ -46,7 +46,7 @@ pub(super) async fn issue(State(api): State<Api>, body: Body) -> Result<Response
         status_url: status.then(|| api.status_url.as_ref().clone()),
         registered: Registered::default(),
     };
-    let text = api.sources.keeper.client(None).issuer().sign(order).await?;
+    let text = api.sources.keeper.client(None).call(SignDocument(order)).await?;
     let signed =
         api.work.run(move || Credential::parse(&text).map(|signed| presentation::embed(&signed))).await??;
     Ok(json_answer(StatusCode::CREATED, &json!({"verifiableCredential": signed})))
@@ -63,7 +63,7 @@ pub(super) async fn present(State(api): State<Api>, body: Body) -> Result<Respon
     let document = api.work.run(move || says_what_it_means(&document).map(|()| document)).await??;
     let Options { challenge, domain, .. } = options;
     let order = PresentOrder { document, format: api.profile.format, challenge, domain };
-    let text = api.sources.keeper.client(None).issuer().sign_presentation(order).await?;
+    let text = api.sources.keeper.client(None).call(SignPresentation(order)).await?;
     let signed = presentation::embed_text(&text)?;
     Ok(json_answer(StatusCode::CREATED, &json!({"verifiablePresentation": signed})))
 }

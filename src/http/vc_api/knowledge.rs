@@ -14,6 +14,7 @@ use tracing::{debug, info};
 
 use crate::{
     Keeper,
+    api::issuer::SignStatusList,
     clock::now,
     fetch::Fetcher,
     verify::{Asker, Question, gather, signers},
@@ -79,7 +80,12 @@ impl Sources {
             let mut names =
                 self.own_lists.iter().filter_map(|base| url.strip_prefix(&**base)?.strip_prefix('/'));
             let Some(name) = names.next() else { continue };
-            match self.keeper.client(None).issuer().status_list(name.to_owned(), Format::Jcs).await {
+            match self
+                .keeper
+                .client(None)
+                .call(SignStatusList { name: name.to_owned(), format: Format::Jcs })
+                .await
+            {
                 Ok(text) => lists.push(OwnList { url, text, at: now() }),
                 Err(e) => info!(url, error = %e, "a status list of our own is not there"),
             }

@@ -8,14 +8,14 @@ use axum::{
 use knackmesh_protocol::credential::Format;
 
 use super::{problem::Problem, server::Api};
-use crate::api::Exit;
+use crate::api::{Exit, issuer::SignStatusList};
 
 /// A status list, in the form that Open Badges certification and JSON-LD processors read.
 pub(super) async fn status_list(
     State(api): State<Api>,
     Path(name): Path<String>,
 ) -> Result<Response, Problem> {
-    match api.sources.keeper.client(None).issuer().status_list(name, Format::Rdfc).await {
+    match api.sources.keeper.client(None).call(SignStatusList { name, format: Format::Rdfc }).await {
         Ok(text) => Ok((
             StatusCode::OK,
             [(header::CONTENT_TYPE, "application/ld+json"), (header::CACHE_CONTROL, "no-cache")],

@@ -14,7 +14,7 @@ use super::{Refusal, Scope, State, openid4vci, openid4vp, pages};
 use crate::{
     api::{
         Error,
-        openid4vci::{Offered, WalletClaim},
+        openid4vci::{GetOffered, Offered, WalletClaim},
         openid4vp::{Ask, closed},
     },
     clock::now,
@@ -35,7 +35,7 @@ async fn find(state: &State, id: &str) -> Result<Interaction, Error> {
     match state.client().asks().get(id).await? {
         Some(ask) => ask.check_open(now()).map(|()| Interaction::Request(Box::new(ask))),
         None if state.0.scope == Scope::Asking => Err(closed("is unknown")),
-        None => state.client().issuer().offered(id).await.map(Interaction::Pickup),
+        None => state.client().call(GetOffered { id: id.to_owned() }).await.map(Interaction::Pickup),
     }
 }
 
@@ -90,7 +90,7 @@ pub(super) async fn prove(
         (state.client().issuer(), typed.as_deref().and_then(|typed| link::with_address_code(&id, typed)));
     let id = proven.unwrap_or(id);
     let page = async {
-        let offered = issuer.offered(&id).await?;
+        let offered = state.client().call(GetOffered { id: id.clone() }).await?;
         Ok::<_, Error>(match (&offered.unproven, &typed) {
             (None, _) => Redirect::to(&link::interaction(state.url(), &id)).into_response(),
             (Some(_), Some(_)) => pages::address_code(language, &offered, Some("offer-code-wrong")),

@@ -12,7 +12,12 @@ use serde_json::{Value, json};
 
 use super::{Refusal, State, busy};
 use crate::{
-    api::{Code, Exit, openid4vci::WalletClaim},
+    api::{
+        Code, Exit,
+        issuer::SignStatusList,
+        openid4vci::{GetOffered, HandOverToWallet, WalletClaim},
+        openid4vp::GetVerifierName,
+    },
     clock::now,
     openid::{
         Denial,
@@ -25,7 +30,7 @@ use crate::{
 type Answer = Result<Json<Value>, Refusal>;
 
 pub(super) async fn issuer_metadata(extract::State(state): extract::State<State>) -> Answer {
-    let name = state.client().asks().verifier().await.map_err(Refusal::not_found)?.name;
+    let name = state.client().call(GetVerifierName {}).await.map_err(Refusal::not_found)?.name;
     Ok(Json(issuing::issuer_metadata(state.url(), name.as_deref())))
 }
 
@@ -50,7 +55,7 @@ pub(super) async fn offer_of_one(
 
 /// Each offer has a new code, so a wallet that gives up half way does not use up the printed link.
 async fn offer(state: &State, id: &str, configuration: Option<&str>) -> Answer {
-    let offered = state.client().issuer().offered(id).await.map_err(Refusal::not_found)?;
+    let offered = state.client().call(GetOffered { id: id.to_owned() }).await.map_err(Refusal::not_found)?;
     let mut configurations =
         if offered.preferred == Format::SdJwt { vec![SD_JWT, LDP] } else { vec![LDP, SD_JWT] };
     configurations.retain(|one| configuration.is_none_or(|wanted| wanted == *one));
@@ -118,7 +123,7 @@ pub(super) async fn hand_over(
     tickets: &[&Ticket],
 ) -> Result<String, Refusal> {
     state.tickets().spend(tickets, now())?;
-    state.client().issuer().hand_over(claim).await.map_err(|error| {
+    state.client().call(HandOverToWallet { claim }).await.map_err(|error| {
         let refusal = Refusal::of("credential_request_denied", error);
         if refusal.0.is_server_error() {
             tickets.iter().for_each(|ticket| state.tickets().refund(ticket));
@@ -132,7 +137,7 @@ pub(super) async fn status_list(
     extract::State(state): extract::State<State>,
     Path(name): Path<String>,
 ) -> Result<Response, Refusal> {
-    let text = state.client().issuer().status_list(name, Format::Rdfc).await.map_err(|error| {
+    let text = state.client().call(SignStatusList { name, format: Format::Rdfc }).await.map_err(|error| {
         if error.code == Code::STATUS_LIST_UNKNOWN {
             return Denial::new("not_found", "there is no such status list").into();
         }

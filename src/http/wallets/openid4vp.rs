@@ -11,7 +11,10 @@ use serde_json::{Value, json};
 
 use super::{Refusal, State, pages};
 use crate::{
-    api::{Error, openid4vp::Ask},
+    api::{
+        Error,
+        openid4vp::{Ask, NoteRefusedResponse},
+    },
     client::random,
     clock::now,
     openid::{
@@ -69,7 +72,10 @@ pub(super) async fn settle(
         Err(denial) => Err(denial.into()),
     };
     if let Err(Refusal(_, denial)) = &settled
-        && let Err(error) = asks.note_refusal(ask, &denial.description).await
+        && let Err(error) = state
+            .client()
+            .call(NoteRefusedResponse { id: ask.id.clone(), reason: denial.description.clone() })
+            .await
     {
         tracing::warn!(%error, "a refused response was not noted");
     }

@@ -20,7 +20,11 @@ use super::{
     question,
 };
 use crate::{
-    api::{Error, ImportOrder, InquiryState, IssueOrder, search::candidate::SearchReport},
+    api::{
+        Error, ImportOrder, InquiryState, IssueOrder,
+        search::candidate::SearchReport,
+        wallet::{ImportCredential, ListHoldings},
+    },
     client::{
         inquiry::Accept,
         jobs::{PathReport, inputs::holding, report::readiness},
@@ -96,7 +100,10 @@ pub(super) async fn hired(employer: &Actor, school: &Actor, person: &Actor) -> R
     let issue = IssueOrder::new(person.did.clone(), vec![LACKING.to_owned()], level);
     let text = school.named(school.client.issuer().sign_badge(issue).await)?;
     person.named(
-        person.client.wallet().store(ImportOrder { name: "sql.json".to_owned(), text, email: None }).await,
+        person
+            .client
+            .call(ImportCredential(ImportOrder { name: "sql.json".to_owned(), text, email: None }))
+            .await,
     )?;
     person.publish(DAY_MS, Some(Present::Anyone)).await?;
     let percent_after = readiness(&role, &held(person).await?, &vocabulary).percent();
@@ -123,7 +130,7 @@ async fn announce(actor: &Actor, content: Announced) -> Result<(), Error> {
 }
 
 async fn held(person: &Actor) -> Result<Vec<Holding>, Error> {
-    Ok(person.named(person.client.jobs().holdings().await)?.0)
+    Ok(person.named(person.client.call(ListHoldings {}).await)?.0)
 }
 
 /// The role and the offer, once the person's node knows them.

@@ -20,7 +20,7 @@ use super::{Actor, PATIENCE, Progress, Steps, broken, start_all};
 use crate::{
     api::{
         ContractReport, Error, Exit, ImportOrder, Invitation, IssueOrder, Proposal, QueryOrder,
-        search::candidate::SearchReport,
+        search::candidate::SearchReport, wallet::ImportCredential,
     },
     clock::now,
     node::skill_named,
@@ -86,7 +86,7 @@ pub async fn run(say: impl Fn(Progress<'_>)) -> Result<TeamReport, Error> {
         let order = IssueOrder::new(holder.did.clone(), vec![skill.to_owned()], level(at)?);
         let text = college.named(college.client.issuer().sign_badge(order).await)?;
         let name = format!("{skill}.json");
-        holder.named(holder.client.wallet().store(ImportOrder { name, text, email: None }).await)?;
+        holder.named(holder.client.call(ImportCredential(ImportOrder { name, text, email: None })).await)?;
     }
     steps.done("issue", "Ada and Ben have a badge each by City College; Chloe has only her own word");
 

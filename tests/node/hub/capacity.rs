@@ -8,6 +8,7 @@ use tokio::runtime::Runtime;
 
 use super::fixture;
 use crate::harness::{Knack, text, until};
+use knackmesh_node::api::admin::GetMetrics;
 
 const CROWD: usize = CONNECTIONS_PER_GROUP_MAX + 8;
 
@@ -73,6 +74,6 @@ fn a_hub_takes_a_crowd_unless_its_operator_sets_a_limit_and_then_says_so() {
     until("one is turned away", || hub.json(&["hub", "status"])["turned_away"]["connections"].as_u64());
     assert!(turned_away(&hub).is_some_and(|found| found.contains("connections")));
     let client = knackmesh::Client::open(hub.home()).expect("a home");
-    let metrics = two.block_on(client.admin().metrics()).expect("metrics");
+    let metrics = two.block_on(client.call(GetMetrics {})).expect("metrics");
     assert!(metrics.contains("knack_turned_away_total{reason=\"connections\"}"), "{metrics}");
 }

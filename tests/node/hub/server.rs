@@ -8,6 +8,7 @@ use knackmesh::{
     node::now,
 };
 use knackmesh_node::{
+    api::admin::GetMetrics,
     store::{Store, replica::Replica},
     system::{disk_space, set_aside},
 };
@@ -397,7 +398,7 @@ fn settings_make_a_home_a_hub_and_its_quota_and_metrics_follow_them() {
     let open = Action::Open { code: String::new(), node: caller.network.node_id().clone() };
     assert_eq!(caller.order(&key(1), open), Response::Denied(Denial::Full));
     let client = knackmesh::Client::open(hub.home()).expect("a home");
-    let metrics = caller.runtime.block_on(client.admin().metrics()).expect("metrics");
+    let metrics = caller.runtime.block_on(client.call(GetMetrics {})).expect("metrics");
     for line in ["knack_hub_mailboxes 1\n", "knack_hub_denials_total{reason=\"full\"} 1\n"] {
         assert!(metrics.contains(line), "{metrics}");
     }

@@ -48,6 +48,14 @@ use tokio::time::Instant;
 
 use self::party::Party;
 use crate::harness::{records::decrypted, world};
+use knackmesh_node::api::{
+    inquiry::{
+        delivery::Track,
+        details::{GetCv, GetStandings},
+        retention::AgreeToExtension,
+    },
+    publication::consent::ListDeletions,
+};
 
 const ROWS: [&str; 35] = [
     "job posting",
@@ -261,7 +269,7 @@ impl Story {
         let is_fetched =
             tokio::time::timeout(Duration::from_millis(1500), client.hub().fetch_soon()).await.is_ok();
         let rows = [client.inquiry().list(false).await?, client.inquiry().list(true).await?].concat();
-        let tracked = client.inquiry().track(rows.iter().map(|row| row.number).collect()).await?;
+        let tracked = client.call(Track(rows.iter().map(|row| row.number).collect())).await?;
         let is_queued = serde_json::to_string(&tracked).expect("JSON").contains("\"queued\"");
         let is_served = self.parties[who].address.is_none() || self.hubs[0].has_nothing_for(client).await?;
         Ok(is_carried && is_fetched && !is_queued && is_served)
@@ -392,8 +400,11 @@ async fn everything_arrives(column: Column) -> Result<(), Error> {
     arrives!(story, "survey consent", organisation.workforce().survey(staff(), None).await?.people == 1);
     // She has been online once.
     let applied = until!("application", organisation.jobs().applicants(Some(job)).await?.pop()).inquiry;
-    arrives!(story, "application", organisation.inquiry().cv(applied).await?.bytes == cv);
-    assert_eq!(organisation.inquiry().standings(&[applied]).await?[0].name.as_deref(), Some("Sample Person"));
+    arrives!(story, "application", organisation.call(GetCv { number: applied }).await?.bytes == cv);
+    assert_eq!(
+        organisation.call(GetStandings { numbers: vec![applied] }).await?[0].name.as_deref(),
+        Some("Sample Person")
+    );
     organisation.inquiry().write(applied, "Thank you for applying").await?;
     story.end(ORGANISATION, organisation).await;
 
@@ -421,7 +432,7 @@ async fn everything_arrives(column: Column) -> Result<(), Error> {
     let organisation = story.begin(ORGANISATION).await;
     let sent = until!("a sent inquiry", about(&organisation, true, "Engineer").await?);
     let declined = until!("a sent inquiry", about(&organisation, true, "Tester").await?);
-    arrives!(story, "acceptance with CV", organisation.inquiry().cv(sent).await?.bytes == cv);
+    arrives!(story, "acceptance with CV", organisation.call(GetCv { number: sent }).await?.bytes == cv);
     arrives!(
         story,
         "decline",
@@ -478,7 +489,7 @@ async fn everything_arrives(column: Column) -> Result<(), Error> {
         person.inquiry().retention(received).await?.and_then(|one| one.requested)
     );
     story.seen.insert("request to extend");
-    person.inquiry().agree_to_extension(received, day).await?;
+    person.call(AgreeToExtension { number: received, until: day }).await?;
     arrives!(story, "assignment", person.team().status("").await?.places[0].member.is_some());
     arrives!(story, "end of the work", person.team().status("").await?.finished);
     let is_closed = |error: Error| error.code == Code::POSTING_CLOSED;
@@ -506,14 +517,18 @@ async fn everything_arrives(column: Column) -> Result<(), Error> {
     arrives!(story, "outcome badge", person.team().status("").await?.awarded.len() == 1);
     person.wallet().fetch_copies().await?;
     person.publication().withdraw().await?;
-    assert!(!person.inquiry().track(vec![received]).await?.of(received).details.erasure_requested);
+    assert!(!person.call(Track(vec![received])).await?.of(received).details.erasure_requested);
     person.publication().request_erasure(Some(did.clone())).await?;
-    assert!(person.inquiry().track(vec![received]).await?.of(received).details.erasure_requested);
+    assert!(person.call(Track(vec![received])).await?.of(received).details.erasure_requested);
     story.end(PERSON, person).await;
 
     let organisation = story.begin(ORGANISATION).await;
-    arrives!(story, "erasure request", organisation.inquiry().standings(&[sent]).await?[0].erased);
-    assert!(organisation.inquiry().cv(sent).await.is_err());
+    arrives!(
+        story,
+        "erasure request",
+        organisation.call(GetStandings { numbers: vec![sent] }).await?[0].erased
+    );
+    assert!(organisation.call(GetCv { number: sent }).await.is_err());
     arrives!(
         story,
         "withdrawn profile",
@@ -526,7 +541,7 @@ async fn everything_arrives(column: Column) -> Result<(), Error> {
     arrives!(
         story,
         "signed deletion",
-        person.publication().deletions().await?.confirmed.iter().any(|row| is_theirs(&row.to))
+        person.call(ListDeletions {}).await?.confirmed.iter().any(|row| is_theirs(&row.to))
     );
     let publish = Publish { proofs_from: Some(vec!["all".to_owned()]), ..Publish::default() };
     let has_copies = |preview: knackmesh::api::PreviewReport| preview.content.proofs().len() == 2;

@@ -10,6 +10,7 @@ use tracing_subscriber::util::SubscriberInitExt;
 
 use super::*;
 use crate::harness::until;
+use knackmesh_node::api::admin::GetMetrics;
 
 const ALERT: &str = "needs attention";
 const MINUTE: Duration = Duration::from_secs(60);
@@ -58,7 +59,7 @@ fn monitor(minutes: u32) {
 
 fn metric(hub: &Knack, name: &str) -> u64 {
     let client = Client::open(hub.home()).expect("a home");
-    let all = world::block_on(async { client.admin().metrics().await }).expect("metrics");
+    let all = world::block_on(async { client.call(GetMetrics {}).await }).expect("metrics");
     let value = all.lines().find_map(|line| line.strip_prefix(&format!("knack_hub_{name} "))?.parse().ok());
     value.unwrap_or_else(|| panic!("no {name} in {all}"))
 }

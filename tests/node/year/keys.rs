@@ -4,7 +4,10 @@ use std::{fs, time::Duration};
 
 use knackmesh::{Client, api::IssueOrder, client::issuer::Certificate};
 use knackmesh_node::{
-    api::{issuer::IssueCredential, workspace::Roles},
+    api::{
+        issuer::{IssueCredential, SignDocument},
+        workspace::Roles,
+    },
     clock::now,
 };
 use knackmesh_protocol::skill::Level;
@@ -81,7 +84,7 @@ fn backdate(copy: &Knack, holder: &Knack, skill: &str) -> String {
     let mut document: serde_json::Map<String, Value> = serde_json::from_str(&credential).expect("JSON");
     document.retain(|name, _| !["id", "credentialStatus", "proof"].contains(&name.as_str()));
     let order = serde_json::from_value(json!({ "document": document })).expect("an order");
-    let credential = world::block_on(client.issuer().sign(order)).expect("signed");
+    let credential = world::block_on(client.call(SignDocument(order))).expect("signed");
     fs::write(holder.file("backdated.json"), credential).expect("written");
     holder.file("backdated.json")
 }

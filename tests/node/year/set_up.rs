@@ -3,6 +3,7 @@
 use std::process::Command;
 
 use super::*;
+use knackmesh_node::api::hub::console::GetDesk;
 
 const TITLE: &str = "Set up your hub";
 const PASSWORD: &str = "four sample words here";
@@ -204,7 +205,7 @@ fn an_association_keeps_a_name_of_its_own_when_its_hub_is_renamed() {
         let hub = knackmesh::Client::open(guild.hub.home()).expect("a home");
         let office = world::block_on(hub.roll()).expect("a roll").office;
         let own = world::block_on(office.inquiry().organisation_name()).expect("read").expect("a name");
-        [own, world::block_on(hub.console("").desk()).expect("read").organisations.remove(0).name]
+        [own, world::block_on(hub.call(GetDesk {})).expect("read").organisations.remove(0).name]
     };
     assert_eq!(rename("Sample Hub"), ["Sample Hub", "Sample Hub"]);
     console.go(&format!("{WORK}/our-organisation")).fill("Organisation name", "Sample Society").press("Save");

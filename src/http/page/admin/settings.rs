@@ -14,7 +14,11 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{CheckRow, ConditionReport, NetworkReport, State, StatusReport},
+    api::{
+        CheckRow, ConditionReport, NetworkReport, State, StatusReport,
+        admin::GetCondition,
+        hub::directory::{ListAssociations, ListOverrides},
+    },
     client::Client,
     page::{app, privacy},
     system::is_browser,
@@ -30,8 +34,8 @@ pub(super) async fn show(site: &Site, form: Form) -> Outcome {
         return on_phone(site, &form, &status).await;
     }
     let recognised = recognising::list(site).await?;
-    let overrides = site.client().associations().overrides().await?;
-    let has_association = !site.client().associations().list().await?.0.is_empty();
+    let overrides = site.client().call(ListOverrides {}).await?;
+    let has_association = !site.client().call(ListAssociations {}).await?.0.is_empty();
     let association =
         html! { @if has_association { p { a href="/association" { (language.say("association")) } } } };
     // All else here is the machine's.
@@ -40,7 +44,7 @@ pub(super) async fn show(site: &Site, form: Form) -> Outcome {
         let body = html! { div.head { h1 { (title) } } (form.summary()) (association) (recognising::section(&form, &recognised, &overrides)) };
         return Screen::with_form(title, "/settings", &form, body);
     }
-    let condition = site.client().admin().condition().await?;
+    let condition = site.client().call(GetCondition {}).await?;
     let checks = site.client().admin().doctor().await?.checks;
     let rules = answering::rules(site, language).await?;
     let hubs = site.client().hub().list().await?;

@@ -10,7 +10,7 @@ use super::{
     wallet::note_problem,
 };
 use crate::{
-    api::{Error, schemas},
+    api::{Error, schemas, team::ListContractCredentials},
     client::{
         Client,
         jobs::Input,
@@ -144,8 +144,10 @@ pub(super) async fn refresh(
     Path(at): Path<ContractId>,
     notes: Notes,
 ) -> Result<ContractReport, Error> {
-    let (texts, fetcher) =
-        (client.team().credentials(&at.id).await?, source::fetcher(Some(client.home()?), false)?);
+    let (texts, fetcher) = (
+        client.call(ListContractCredentials { contract: at.id.clone() }).await?,
+        source::fetcher(Some(client.home()?), false)?,
+    );
     source::fetch_all(&texts, &fetcher, &|event| note_problem(event, &notes)).await;
     client.team().status(&at.id).await
 }

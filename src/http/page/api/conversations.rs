@@ -5,7 +5,7 @@ use serde::Deserialize;
 
 use super::input::{Body, Path, query_parameters};
 use crate::{
-    api::Error,
+    api::{Error, inquiry::inbox::ListConversations},
     client::{
         Client,
         inquiry::{Attachment, Conversation, Interview, Proposal, Template},
@@ -60,7 +60,7 @@ pub(super) struct TemplateChange {
 }
 
 pub(super) async fn list(client: Client, side: Side) -> Result<Vec<Conversation>, Error> {
-    client.inquiry().conversations(side.received != Some(true)).await
+    client.call(ListConversations { sent: side.received != Some(true) }).await
 }
 
 async fn state(client: &Client, number: u64) -> Result<Interview, Error> {

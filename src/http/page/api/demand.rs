@@ -9,6 +9,7 @@ use crate::{
     api::{
         Error,
         jobs::trends::{PostingImport, TrendReport, TrendSource},
+        wallet::ListHoldings,
     },
     client::{Client, jobs::DemandReport, readers::posting_files::PostingFiles},
 };
@@ -50,7 +51,7 @@ impl DemandFilter {
 
 /// Unlike the command, this answers for a home without skills or postings too.
 pub(super) async fn current(client: Client, filter: DemandFilter) -> Result<DemandReport, Error> {
-    let ((holdings, _), vocabulary) = (client.jobs().holdings().await?, vocabulary(&client)?);
+    let ((holdings, _), vocabulary) = (client.call(ListHoldings {}).await?, vocabulary(&client)?);
     let mut report = client.jobs().demand_for(filter.region.as_ref(), &holdings, &vocabulary).await?;
     report.skills.truncate(filter.top());
     Ok(report)

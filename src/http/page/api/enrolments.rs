@@ -12,7 +12,7 @@ use super::{
 use crate::{
     api::{
         Error,
-        jobs::enrolments::{NewResult, ResultReceipt},
+        jobs::enrolments::{ListEnrolledClasses, NewResult, ResultReceipt},
         rfc3339, schemas,
     },
     client::Client,
@@ -73,7 +73,7 @@ pub(super) struct NewResults {
 
 async fn open(client: &Client) -> Result<Vec<OpenEnrolment>, Error> {
     let mut all = Vec::new();
-    for class in client.issuer().enrolled_classes().await? {
+    for class in client.call(ListEnrolledClasses {}).await? {
         let course = class.certificate.title;
         all.extend(class.students.into_iter().map(|one| OpenEnrolment {
             id: one.id,

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::input::{Body, invalid};
 use crate::{
-    api::{Error, place},
+    api::{Error, hub::feeds::ListFeeds, place},
     client::{
         Client,
         console::feeds::{EmployerJob, FIRST_JOBS, Feed, PostedForEmployer},
@@ -67,7 +67,7 @@ pub(super) struct ClosedBoardJob {
 }
 
 pub(super) async fn list(client: Client) -> Result<Vec<Feed>, Error> {
-    client.operated_hub().await?.console(BY).feeds().await
+    client.operated_hub().await?.call(ListFeeds {}).await
 }
 
 pub(super) async fn add(client: Client, Body(new): Body<NewFeed>) -> Result<Feed, Error> {

@@ -6,7 +6,11 @@ use serde::{Deserialize, Serialize};
 
 use super::input::{Body, Page, Path, query_parameters, vocabulary};
 use crate::{
-    api::{Error, InquiryRow, place, schemas},
+    api::{
+        Error, InquiryRow,
+        hiring::methods::{ForgetExport, ListExports},
+        place, schemas,
+    },
     client::{
         Client,
         hiring::{
@@ -326,15 +330,15 @@ pub(super) async fn export(client: Client, Body(asked): Body<ShortlistExport>) -
 }
 
 pub(super) async fn exports(client: Client) -> Result<Vec<ExportRecord>, Error> {
-    client.hiring().exports().await
+    client.call(ListExports {}).await
 }
 
 pub(super) async fn forget_export(
     client: Client,
     Path(at): Path<ExportNumber>,
 ) -> Result<Vec<ExportRecord>, Error> {
-    client.hiring().forget_export(at.number).await?;
-    client.hiring().exports().await
+    client.call(ForgetExport { number: at.number }).await?;
+    client.call(ListExports {}).await
 }
 
 pub(super) async fn posting(

@@ -4,7 +4,10 @@ use super::input::{Page, query_parameters};
 use crate::{
     api::{
         CredentialRow, DisclosedRow, Error, IssuedPage, PeerRow, ProfileOrder, ProfileReport, TrustRow,
+        admin::ListPeers,
+        issuer::ListIssued,
         publication::state::FullStatus,
+        wallet::{ListCredentials, ListDisclosures},
     },
     client::Client,
 };
@@ -22,7 +25,7 @@ pub(super) async fn status(client: Client) -> Result<FullStatus, Error> {
 }
 
 pub(super) async fn peers(client: Client) -> Result<Vec<PeerRow>, Error> {
-    client.admin().peers().await
+    client.call(ListPeers {}).await
 }
 
 pub(super) async fn profile(client: Client) -> Result<ProfileReport, Error> {
@@ -30,15 +33,15 @@ pub(super) async fn profile(client: Client) -> Result<ProfileReport, Error> {
 }
 
 pub(super) async fn credentials(client: Client, page: Page) -> Result<Vec<CredentialRow>, Error> {
-    client.wallet().credentials_page(Vec::new(), page.start(), Some(Page::ROWS)).await
+    client.call(ListCredentials { names: Vec::new(), skip: page.start(), most: Some(Page::ROWS) }).await
 }
 
 pub(super) async fn disclosures(client: Client, page: Page) -> Result<Vec<DisclosedRow>, Error> {
-    Ok(page.of(client.wallet().disclosures(page.end()).await?))
+    Ok(page.of(client.call(ListDisclosures { newest: page.end() }).await?))
 }
 
 pub(super) async fn issued(client: Client, Cursor { from }: Cursor) -> Result<IssuedPage, Error> {
-    client.issuer().issued_page(from.unwrap_or(0)).await
+    client.call(ListIssued { from: from.unwrap_or(0) }).await
 }
 
 pub(super) async fn trust(client: Client) -> Result<Vec<TrustRow>, Error> {

@@ -7,7 +7,13 @@ use serde::Deserialize;
 use super::input::{Body, Path};
 use crate::{
     api::{
-        Error, InquiryReport, InquiryRow, InviteOrder, RulesReport, inquiry::delivery::TrackedInquiry,
+        Error, InquiryReport, InquiryRow, InviteOrder, RulesReport,
+        inquiry::{
+            BlockSearcher,
+            delivery::{Track, TrackedInquiry},
+            details::GetCv,
+            retention::AgreeToExtension,
+        },
         schemas,
     },
     client::{
@@ -157,7 +163,7 @@ pub(super) async fn received(client: Client) -> Result<Inquiries, Error> {
 async fn list(client: &Client, sent: bool) -> Result<Inquiries, Error> {
     client.hub().start_fetching().await;
     let rows = client.inquiry().list(sent).await?;
-    let tracked = client.inquiry().track(rows.iter().map(|row| row.number).collect()).await?;
+    let tracked = client.call(Track(rows.iter().map(|row| row.number).collect())).await?;
     Ok(rows.into_iter().map(|row| tracked.attach(row.number, row)).collect())
 }
 
@@ -168,7 +174,7 @@ pub(super) async fn show(
 ) -> Result<Conversation, Error> {
     client.hub().start_fetching().await;
     let report = client.inquiry().show(number, true).await?;
-    Ok(client.inquiry().track(vec![number]).await?.attach(number, report))
+    Ok(client.call(Track(vec![number])).await?.attach(number, report))
 }
 
 pub(super) async fn inquire(client: Client, Body(question): Body<Question>) -> Result<Inquiries, Error> {
@@ -188,7 +194,7 @@ pub(super) async fn accept(client: Client, Body(yes): Body<Yes>) -> Result<Conve
 }
 
 pub(super) async fn cv(client: Client, Path(Number { number }): Path<Number>) -> Result<Attachment, Error> {
-    client.inquiry().cv(number).await
+    client.call(GetCv { number }).await
 }
 
 pub(super) async fn organisation(client: Client) -> Result<Option<OrganisationProfile>, Error> {
@@ -258,7 +264,7 @@ pub(super) async fn agree(
     Body(asked): Body<RetentionExtension>,
 ) -> Result<Conversation, Error> {
     let until = day(&asked.until.unwrap_or_default())?;
-    answered(&client, client.inquiry().agree_to_extension(asked.number, until).await?).await
+    answered(&client, client.call(AgreeToExtension { number: asked.number, until }).await?).await
 }
 
 async fn answered(client: &Client, report: InquiryReport) -> Result<Conversation, Error> {
@@ -267,7 +273,7 @@ async fn answered(client: &Client, report: InquiryReport) -> Result<Conversation
 }
 
 pub(super) async fn block(client: Client, Body(block): Body<Block>) -> Result<RulesReport, Error> {
-    client.inquiry().block(&block.who, !block.undo).await
+    client.call(BlockSearcher { who: block.who.clone(), blocked: !block.undo }).await
 }
 
 pub(super) async fn rules(client: Client) -> Result<RulesReport, Error> {

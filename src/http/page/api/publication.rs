@@ -9,7 +9,8 @@ use crate::{
     api::{
         ConsentRow, DeletionsReport, Error,
         publication::{
-            certified::{ChooseLevel, LevelChoice},
+            certified::{ChooseLevel, GetLevelChoices, LevelChoice},
+            consent::ListDeletions,
             proofs::OfferedPreview,
             report::{PublishReport, WithdrawReport},
         },
@@ -60,14 +61,14 @@ pub(super) async fn publish(client: Client, Body(body): Body<Publication>) -> Re
 }
 
 pub(super) async fn levels(client: Client) -> Result<Vec<LevelChoice>, Error> {
-    client.publication().level_choices().await
+    client.call(GetLevelChoices).await
 }
 
 pub(super) async fn choose_level(
     client: Client,
     Body(choice): Body<ChooseLevel>,
 ) -> Result<Vec<LevelChoice>, Error> {
-    client.publication().choose_level(choice).await?;
+    client.call(choice).await?;
     levels(client).await
 }
 
@@ -84,5 +85,5 @@ pub(super) async fn seen_by(client: Client, page: Page) -> Result<Vec<ConsentRow
 }
 
 pub(super) async fn deletions(client: Client) -> Result<DeletionsReport, Error> {
-    client.publication().deletions().await
+    client.call(ListDeletions {}).await
 }

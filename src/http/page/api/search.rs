@@ -8,7 +8,8 @@ use super::input::Body;
 use crate::{
     api::{
         Error, Exit, ListedRow,
-        place::{self, Place, PlaceReport},
+        place::{self, GetPlace, Place, PlaceReport},
+        search::feedback::GiveFeedback,
     },
     client::{
         Client,
@@ -58,7 +59,7 @@ pub(super) async fn feedback(
     client: Client,
     Body(feedback): Body<Feedback>,
 ) -> Result<FeedbackReport, Error> {
-    client.search().feedback(feedback).await
+    client.call(GiveFeedback { feedback }).await
 }
 
 /// A new town, travel distance and hours. What is left out is removed.
@@ -76,7 +77,7 @@ pub(super) struct NewPlace {
 }
 
 pub(super) async fn place(client: Client) -> Result<PlaceReport, Error> {
-    Ok((&client.wallet().place().await?).into())
+    Ok((&client.call(GetPlace).await?).into())
 }
 
 pub(super) async fn set_place(client: Client, Body(new): Body<NewPlace>) -> Result<PlaceReport, Error> {

@@ -9,7 +9,13 @@ use super::{
     notes::Notes,
 };
 use crate::{
-    api::{CredentialRow, DisclosedCredential, Error, ProfileReport, place, schemas},
+    api::{
+        CredentialRow, DisclosedCredential, Error, ProfileReport, place, schemas,
+        wallet::{
+            ForgetCredentials,
+            words::{GetIntroduction, GetOwnWords},
+        },
+    },
     client::{
         Client,
         wallet::{
@@ -100,12 +106,12 @@ pub(super) async fn import(
 }
 
 pub(super) async fn own_words(client: Client) -> Result<schemas::OwnWords, Error> {
-    let words = client.wallet().own_words().await?;
+    let words = client.call(GetOwnWords {}).await?;
     Ok(schemas::OwnWords { titles: words.titles().to_vec(), keywords: words.keywords().to_vec() })
 }
 
 pub(super) async fn introduction(client: Client) -> Result<schemas::Introduction, Error> {
-    let own = client.wallet().introduction().await?;
+    let own = client.call(GetIntroduction {}).await?;
     Ok(schemas::Introduction { text: own.text().to_owned(), career: own.career() })
 }
 
@@ -141,7 +147,7 @@ pub(super) async fn remove(
     client: Client,
     Body(body): Body<CredentialIds>,
 ) -> Result<Vec<DisclosedCredential>, Error> {
-    client.wallet().forget(at_least_one("ids", body.ids)?).await
+    client.call(ForgetCredentials { names: at_least_one("ids", body.ids)? }).await
 }
 
 pub(super) async fn refresh(client: Client, page: Page, notes: Notes) -> Result<Vec<CredentialRow>, Error> {

@@ -12,7 +12,7 @@ use super::{
 use crate::{
     api::{
         Error, JoinedReport, SurveyCode, SurveyReport, schemas,
-        workforce::{NameKind, SettledName},
+        workforce::{JoinSurvey, NameKind, SettledName},
     },
     client::{
         Client,
@@ -286,7 +286,7 @@ pub(super) async fn consent(client: Client, Body(body): Body<SurveyConsent>) -> 
         client.hub().note_invitation(&body.invitation).await?;
     }
     let report = match (body.dry_run, body.fixed) {
-        (true, _) => workforce.preview(survey, lease_ms, body.leave_out).await,
+        (true, _) => client.call(JoinSurvey { survey, lease_ms, leave_out: body.leave_out, dry: true }).await,
         (false, true) => workforce.join(survey, lease_ms, body.leave_out).await,
         (false, false) => workforce.join_and_follow(survey, lease_ms, body.leave_out).await,
     };

@@ -20,7 +20,7 @@ use tower_service::Service;
 use super::{App, Stage, Visit, go, signed_out};
 use crate::{
     Keeper,
-    api::{Error, Exit, ProfileOrder},
+    api::{Error, Exit, ProfileOrder, staff_map::HasStaffConsents},
     client::{
         Client,
         admin::Admin,
@@ -474,7 +474,7 @@ impl App {
             "/home"
         } else if site.profile().draft.is_some() {
             "/start/check"
-        } else if site.client().workforce().has_staff_consents().await? {
+        } else if site.client().call(HasStaffConsents {}).await? {
             crate::api::staff_map::CONSENT_PATH
         } else {
             "/start/cv"

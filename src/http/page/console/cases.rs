@@ -5,7 +5,7 @@ use maud::{Markup, html};
 
 use super::{Answer, Form, Outcome, Page, Translate, concluded, organisations, part, quoted};
 use crate::{
-    api::Error,
+    api::{Error, hub::console::GetDesk},
     client::console::{CaseFile, CaseKind, CaseRow, Desk},
     page::{dates, parts, profile::card::Card},
 };
@@ -51,7 +51,7 @@ pub(super) fn rows(page: &Page, desk: &Desk) -> Vec<Markup> {
 }
 
 pub(super) async fn list(page: Page, form: Form) -> Outcome {
-    let (rows, more) = part(&page, rows(&page, &page.console().desk().await?), &form.sent, PLACE);
+    let (rows, more) = part(&page, rows(&page, &page.hub.call(GetDesk {}).await?), &form.sent, PLACE);
     let body = html! { (page.list(("console-open", "console-no-reports"), rows)) (more) };
     page.screen(page.say("console-reports"), PLACE, &form, body).await
 }

@@ -8,7 +8,7 @@ use maud::{Markup, html};
 
 use super::{Answer, Form, Outcome, Page, Translate, partners};
 use crate::{
-    api::{CheckRow, Error, State},
+    api::{CheckRow, Error, State, hub::console::GetAppearance},
     client::{console::Desk, hub::systemd},
     hub_settings::HubSettings,
     page::{
@@ -112,11 +112,11 @@ async fn is_done(
             state("hub-backup") == Some(State::Good) && state("hub-replica") != Some(State::Wrong)
         }
         (Step::Look, _) => {
-            let look = page.console().appearance().await?;
+            let look = page.hub.call(GetAppearance {}).await?;
             !look.logo.is_empty() || !look.colour.is_empty()
         }
         (Step::Imprint, _) => {
-            let look = page.console().appearance().await?;
+            let look = page.hub.call(GetAppearance {}).await?;
             !look.imprint.is_empty() && !look.rules.is_empty()
         }
         (Step::List, Some(_)) => !page.site.client().roll().await?.summary().await?.totals.is_empty(),

@@ -5,7 +5,7 @@ use maud::{Markup, html};
 
 use super::{Answer, Form, Outcome, Page, Translate, jobs::PLACE};
 use crate::{
-    api::{Code, Error, Exit, jobs::postings::Listing},
+    api::{Code, Error, Exit, hub::feeds::ListFeeds, jobs::postings::Listing},
     client::{
         console::feeds::{EmployerJob, FIRST_JOBS, Feed},
         jobs::Input,
@@ -29,14 +29,14 @@ pub(super) async fn actions(page: &Page) -> Result<Markup, Error> {
 }
 
 pub(super) async fn failures(page: &Page) -> Result<Markup, Error> {
-    let failing = page.console().feeds().await?.iter().filter(|feed| feed.failure.is_some()).count();
+    let failing = page.hub.call(ListFeeds {}).await?.iter().filter(|feed| feed.failure.is_some()).count();
     Ok(html! {
         @if failing > 0 { p.note.care { a href=(FEEDS) { (page.language.with("feeds-failing", [("n", failing.into())])) } } }
     })
 }
 
 pub(super) async fn list(page: Page, form: Form) -> Outcome {
-    let feeds = page.console().feeds().await?;
+    let feeds = page.hub.call(ListFeeds {}).await?;
     let body = html! {
         div.cols {
             (page.list(("feeds-daily", "feeds-none"), feeds.iter().map(|feed| row(&page, feed)).collect()))

@@ -5,6 +5,7 @@ use maud::{Markup, html};
 
 use super::{Form, Outcome, Page, Translate, concluded};
 use crate::{
+    api::hub::console::GetDesk,
     client::console::{INVITATION_TIME, named},
     page::dates,
     qr,
@@ -37,7 +38,7 @@ pub(super) async fn list(page: Page, form: Form) -> Outcome {
 }
 
 async fn draw(page: &Page, mut form: Form, made: Markup) -> Outcome {
-    let mut all = page.console().desk().await?.invitations;
+    let mut all = page.hub.call(GetDesk {}).await?.invitations;
     all.sort_by_key(|one| std::cmp::Reverse(one.expires));
     if form.sent.get("uses").is_empty() {
         form.sent.set("uses", "500");

@@ -6,7 +6,13 @@ use maud::{Markup, html};
 
 use super::{Answer, Form, Outcome, Page, Translate, concluded, part};
 use crate::{
-    api::{Code, Error, VerificationReport},
+    api::{
+        Code, Error, VerificationReport,
+        hub::{
+            confirmations::ListBadgeIssuers,
+            console::{GetAppearance, GetDesk},
+        },
+    },
     client::{
         console::{CaseKind, Desk, LicenceFile, Method, Obstacle},
         issuer::PickupState,
@@ -37,7 +43,7 @@ pub(super) fn rows(page: &Page, desk: &Desk) -> Vec<Markup> {
 }
 
 pub(super) async fn list(page: Page, form: Form) -> Outcome {
-    let (rows, more) = part(&page, rows(&page, &page.console().desk().await?), &form.sent, PLACE);
+    let (rows, more) = part(&page, rows(&page, &page.hub.call(GetDesk {}).await?), &form.sent, PLACE);
     let issuers = issuers(&page, &form).await?;
     let body = html! {
         @if !form.sent.get("accepted").is_empty() { p.note role="status" { (page.say("console-badge-accepted")) } }
@@ -47,7 +53,7 @@ pub(super) async fn list(page: Page, form: Form) -> Outcome {
 }
 
 async fn issuers(page: &Page, form: &Form) -> Result<Markup, Error> {
-    let (all, may_change) = (page.hub.trust().badge_issuers().await?, page.site.allows(Access::Owner));
+    let (all, may_change) = (page.hub.call(ListBadgeIssuers {}).await?, page.site.allows(Access::Owner));
     Ok(html! {
         section.box {
             h2 { (page.say("console-badge-issuers")) }
@@ -76,7 +82,7 @@ pub(super) async fn change_issuers(page: Page, mut form: Form) -> Outcome {
         if let Some(number) = sent.parsed("case")? {
             return page.console().accept_issuer_of(number).await.map(drop);
         }
-        match trust.badge_issuers().await?.into_iter().find(|one| one.id == sent.get("remove")) {
+        match page.hub.call(ListBadgeIssuers {}).await?.into_iter().find(|one| one.id == sent.get("remove")) {
             Some(issuer) => trust.set_badge_issuer(&issuer, false, &page.by).await,
             None if sent.get("url").is_empty() => Ok(()),
             None => {
@@ -113,7 +119,7 @@ fn is_visitor(file: &LicenceFile) -> bool {
 }
 
 async fn evidence(page: &Page, number: u64, file: &LicenceFile) -> Result<Markup, Error> {
-    let (language, register) = (page.language, page.console().appearance().await?.register);
+    let (language, register) = (page.language, page.hub.call(GetAppearance {}).await?.register);
     let before = page.console().confirmed_before(file).await?;
     let is_unknown = !file.check.number.is_empty() && !page.console().knows_sender(file).await?;
     let examined = if file.has_badge() { page.console().examine_badge(file).await.ok() } else { None };

@@ -4,7 +4,10 @@ use knackmesh_protocol::hub::moderation::{Entry, Measure};
 use maud::{Markup, html};
 
 use super::{AT_ONCE, Answer, Form, Outcome, Page, Sent, concluded};
-use crate::{api::Error, page::dates};
+use crate::{
+    api::{Error, hub::console::GetLog},
+    page::dates,
+};
 
 const PLACE: &str = "/console/log";
 
@@ -26,7 +29,7 @@ fn undo_button(page: &Page, entry: &Entry, back: &str) -> Markup {
 /// What the decision that led to a screen has done, with its undo.
 pub(super) async fn done(page: &Page, asked: &Sent, place: &str) -> Result<Markup, Error> {
     let Ok(number) = asked.get("done").parse::<u64>() else { return Ok(Markup::default()) };
-    let entry = page.console().log(Some(number.saturating_add(1)), 1).await?.pop();
+    let entry = page.hub.call(GetLog { before: Some(number.saturating_add(1)), most: 1 }).await?.pop();
     let is_unsent = asked.get("unsent").parse::<usize>().is_ok_and(|unsent| unsent > 0);
     Ok(html! {
         @if let Some(entry) = entry.filter(|entry| entry.number == number) {
@@ -43,7 +46,7 @@ pub(super) async fn done(page: &Page, asked: &Sent, place: &str) -> Result<Marku
 }
 
 pub(super) async fn show(page: Page, form: Form) -> Outcome {
-    let entries = page.console().log(form.sent.parsed("before")?, AT_ONCE).await?;
+    let entries = page.hub.call(GetLog { before: form.sent.parsed("before")?, most: AT_ONCE }).await?;
     let row = |entry: &Entry| {
         let by = if entry.by.is_empty() { page.say("console-at-server") } else { entry.by.clone() };
         html! {

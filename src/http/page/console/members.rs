@@ -5,7 +5,7 @@ use maud::{Markup, html};
 
 use super::{Answer, Form, Outcome, Page, Translate, concluded, roll};
 use crate::{
-    api::Code,
+    api::{Code, hub::console::GetDesk},
     page::{dates, parts, profile::card::Card},
 };
 
@@ -16,7 +16,7 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
 }
 
 async fn draw(page: &Page, form: &Form, found: Markup) -> Outcome {
-    let members = page.console().desk().await?.members;
+    let members = page.hub.call(GetDesk {}).await?.members;
     let body = html! {
         (roll::notices(page, form).await?)
         section.box {

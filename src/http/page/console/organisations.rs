@@ -13,7 +13,7 @@ use super::{
     Answer, Form, Outcome, Page, Translate, concluded, invitations, licensing, matches, part, search,
 };
 use crate::{
-    api::{Error, party::resembles},
+    api::{Error, hub::console::GetDesk, party::resembles},
     client::console::{CaseKind, Desk, named},
     page::{dates, inquiry::names, parts},
 };
@@ -110,7 +110,7 @@ pub(super) async fn school_requests(page: &Page) -> Result<Vec<Markup>, Error> {
 }
 
 pub(super) async fn list(page: Page, form: Form) -> Outcome {
-    let desk = page.console().desk().await?;
+    let desk = page.hub.call(GetDesk {}).await?;
     let mut others: Vec<&OrganisationRecord> =
         desk.organisations.iter().filter(|one| !waits(one) && matches(&form.sent, &one.name)).collect();
     others.sort_by_cached_key(|one| (one.status != Status::Confirmed, one.name.to_lowercase()));
@@ -133,7 +133,7 @@ pub(super) async fn list(page: Page, form: Form) -> Outcome {
 
 /// How members see an organisation, and what the hub knows of it anyway.
 pub(super) async fn about(page: &Page, did: &Did, stated: Option<&str>) -> Result<Markup, Error> {
-    let (language, desk) = (page.language, page.console().desk().await?);
+    let (language, desk) = (page.language, page.hub.call(GetDesk {}).await?);
     let known = desk.organisations.iter().find(|one| one.did == *did);
     let stated = stated.or(known.map(|one| one.name.as_str()));
     let party = page.hub.inquiry().directory().await?.party(did.as_str(), stated);
@@ -173,7 +173,7 @@ fn fill(form: &mut Form, name: &str, kind: Kind) {
 pub(super) async fn show(page: Page, mut form: Form) -> Outcome {
     let did = page.console().did_of(form.sent.get("did")).await?;
     let known = page.console().organisation(did.as_str()).await?;
-    let desk = page.console().desk().await?;
+    let desk = page.hub.call(GetDesk {}).await?;
     // A confirmed name is given to a second party only by typing it.
     known.iter().for_each(|one| {
         fill(&mut form, if namesake(&desk, one).is_some() { "" } else { &one.name }, one.kind)

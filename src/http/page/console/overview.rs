@@ -8,7 +8,12 @@ use maud::{Markup, html};
 
 use super::{Form, Outcome, Page, Translate, cases, checklist, jobs, licences, organisations, trial};
 use crate::{
-    api::{CheckRow, State},
+    api::{
+        CheckRow, State,
+        admin::ConfirmClock,
+        hub::{console::GetDesk, health::GetHealth},
+        privacy::ListErasureRequests,
+    },
     page::{
         frame,
         issuer::recipients,
@@ -37,7 +42,7 @@ const HEALTH: [&str; 12] = [
 ];
 
 pub(super) async fn show(page: Page, form: Form) -> Outcome {
-    let (desk, postings) = (page.console().desk().await?, page.console().postings().await?);
+    let (desk, postings) = (page.hub.call(GetDesk {}).await?, page.console().postings().await?);
     let held = postings.iter().filter(|one| one.awaits_approval).map(|one| jobs::row(&page, one)).collect();
     let queues = [
         ("console-key-requests", "/console/organisations", super::keys::rows(&page).await?),
@@ -51,7 +56,7 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
     let mut months = page.console().statistics().await?;
     let has_had_jobs = postings.iter().any(|one| one.is_hosted) || months.iter().any(|month| month.jobs > 0);
     let month = months.pop().unwrap_or_default();
-    let (checks, recovered) = match page.hub.hub().health().await? {
+    let (checks, recovered) = match page.hub.call(GetHealth {}).await? {
         Some(health) => (health.checks.clone(), health.recovered.filter(|_| health.is_healthy())),
         None => (page.hub.admin().doctor().await?.checks, None),
     };
@@ -79,7 +84,7 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
         ("schools", desk.confirmed(Kind::School).into()),
         ("jobs", postings.iter().filter(|one| one.is_on_board).count().into()),
     ];
-    let erasures = page.site.client().privacy().register_requests().await?.len();
+    let erasures = page.site.client().call(ListErasureRequests {}).await?.len();
     let queued: usize = queues.iter().map(|(.., rows)| rows.len()).sum();
     let questions = usize::from(status.clock_doubt().is_some()) + trial::tasks(&page, &status)?;
     let title = page.language.with("console-waiting", [("n", (queued + erasures + questions).into())]);
@@ -129,7 +134,7 @@ fn clock_question(page: &Page) -> Markup {
 pub(super) async fn confirm_clock(page: Page, form: Form) -> Outcome {
     let is_current = |ms: u64| ms.abs_diff(crate::clock::shown().unix_ms()) < CLOCK_QUESTION_MS;
     if form.sent.get("shown").parse().is_ok_and(is_current) {
-        page.hub.admin().confirm_clock().await?;
+        page.hub.call(ConfirmClock {}).await?;
     }
     show(page, form).await
 }

@@ -4,14 +4,19 @@ use knackmesh_protocol::hub::moderation::Approval;
 use maud::html;
 
 use super::{Answer, Form, Outcome, Page};
-use crate::{api::Code, client::console::Appearance, hub_settings::Senders, page::parts::tag};
+use crate::{
+    api::{Code, hub::console::GetAppearance},
+    client::console::Appearance,
+    hub_settings::Senders,
+    page::parts::tag,
+};
 
 const PLACE: &str = "/console/site";
 const APPROVALS: [(Approval, &str); 3] =
     [(Approval::Uninvited, "uninvited"), (Approval::Unconfirmed, "unconfirmed"), (Approval::All, "all")];
 
 pub(super) async fn show(page: Page, mut form: Form) -> Outcome {
-    let (look, settings) = (page.console().appearance().await?, page.console().settings()?);
+    let (look, settings) = (page.hub.call(GetAppearance {}).await?, page.console().settings()?);
     if form.sent.get("name").is_empty() {
         let approve = APPROVALS
             .iter()
@@ -64,7 +69,7 @@ pub(super) async fn save(page: Page, mut form: Form) -> Outcome {
         imprint: text("imprint"),
         rules: text("rules"),
         register: text("register"),
-        ..console.appearance().await?
+        ..page.hub.call(GetAppearance {}).await?
     };
     let logo = form.sent.files.iter().find(|file| file.field == "logo").map(|file| file.bytes.to_vec());
     let approve = APPROVALS.iter().find(|(_, name)| *name == text("approve")).map(|(approval, _)| *approval);

@@ -5,7 +5,10 @@ use maud::{Markup, html};
 
 use super::{Answer, Form, Outcome, Page, Translate, overview};
 use crate::{
-    api::{Error, hub::operation::HubStatus},
+    api::{
+        Error,
+        hub::operation::{HubStatus, ProveMail},
+    },
     page::parts::copyable,
 };
 
@@ -69,7 +72,7 @@ pub(super) fn test_mail_button(page: &Page, form: &Form) -> Markup {
 pub(super) async fn confirm(page: Page, mut form: Form) -> Outcome {
     let code = form.required("trial-code");
     if !form.has_faults() {
-        match page.hub.hub().confirm_test_mail(&code).await {
+        match page.hub.call(ProveMail { code: code.clone() }).await {
             Ok(()) => return Ok(Answer::Go("/console".to_owned())),
             Err(error) => form.error("trial-code", &error),
         }

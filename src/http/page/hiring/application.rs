@@ -8,9 +8,11 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::Error,
-    client::hiring::{Candidate, Milestone},
-    client::partial::Partial,
+    api::{Error, inquiry::details::GetCv},
+    client::{
+        hiring::{Candidate, Milestone},
+        partial::Partial,
+    },
     files::picture,
     links::linked,
 };
@@ -67,7 +69,7 @@ pub(super) async fn render(
 
 /// A CV that is a photo. Its type is taken from its bytes, and never from its name.
 pub(super) async fn cv_picture(site: &Site, inquiry: u64) -> Outcome {
-    let bytes = site.client().inquiry().cv(inquiry).await?.bytes;
+    let bytes = site.client().call(GetCv { number: inquiry }).await?.bytes;
     let (kind, name) =
         if bytes.starts_with(b"\x89PNG") { ("image/png", "cv.png") } else { ("image/jpeg", "cv.jpg") };
     Ok(if picture::is_picture(&bytes) { Answer::File(kind, name.to_owned(), bytes) } else { Answer::Nothing })

@@ -10,7 +10,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::Error,
+    api::{Error, inquiry::inbox::GetConversation},
     client::{hiring::Selection, inquiry::normalised, workspace::Topic},
 };
 
@@ -18,7 +18,7 @@ use crate::{
 pub(super) async fn saved(site: &Site, job: Option<u64>, sent: &Sent) -> Result<(Topic, String), Error> {
     let (mut job, mut view, mut note) = (job, sent.get("noted").to_owned(), None);
     if let Some(number) = sent.parsed::<u64>("conversation")?.filter(|_| job.is_none()) {
-        let one = site.client().inquiry().conversation(number).await?;
+        let one = site.client().call(GetConversation { number }).await?;
         (job, view, note) = (one.saved_job, one.inquiry.with, one.note);
     }
     if let Some(job) = job.filter(|_| note.is_none())

@@ -24,7 +24,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Code, Error, jobs::hosting::BoardNeed},
+    api::{Code, Error, hiring::methods::MarkSeen, jobs::hosting::BoardNeed},
     client::{
         hiring::{Candidate, CandidatePage, JobDraft, Milestone, SavedJob, Selection, Stage},
         jobs::OwnPosting,
@@ -72,7 +72,7 @@ pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
         {
             return Ok(Answer::Go(view.address(&["since"], &[("since", &now().unix_ms().to_string())])));
         }
-        hiring.mark_seen(number).await?;
+        site.client().call(MarkSeen { number }).await?;
     }
     if candidates.is_empty() && rows > 0 && !form.has_faults() {
         return Ok(Answer::Go(view.address(&["page"], &[("page", &rows.div_ceil(ROWS).to_string())])));

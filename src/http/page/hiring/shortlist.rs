@@ -11,10 +11,13 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Error, Exit, ListedRow},
-    client::partial::Partial,
+    api::{
+        Error, Exit, ListedRow,
+        hiring::methods::{ForgetExport, JobOfInquiry, ListExports, ShortlistViews},
+    },
     client::{
         hiring::{Export, ExportFormat, ExportRecord},
+        partial::Partial,
         workspace::Subject,
     },
 };
@@ -28,9 +31,9 @@ const FORMATS: [(&str, ExportFormat); 4] = [
 
 pub(super) async fn show(site: &Site, language: Language) -> Outcome {
     let rows = site.client().search().shortlist().await?;
-    let (names, views) = (Names::read(site).await?, site.client().hiring().shortlist_views().await?);
+    let (names, views) = (Names::read(site).await?, site.client().call(ShortlistViews {}).await?);
     let who = |row: &ListedRow| names.person(language, views.get(&row.number).unwrap_or(&row.holder));
-    let (title, files) = (language.say("hire-stage-shortlist"), site.client().hiring().exports().await?);
+    let (title, files) = (language.say("hire-stage-shortlist"), site.client().call(ListExports {}).await?);
     let due: Vec<_> = files.iter().filter(|file| file.is_due).collect();
     let body = html! {
         div.head { h1 { (title) } p { (language.say("shortlist-how")) } }
@@ -129,7 +132,7 @@ pub(crate) async fn reminder(site: &Site, language: Language, here: &str) -> Mar
     let files = if here.starts_with("/shortlist") {
         Vec::new()
     } else {
-        site.client().hiring().exports().await.or_log("exports").unwrap_or_default()
+        site.client().call(ListExports {}).await.or_log("exports").unwrap_or_default()
     };
     let due: Vec<_> = files.iter().filter(|file| file.is_due).collect();
     let names: Vec<&str> =
@@ -173,7 +176,7 @@ pub(super) async fn change(site: &Site, language: Language, mut sent: Sent) -> O
     let number = |name| sent.get(name).parse::<u64>().ok();
     if number("deleted").is_some() {
         for export in sent.all("deleted").flat_map(str::parse) {
-            site.client().hiring().forget_export(export).await?;
+            site.client().call(ForgetExport { number: export }).await?;
         }
         log.record("export-deleted", None, Vec::new()).await;
         return Ok(Answer::Go("/shortlist#exports".to_owned()));
@@ -202,7 +205,7 @@ pub(super) async fn change(site: &Site, language: Language, mut sent: Sent) -> O
         return Ok(Answer::Go(back.to_owned()));
     }
     let job = match number("inquiry") {
-        Some(inquiry) => site.client().hiring().job_of_inquiry(inquiry).await?,
+        Some(inquiry) => site.client().call(JobOfInquiry { inquiry }).await?,
         None => None,
     };
     Ok(Answer::Go(job.map_or_else(|| "/shortlist".to_owned(), |job| format!("/hire/{job}?tab=shortlist"))))

@@ -19,6 +19,7 @@ use crate::{
         InquiryReport, InquiryState,
         inquiry::delivery::{Delivery, Track},
         party::PartyStanding,
+        wallet::versions::ListOwnNames,
     },
     client::inquiry::ApplicationStatus,
     clock::now,
@@ -156,7 +157,7 @@ async fn reply_screen(site: &Site, mut report: InquiryReport, form: &Form) -> Ou
         inbox::who(language, &report.row, &names, Some(&details.job.clone().unwrap_or_default().employer));
     let until = dates::day(language, now().plus_ms(u64::from(report.retention_days) * DAY_MS));
     let caution = site.client().privacy().caution(&report.row.with).await?;
-    let checked = site.client().wallet().checked_names().await?;
+    let checked = site.client().call(ListOwnNames {}).await?;
     let hosted = reply::hosted(site, form, &other, details.hosted_by.as_deref(), &caution).await?;
     let title = language.with("reply-title", [("job", report.row.role.as_str().into())]);
     let body = html! {

@@ -30,7 +30,11 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Error, Exit, InquiryState, InviteOrder, PresentedReport},
+    api::{
+        Error, Exit, InquiryState, InviteOrder, PresentedReport,
+        inquiry::details::GetIssuerNames,
+        wallet::{ListCredentialTexts, ListCredentials},
+    },
     client::{
         hiring::{CandidateState, Selection},
         inquiry::{self, JobDetails},
@@ -149,7 +153,8 @@ async fn screen(site: &Site, form: &Form) -> Outcome {
 
 /// Credentials by which the owner may act for somebody: their ids and names.
 async fn acting(site: &Site) -> Result<Vec<(String, String)>, Error> {
-    let rows = site.client().wallet().credentials_page(Vec::new(), 0, Some(OWN_MAX)).await?;
+    let rows =
+        site.client().call(ListCredentials { names: Vec::new(), skip: 0, most: Some(OWN_MAX) }).await?;
     let verified = rows.into_iter().filter(|row| row.checks.verified);
     Ok(verified.map(|row| (row.checks.id, row.checks.credential)).collect())
 }
@@ -159,7 +164,7 @@ async fn credential(site: &Site, id: &str) -> Result<Option<String>, Error> {
     if id.is_empty() {
         return Ok(None);
     }
-    let texts = site.client().wallet().texts_page(0, None).await?;
+    let texts = site.client().call(ListCredentialTexts { skip: 0, most: None }).await?;
     let is_it =
         |text: &String| Credential::parse(text).is_ok_and(|credential| credential.id().to_string() == id);
     let wrong = |message| Error::new(Exit::Usage, message, "send the request without it");
@@ -248,8 +253,10 @@ pub(super) async fn answered(
 ) -> Result<Markup, Error> {
     let Conversation { report, tracking, names, form, other, .. } = conversation;
     let (row, language, labels) = (&report.row, form.language, Labels::new(site, form.language));
-    let (issuers, own) =
-        (site.client().inquiry().issuer_names(row.number).await?, site.client().inquiry().templates().await?);
+    let (issuers, own) = (
+        site.client().call(GetIssuerNames { number: row.number }).await?,
+        site.client().inquiry().templates().await?,
+    );
     let (stage, job) = (listed.and_then(|one| one.stage), listed.and_then(|one| one.saved_job));
     let is_waiting = matches!(row.state, InquiryState::Underway | InquiryState::Waiting);
     let holds = |shown: &PresentedReport| shown.checks.iter().any(|row| !row.has_failed());

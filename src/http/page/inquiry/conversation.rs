@@ -19,7 +19,13 @@ use super::{
 use crate::{
     api::{
         Error, Exit, InquiryReport, InquiryState, LetterRow, MatterRow,
-        inquiry::delivery::{Delivery, Tracking},
+        hiring::methods::RecordCopy,
+        inquiry::{
+            BlockSearcher,
+            delivery::{Delivery, Track, Tracking},
+            details::{GetCv, GetStandings},
+            inbox::GetConversation,
+        },
     },
     client::workspace::{Subject, Topic},
     system::is_browser,
@@ -51,8 +57,10 @@ pub(super) async fn open(site: &Site, number: u64, mut form: Form) -> Outcome {
         && let Some(template) = templates::named(site, form.language, form.sent.get("template")).await?
     {
         let inquiries = site.client().inquiry();
-        let (role, standing) =
-            (inquiries.show(number, true).await?.row.role, inquiries.standings(&[number]).await?.pop());
+        let (role, standing) = (
+            inquiries.show(number, true).await?.row.role,
+            site.client().call(GetStandings { numbers: vec![number] }).await?.pop(),
+        );
         form.sent.set("text", template.filled(standing.and_then(|one| one.name).as_deref(), &role));
     }
     show(site, number, &form).await
@@ -71,14 +79,14 @@ pub(super) async fn show(site: &Site, number: u64, form: &Form) -> Outcome {
     let authors = site
         .authors((0..report.letters.len()).map(|index| Topic::Letter { inquiry: number, index }).collect())
         .await?;
-    let (tracked, names) = (inquiries.track(vec![number]).await?, Names::read(site).await?);
+    let (tracked, names) = (site.client().call(Track(vec![number])).await?, Names::read(site).await?);
     let tracking = tracked.of(number);
     let other = inbox::who(language, &report.row, &names, tracking.details.name.as_deref());
     let projects = if report.row.sent { invitations::projects(site).await? } else { Vec::new() };
     let conversation =
         Conversation { report: &report, tracking, names: &names, form, other, projects, authors, may_write };
     if report.row.sent && !is_browser() {
-        let listed = inquiries.conversation(number).await?;
+        let listed = site.client().call(GetConversation { number }).await?;
         let pane = html! { (form.summary()) (asking::answered(site, &conversation, Some(&listed)).await?) };
         let body = desk::render(site, language, &form.sent, &names, Some((number, pane))).await?;
         return Screen::with_form(
@@ -286,12 +294,14 @@ pub(crate) fn limit(form: &mut Form, field: &str, most: usize) {
 
 /// The CV, as a download that no browser displays or runs.
 pub(super) async fn cv(site: &Site, number: u64) -> Outcome {
-    let mut cv = site.client().inquiry().cv(number).await?;
+    let mut cv = site.client().call(GetCv { number }).await?;
     if !is_browser() {
         // The record outlasts an erasure, and a CV is usually named after its person. So the number identifies the file.
         let named = |name: &str| format!("CV {number} - {name}");
         let ending = cv.name.rsplit('.').next().unwrap_or_default();
-        site.client().hiring().record_copy(&number.to_string(), &named(&format!("*.{ending}"))).await?;
+        site.client()
+            .call(RecordCopy { who: number.to_string(), file: named(&format!("*.{ending}")) })
+            .await?;
         cv.name = named(&cv.name);
     }
     Ok(Answer::File("application/octet-stream", cv.name, cv.bytes))
@@ -315,7 +325,7 @@ pub(super) async fn act(site: &Site, language: Language, sent: Sent) -> Outcome 
         "block" => {
             // Their requests are deleted.
             to = "/inbox".to_owned();
-            ("", inquiries.block(&number.to_string(), true).await.map(drop))
+            ("", site.client().call(BlockSearcher { who: number.to_string(), blocked: true }).await.map(drop))
         }
         "write" | "write-last" => {
             form.required("text");

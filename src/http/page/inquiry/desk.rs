@@ -12,7 +12,7 @@ use super::{
 use crate::{
     api::{
         Error,
-        inquiry::inbox::{ConversationPage, ConversationQuery, Folder},
+        inquiry::inbox::{ConversationPage, ConversationQuery, Folder, PageConversations},
     },
     client::inquiry::{Conversation, DeliveryState},
     page::hiring::marks::{self, stroke},
@@ -60,7 +60,7 @@ pub(super) async fn render(
         most: ROWS,
     };
     let ConversationPage { conversations: rows, counts, roles: jobs } =
-        site.client().inquiry().conversation_page(asked).await?;
+        site.client().call(PageConversations(asked)).await?;
     let pages = counts[folder as usize].div_ceil(ROWS).max(1);
     let (here, opened) = (query(sent, &[]), open.as_ref().map(|(number, _)| *number));
     let here = here.trim_end_matches(['?', '&']);

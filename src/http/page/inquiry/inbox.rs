@@ -22,8 +22,8 @@ use crate::{
     api::{
         InquiryRow, InquiryState,
         inquiry::{
-            delivery::{Delivery, HubRefusal, Tracking},
-            inbox::ConversationQuery,
+            delivery::{Delivery, HubRefusal, Track, Tracking},
+            inbox::{ConversationQuery, ListConversations, PageConversations},
         },
         party::PartyStanding,
     },
@@ -58,7 +58,6 @@ fn section(one: &Conversation) -> (u8, &'static str) {
 
 pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outcome {
     site.client().hub().start_fetching().await;
-    let inquiries = site.client().inquiry();
     let names = Names::read(site).await?;
     if site.seat().is_some() {
         return Screen::of(
@@ -67,9 +66,9 @@ pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outco
             desk::render(site, language, asked, &names, None).await?,
         );
     }
-    let received = inquiries.conversations(false).await?;
-    let has_sent =
-        !is_browser() && inquiries.conversation_page(ConversationQuery::default()).await?.counts[0] > 0;
+    let received = site.client().call(ListConversations { sent: false }).await?;
+    let has_sent = !is_browser()
+        && site.client().call(PageConversations(ConversationQuery::default())).await?.counts[0] > 0;
     let (role, title) = (Preferences::read(site.home()).role, language.say("inbox-title"));
     let is_hiring = role == Some(Role::Hire);
     if !is_browser() && has_sent && (received.is_empty() || (is_hiring && asked.get("tab") != "received")) {
@@ -80,13 +79,16 @@ pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outco
         };
         return Screen::of(title, "/inbox", body);
     }
-    let mut rows =
-        if is_hiring { received } else { [received, inquiries.conversations(true).await?].concat() };
+    let mut rows = if is_hiring {
+        received
+    } else {
+        [received, site.client().call(ListConversations { sent: true }).await?].concat()
+    };
     rows.sort_by_key(|one| (section(one), !one.inquiry.news, Reverse((one.at, one.inquiry.number))));
     let pages = rows.len().div_ceil(PAGE).max(1);
     let page = asked.parsed::<usize>("page")?.unwrap_or(1).clamp(1, pages);
     let rows = rows.chunks(PAGE).nth(page - 1).unwrap_or_default();
-    let tracked = inquiries.track(rows.iter().map(|one| one.inquiry.number).collect()).await?;
+    let tracked = site.client().call(Track(rows.iter().map(|one| one.inquiry.number).collect())).await?;
     let applications = applying::pending(site, language, &names).await?;
     let projects = crate::page::tools::projects::overview(site, language, true).await?;
     let body = html! {

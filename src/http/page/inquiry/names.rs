@@ -14,7 +14,11 @@ use super::{
 };
 use crate::api::{
     Error, TrustReport,
-    inquiry::details::{Directory, WebsiteCheck, WebsiteState, domain_of, origin_of},
+    hub::confirmations::ListHeldBadges,
+    inquiry::{
+        details::{Directory, WebsiteCheck, WebsiteState, domain_of, origin_of},
+        inbox::ListPeopleOutside,
+    },
     party::{Party, PartyStanding},
     publication::Shared,
 };
@@ -34,7 +38,7 @@ impl Names {
         let mut report = site.client().trust().list().await?;
         // A reviewer does not learn the name that somebody gave for another job.
         if let Some(jobs) = site.visible_jobs() {
-            for view in site.client().inquiry().people_outside(jobs).await? {
+            for view in site.client().call(ListPeopleOutside { jobs }).await? {
                 directory.names.remove(&view);
             }
         }
@@ -61,7 +65,7 @@ impl Names {
     /// The same, with the names that the issuers of the owner's badges state.
     pub(crate) async fn read_with_badges(site: &Site) -> Result<Self, Error> {
         let mut names = Names::read(site).await?;
-        for issuer in site.client().wallet().held_badges().await?.into_iter().filter_map(|one| one.issuer) {
+        for issuer in site.client().call(ListHeldBadges {}).await?.into_iter().filter_map(|one| one.issuer) {
             names.directory.names.entry(issuer.id).or_insert(issuer.name);
         }
         Ok(names)

@@ -11,8 +11,15 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::hub::confirmations::origin,
-    api::{Error, ShowableRow, inquiry::details::CvFault, wallet::versions::OwnName},
+    api::{
+        Error, ShowableRow,
+        hub::confirmations::origin,
+        inquiry::{
+            details::CvFault,
+            kept_reply::{GetKeptReply, KeepReply},
+        },
+        wallet::versions::OwnName,
+    },
     client::{
         inquiry::{Acceptance, Attachment},
         privacy::Caution,
@@ -27,7 +34,8 @@ pub(crate) async fn prefilled(
     showable: &[ShowableRow],
     caution: &Caution,
 ) -> Result<Form, Error> {
-    let (mut form, kept) = (Form::new(language), site.client().inquiry().kept_reply().await?);
+    let (mut form, kept) =
+        (Form::new(language), site.client().call(GetKeptReply { only_names: Some(true) }).await?);
     let cv = kept.cv.filter(|cv| cv.cv_fault().is_none());
     form.sent.set("kept-cv", cv.map(|cv| cv.name).unwrap_or_default());
     if !caution.applies() {
@@ -211,7 +219,7 @@ pub(crate) async fn read(site: &Site, form: &mut Form) -> Result<Acceptance, Err
 
 /// Keeps the details of a reply for the next form. It is sent even if that fails.
 pub(crate) async fn keep(site: &Site, reply: Acceptance) -> Acceptance {
-    if let Err(error) = site.client().inquiry().keep_reply(reply.clone()).await {
+    if let Err(error) = site.client().call(KeepReply(reply.clone())).await {
         tracing::debug!(%error, "the details of a reply are not kept");
     }
     reply

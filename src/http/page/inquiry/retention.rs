@@ -15,7 +15,9 @@ use super::{
 use crate::{
     api::{
         Code, Error, Exit, MatterRow,
-        inquiry::retention::{ApplicantMail, ApplicationStatus, Retention},
+        inquiry::retention::{
+            AgreeToExtension, ApplicantMail, ApplicationStatus, ListExpiring, ListUnreached, Retention,
+        },
     },
     client::jobs::PostingOptions,
     clock::now,
@@ -112,7 +114,7 @@ pub(super) async fn act(site: &Site, number: u64, agrees: bool, form: &Form) -> 
         Error::new(Exit::Usage, error.to_string(), "choose a day").with_code(Code::RETENTION_INVALID)
     })?;
     match agrees {
-        true => site.client().inquiry().agree_to_extension(number, until).await.map(drop),
+        true => site.client().call(AgreeToExtension { number, until }).await.map(drop),
         false => site.client().inquiry().request_extension(number, Some(until)).await.map(drop),
     }
 }
@@ -123,7 +125,7 @@ pub(crate) async fn reminders(site: &Site, language: Language, open: Option<u64>
         return Ok(Markup::default());
     }
     let (expiring, mut unreached) =
-        (site.client().inquiry().expiring().await?, site.client().inquiry().unreached().await?);
+        (site.client().call(ListExpiring {}).await?, site.client().call(ListUnreached {}).await?);
     // The workspace is about to find out whether her hub notifies her.
     unreached.retain(|one| one.mail != ApplicantMail::Due || !one.has_profile);
     let link = |number: u64, name: &Option<String>, role: &str| {

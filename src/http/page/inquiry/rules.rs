@@ -9,7 +9,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Error, Exit, RulesReport},
+    api::{Error, Exit, RulesReport, inquiry::BlockSearcher},
     client::inquiry::{Askers, Rules},
 };
 
@@ -102,7 +102,7 @@ pub(super) async fn change(site: &Site, sent: &Sent) -> Outcome {
     let inquiries = site.client().inquiry();
     match sent.get("unblock") {
         "" => inquiries.rules(rules_of(sent)?).await?,
-        who => inquiries.block(who, false).await?,
+        who => site.client().call(BlockSearcher { who: who.to_owned(), blocked: false }).await?,
     };
     Ok(Answer::Go("/settings#rules".to_owned()))
 }

@@ -15,7 +15,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Error, Exit, IssuedRow, Standing},
+    api::{Error, Exit, IssuedRow, Standing, issuer::pickup::ListIssuedDirectly, tlog::GetLogState},
     client::issuer::status_lists::Health,
 };
 
@@ -23,8 +23,14 @@ const ROWS_A_PAGE: usize = 50;
 
 /// A page of the badges that were issued to DIDs; `None` when none matches.
 pub(super) async fn issued(site: &Site, language: Language, asked: &Sent) -> Result<Option<Markup>, Error> {
-    let page =
-        site.client().issuer().issued_directly(asked.get("q"), asked.parsed("before")?, ROWS_A_PAGE).await?;
+    let page = site
+        .client()
+        .call(ListIssuedDirectly {
+            text: asked.get("q").to_owned(),
+            before: asked.parsed("before")?,
+            most: ROWS_A_PAGE,
+        })
+        .await?;
     Ok((!page.rows.is_empty()).then(|| {
         html! {
             section aria-labelledby="direct" {
@@ -39,7 +45,7 @@ pub(super) async fn issued(site: &Site, language: Language, asked: &Sent) -> Res
 /// The status lists and the transparency log, if the issuer has any.
 pub(super) async fn publication(site: &Site, language: Language, health: &[Health]) -> Result<Markup, Error> {
     // Most issuers have no log, which is an error for a command.
-    let log = site.client().issuer().log_state().await.ok();
+    let log = site.client().call(GetLogState {}).await.ok();
     let check = html! {
         form.actions method="post" action="/awarded/look" { (check_button(language)) }
         p { a href={ "/revocation?back=" (PLACE) } { (language.say("revocation-change")) } }

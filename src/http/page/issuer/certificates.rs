@@ -16,7 +16,7 @@ use crate::{
     api::{
         Error,
         inquiry::details::{Attachment, OrganisationProfile},
-        issuer::pickup::Class,
+        issuer::pickup::{Class, ListClasses},
     },
     batch::{people::award_date, valid_for_ms},
     client::issuer::{Certificate, PickupRow},
@@ -32,7 +32,7 @@ const YEAR_MS: u64 = 365 * 24 * 60 * 60 * 1000;
 /// The classes; without any, the form for the first.
 pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outcome {
     let from: u64 = asked.parsed("from")?.unwrap_or(0);
-    let classes = site.client().issuer().classes(from, CLASSES_A_PAGE + 1).await?;
+    let classes = site.client().call(ListClasses { skip: from, most: CLASSES_A_PAGE + 1 }).await?;
     if classes.is_empty() && from == 0 {
         return begin(site, language, asked).await;
     }
@@ -90,7 +90,11 @@ pub(super) async fn begin(site: &Site, language: Language, asked: &Sent) -> Outc
             form.sent.set("class", row.batch);
         }
         None => {
-            issuer.classes(0, 1).await?.iter().for_each(|last| fill(site, &mut form, &last.newest));
+            site.client()
+                .call(ListClasses { skip: 0, most: 1 })
+                .await?
+                .iter()
+                .for_each(|last| fill(site, &mut form, &last.newest));
             // Under another title, the last class's skills would be certified by accident.
             form.sent.remove("skills");
         }

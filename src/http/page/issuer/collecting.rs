@@ -13,7 +13,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Code, Error},
+    api::{Code, Error, issuer::pickup::SetCollection},
     client::{
         invitation::InvitationKind,
         issuer::{Collection, CollectionState},
@@ -195,7 +195,7 @@ pub(super) async fn result(site: &Site, language: Language, id: &str) -> Outcome
 }
 
 pub(super) async fn forget(site: &Site, id: &str) -> Outcome {
-    site.client().wallet().forget_collection(id).await?;
+    site.client().call(SetCollection { id: id.to_owned(), kept: None }).await?;
     Ok(Answer::Go("/collect".to_owned()))
 }
 

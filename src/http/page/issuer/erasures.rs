@@ -7,7 +7,7 @@ use super::{
     site::Site,
     words::{Language, Translate},
 };
-use crate::api::Error;
+use crate::api::{Error, privacy::ListErasureRequests};
 
 /// Requests on one screen. The others follow as these are decided.
 const AT_ONCE: usize = 20;
@@ -15,7 +15,7 @@ const AT_ONCE: usize = 20;
 /// For a first screen.
 pub(crate) async fn waiting(site: &Site, language: Language) -> Result<Markup, Error> {
     let mut rows = Vec::new();
-    for number in site.client().privacy().register_requests().await?.into_iter().take(AT_ONCE) {
+    for number in site.client().call(ListErasureRequests {}).await?.into_iter().take(AT_ONCE) {
         rows.push(site.client().issuer().pickup_row(number).await?);
     }
     Ok(html! {
@@ -30,7 +30,7 @@ pub(crate) async fn waiting(site: &Site, language: Language) -> Result<Markup, E
 
 /// For the screen of one recipient.
 pub(super) async fn decision(site: &Site, language: Language, number: u64) -> Result<Markup, Error> {
-    let waits = site.client().privacy().register_requests().await?.contains(&number);
+    let waits = site.client().call(ListErasureRequests {}).await?.contains(&number);
     Ok(html! {
         @if waits {
             form.note.care method="post" action={ (PLACE) "/" (number) } {

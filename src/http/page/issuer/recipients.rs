@@ -16,9 +16,11 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Code, Error, Standing},
-    client::issuer::{PickupFilter, PickupPage, PickupRow, PickupState, status_lists::Health},
-    client::share::LinkState,
+    api::{Code, Error, Standing, privacy::KeepRegisterEntry},
+    client::{
+        issuer::{PickupFilter, PickupPage, PickupRow, PickupState, status_lists::Health},
+        share::LinkState,
+    },
     clock::now,
     network::Audience,
     page::wallets::scannable,
@@ -458,7 +460,7 @@ pub(super) async fn change(site: &Site, language: Language, number: u64, sent: S
             ("name", after.map(|after| if after == before { "?corrected=1" } else { "?corrected=link" }))
         }
         "erase" => ("", issuer.erase_pickup(number).await.map(|_| "")),
-        "keep" => ("", site.client().privacy().keep_register_entry(number).await.map(|()| "")),
+        "keep" => ("", site.client().call(KeepRegisterEntry { number }).await.map(|()| "")),
         "link" => ("", issuer.renew_check_link(number).await.map(|_| "")),
         "send" => ("", mailing::send(site, language, &[number], true).await.map(|()| "")),
         _ => return Ok(Answer::Nothing),

@@ -12,14 +12,17 @@ use super::{
     site::{Answer, Outcome, Screen, Site},
     words::{Language, Translate},
 };
-use crate::api::{Error, jobs::enrolments::EnrolledClass};
+use crate::api::{
+    Error,
+    jobs::enrolments::{CountOpenEnrolments, EnrolledClass, ListEnrolledClasses},
+};
 
 /// Students of one course that are shown at once. The others follow as these get their results.
 const SHOWN: usize = 200;
 
 /// For the screens of certificates and courses.
 pub(crate) async fn reminder(site: &Site, language: Language) -> Result<Markup, Error> {
-    let open = site.client().issuer().open_enrolments().await?;
+    let open = site.client().call(CountOpenEnrolments {}).await?;
     Ok(html! {
         @if open > 0 {
             p.note { (language.with("results-waiting", [("n", open.into())])) " " a href="/results" { (language.say("results-title")) } }
@@ -28,7 +31,7 @@ pub(crate) async fn reminder(site: &Site, language: Language) -> Result<Markup, 
 }
 
 pub(super) async fn show(site: &Site, form: Form) -> Outcome {
-    let (language, classes) = (form.language, site.client().issuer().enrolled_classes().await?);
+    let (language, classes) = (form.language, site.client().call(ListEnrolledClasses {}).await?);
     let title = language.say("results-title");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("results-how")) } }
@@ -88,7 +91,7 @@ pub(super) async fn save(site: &Site, mut form: Form) -> Outcome {
     }
     if result == "failed" {
         // A colleague may have marked some of them meanwhile.
-        let classes = issuer.enrolled_classes().await?;
+        let classes = site.client().call(ListEnrolledClasses {}).await?;
         let waiting = classes.iter().flat_map(|class| &class.students).map(|one| one.id);
         let failed: Vec<Id> = waiting.filter(|id| students.contains(id)).collect();
         issuer.mark_results(&failed, false).await?;
@@ -104,7 +107,7 @@ pub(super) async fn save(site: &Site, mut form: Form) -> Outcome {
 
 /// A failure cannot be taken back, and deletes the name.
 async fn confirm(site: &Site, language: Language, chosen: &[Id]) -> Outcome {
-    let (classes, title) = (site.client().issuer().enrolled_classes().await?, language.say("results-sure"));
+    let (classes, title) = (site.client().call(ListEnrolledClasses {}).await?, language.say("results-sure"));
     let students = classes.iter().flat_map(|class| &class.students).filter(|one| chosen.contains(&one.id));
     let body = html! {
         div.head { h1 { (title) } p { (language.say("results-sure-why")) } }

@@ -13,7 +13,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Error, hub::membership::HubRow},
+    api::{Error, hub::membership::HubRow, place::GetPlace},
     client::partial::Partial,
     system::is_browser,
 };
@@ -76,8 +76,7 @@ pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outco
     let (words, town, km) = match &alert {
         Some(alert) => (alert.words.as_str(), alert.town.and_then(Town::by_id), Some(alert.km)),
         None => {
-            let (place, is_discreet) =
-                (client.wallet().place().await?, client.privacy().is_discreet().await?);
+            let (place, is_discreet) = (client.call(GetPlace).await?, client.privacy().is_discreet().await?);
             ("", place.town.filter(|_| !is_discreet && !place.hide_area), place.travel_km.map(Some))
         }
     };

@@ -16,7 +16,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Code, Error, Exit},
+    api::{Code, Error, Exit, wallet::versions::ListOwnNames},
     client::jobs::{ApplicationRow, ApplicationState},
 };
 
@@ -141,7 +141,7 @@ async fn screen(site: &Site, language: Language, key: PublicKey, form: Option<Fo
     let titles = site.client().publication().titles_in(&[Some(&preview.content)]).await?;
     let (days, contact) = (preview.terms.retention_days, shown(&preview.terms.contact));
     let name = names.stated(language, row.by.as_str(), row.organisation.as_deref());
-    let checked = site.client().wallet().checked_names().await?;
+    let checked = site.client().call(ListOwnNames {}).await?;
     let hosted = reply::hosted(site, &form, &name, preview.terms.host.as_deref(), &caution).await?;
     let body = html! {
         (head)

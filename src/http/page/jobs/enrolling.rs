@@ -15,7 +15,8 @@ use super::{
 use crate::{
     api::{
         Code, Error,
-        jobs::enrolments::{Enrolment, EnrolmentState},
+        inquiry::kept_reply::GetKeptReply,
+        jobs::enrolments::{Enrolment, EnrolmentState, ListEnrolments},
     },
     client::jobs::{Board, NoticeRow, Step},
 };
@@ -31,8 +32,10 @@ pub(super) struct Student {
 
 impl Student {
     pub async fn read(site: &Site) -> Result<Student, Error> {
-        let (kept, enrolments) =
-            (site.client().inquiry().kept_reply().await?, site.client().jobs().current_enrolments().await?);
+        let (kept, enrolments) = (
+            site.client().call(GetKeptReply { only_names: Some(true) }).await?,
+            site.client().jobs().current_enrolments().await?,
+        );
         let last = enrolments.iter().rfind(|one| !one.request.cancels).map(|one| one.request.clone());
         let at_hub = site
             .client()
@@ -249,8 +252,12 @@ pub(super) async fn send(site: &Site, mut form: Form) -> Outcome {
 pub(super) async fn end(site: &Site, form: Form) -> Outcome {
     let Ok(course) = form.sent.get("key").parse::<PublicKey>() else { return Ok(Answer::Nothing) };
     let jobs = site.client().jobs();
-    let was_open =
-        jobs.enrolments().await?.iter().any(|one| one.request.course == course && one.state.is_open());
+    let was_open = site
+        .client()
+        .call(ListEnrolments {})
+        .await?
+        .iter()
+        .any(|one| one.request.course == course && one.state.is_open());
     jobs.end_enrolment(course).await?;
     if !was_open {
         return Ok(Answer::Go("/home".to_owned()));

@@ -24,7 +24,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Error, table::TableChoices},
+    api::{Error, table::TableChoices, wallet::ListHoldings},
     client::jobs::{
         Catalogue, Chosen, Comparable, DemandReport, GapReport, GapRow, Input, LearningPath, Noted, Offered,
         Unfit,
@@ -137,7 +137,7 @@ pub(super) fn files(form: &Form, name: &str, label: &str, is_required: bool) -> 
 }
 
 pub(super) async fn find(site: &Site, language: Language, sent: Sent) -> Outcome {
-    let (holdings, _) = site.client().jobs().holdings().await?;
+    let (holdings, _) = site.client().call(ListHoldings {}).await?;
     let choices = site.client().table_choices(TableChoices::default()).await?;
     let (answered, can_publish) =
         (site.client().jobs().answered().await?, checklist::can_publish(site).await?);

@@ -29,7 +29,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Code, Error, Exit},
+    api::{Code, Error, Exit, wallet::ListHoldings},
     client::jobs::{
         Application, ApplicationState, Board, Comparable, Job, JobRow, Offered,
         job_list::{Market, states_requirements},
@@ -254,7 +254,7 @@ pub(super) async fn save(site: &Site, sent: &Sent) -> Outcome {
         Error::new(Exit::Refused, message, "look at the job once more").with_code(Code::APPLICATION_CHANGED)
     };
     let jobs = site.client().jobs();
-    let (board, (holdings, _)) = (board(site, sent).await?, jobs.holdings().await?);
+    let (board, (holdings, _)) = (board(site, sent).await?, site.client().call(ListHoldings {}).await?);
     let application =
         jobs.application(find(&board, sent).ok_or_else(changed)?, &holdings, site.vocabulary())?;
     if digest(&jobs.preview(&application).await?) != sent.get("seen") {

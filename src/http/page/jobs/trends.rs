@@ -19,9 +19,11 @@ use crate::{
     api::{
         Code,
         jobs::trends::{
-            EMPLOYERS_MIN, PostingImport, SkillShare, Trend, TrendPeriod, TrendReport, TrendRow, TrendSource,
+            EMPLOYERS_MIN, ForgetImported, PostingImport, SkillShare, Trend, TrendPeriod, TrendReport,
+            TrendRow, TrendSource,
         },
         table::TableChoices,
+        wallet::ListHoldings,
     },
     client::{jobs::Input, readers::posting_files::PostingFiles},
     page::access::Access,
@@ -92,7 +94,7 @@ pub(super) async fn import(site: &Site, mut form: Form) -> Outcome {
 }
 
 pub(super) async fn forget(site: &Site) -> Outcome {
-    site.client().jobs().forget_imported_postings().await?;
+    site.client().call(ForgetImported {}).await?;
     Ok(Answer::Go(PLACE.to_owned()))
 }
 
@@ -121,7 +123,11 @@ async fn screen(site: &Site, path: &'static str, mut form: Form, imported: Optio
         }
         report => report?,
     };
-    let held = if site.seat().is_none() && path == PLACE { jobs.holdings().await?.0 } else { Vec::new() };
+    let held = if site.seat().is_none() && path == PLACE {
+        site.client().call(ListHoldings {}).await?.0
+    } else {
+        Vec::new()
+    };
     form.sent.set("source", report.source.name());
     // Reading all names takes a while the first time.
     site.work(|site| site.vocabulary().skills().len()).await?;

@@ -10,7 +10,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Error, InquiryState},
+    api::{Error, InquiryState, inquiry::inbox::ListConversations},
     client::inquiry::Conversation,
     clock::now,
     page::{
@@ -28,7 +28,7 @@ const JOBS_READ: usize = 12;
 /// Requests without an answer, conversations with something unread, and interviews that are to come; then her other applications.
 /// A time that she has proposed waits for the employer.
 pub(super) async fn waiting(site: &Site, language: Language) -> Result<Markup, Error> {
-    let mut rows = site.client().inquiry().conversations(false).await?;
+    let mut rows = site.client().call(ListConversations { sent: false }).await?;
     for row in &mut rows {
         row.interview.take_if(|one| one.state == Step::Cancelled || one.start < now());
     }

@@ -13,7 +13,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Code, Error, Exit},
+    api::{Code, Error, Exit, hub::confirmations::ListHeldBadges, inquiry::kept_reply::GetKeptReply},
     client::wallet::ImportOutcome,
 };
 
@@ -39,7 +39,7 @@ pub(super) async fn offer(
         form.sent.push("found", skill.as_str());
         form.sent.push("skill", skill.as_str());
     }
-    form.sent.set("name", site.client().inquiry().kept_reply().await?.name);
+    form.sent.set("name", site.client().call(GetKeptReply { only_names: Some(true) }).await?.name);
     fields(site, &form).await.map(Some)
 }
 
@@ -96,7 +96,7 @@ async fn add(site: &Site, form: &Form, confirms: bool) -> Result<(), Error> {
         return Err(error.with_code(Code::PROFILE_FULL));
     }
     site.profile().changes = None;
-    for badge in wallet.held_badges().await? {
+    for badge in site.client().call(ListHeldBadges {}).await? {
         if confirms && sent.all("badge").any(|id| id.parse().ok() == Some(badge.id)) {
             let associations = site.client().associations();
             associations.ask_for_check(badge.claim.clone(), (sent.get("name"), ""), &[]).await?;

@@ -8,10 +8,15 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::hub::confirmations::origin,
     api::{
         Error, ProfileOrder, StatusReport,
-        publication::state::{Change, PublicationState},
+        hub::confirmations::origin,
+        place::GetPlace,
+        publication::{
+            certified::GetOwnLevels,
+            state::{Change, GetPublication, ListOverLimit, PublicationState},
+        },
+        wallet::words::{GetIntroduction, GetOwnWords},
     },
     clock::now,
 };
@@ -26,11 +31,12 @@ pub(super) async fn read(
     state: &PublicationState,
 ) -> Result<Vec<Change>, Error> {
     let wallet = site.client().wallet();
-    let (profile, place) = (wallet.profile(ProfileOrder::default()).await?, wallet.place().await?);
-    let own_levels = site.client().publication().own_levels().await?;
+    let (profile, place) =
+        (wallet.profile(ProfileOrder::default()).await?, site.client().call(GetPlace).await?);
+    let own_levels = site.client().call(GetOwnLevels).await?;
     let words = (
-        wallet.own_words().await?,
-        wallet.introduction().await?,
+        site.client().call(GetOwnWords {}).await?,
+        site.client().call(GetIntroduction {}).await?,
         site.client().privacy().is_discreet().await?,
     );
     let inputs =
@@ -57,7 +63,7 @@ pub(crate) async fn banner(
     else {
         return Markup::default();
     };
-    let count = async { read(site, status, &site.client().publication().state().await?).await };
+    let count = async { read(site, status, &site.client().call(GetPublication).await?).await };
     let said = match count.await.map(|changes| changes.len()) {
         Ok(0) => return Markup::default(),
         Ok(count) => language.with("changes-count", [("n", count.into())]),
@@ -82,7 +88,7 @@ pub(super) async fn list(
     let changes = &Vec::from_iter(changes.iter().filter(|change| !is_origin(change)).cloned());
     let titles = site.client().publication().titles(claims).await?;
     let over_limit = match changes.iter().any(|change| matches!(change, Change::Removed(_))) {
-        true => site.client().publication().over_limit().await?,
+        true => site.client().call(ListOverLimit {}).await?,
         false => Vec::new(),
     };
     let is_displaced = |change: &Change| matches!(change, Change::Removed(id) if over_limit.contains(id));

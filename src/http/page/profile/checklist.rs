@@ -12,7 +12,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::Error,
+    api::{Error, wallet::ListHoldings},
     client::{
         jobs::checklist::{Question, SaveAnswers},
         readers::job_file::usual_level,
@@ -49,7 +49,7 @@ pub(super) async fn section(
 
 pub(super) async fn save(site: &Site, form: &mut Form) {
     if let Some(answers) = read(&form.sent)
-        && let Err(error) = site.client().jobs().save_answers(&answers).await
+        && let Err(error) = site.client().call(answers.clone()).await
     {
         form.error("can", &error);
     }
@@ -84,7 +84,7 @@ pub(crate) async fn can_publish(site: &Site) -> Result<bool, Error> {
 pub(super) async fn show(site: &Site, asked: &Form) -> Outcome {
     let (language, jobs) = (asked.language, site.client().jobs());
     let questions = jobs.checklist(None, &[], site.vocabulary()).await?;
-    let answers = jobs.answered().await?.answers(&jobs.holdings().await?.0);
+    let answers = jobs.answered().await?.answers(&site.client().call(ListHoldings {}).await?.0);
     let (can_publish, labels) = (can_publish(site).await?, Labels::new(site, language));
     let (title, back) =
         (language.say("checklist-screen"), asked.sent.local_path("back").unwrap_or("/profile"));
@@ -112,7 +112,7 @@ pub(super) async fn show(site: &Site, asked: &Form) -> Outcome {
 pub(super) async fn send(site: &Site, sent: &Sent) -> Outcome {
     let back = sent.local_path("back").unwrap_or("/profile");
     let Some(answers) = read(sent) else { return Ok(Answer::Go(back.to_owned())) };
-    site.client().jobs().save_answers(&answers).await?;
+    site.client().call(answers.clone()).await?;
     let publishes = !sent.get("publish").is_empty();
     if publishes && !site.client().publication().add_answers(&answers).await? {
         return Ok(Answer::Go("/others-see".to_owned()));

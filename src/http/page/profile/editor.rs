@@ -23,7 +23,14 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Code, Error, ProfileOrder, SkillRow, place::Place},
+    api::{
+        Code, Error, ProfileOrder, SkillRow,
+        place::{GetPlace, Place},
+        wallet::{
+            ListCredentials,
+            words::{GetDeclined, GetIntroduction, GetOwnWords},
+        },
+    },
     client::wallet::{
         draft::{ConfirmedProfile, ProfileDraft},
         profile::is_keyword,
@@ -68,10 +75,12 @@ pub(super) async fn filled(
     draft: Option<&ProfileDraft>,
 ) -> Result<Form, Error> {
     let wallet = site.client().wallet();
-    let (profile, place) = (wallet.profile(ProfileOrder::default()).await?, wallet.place().await?);
+    let (profile, place) =
+        (wallet.profile(ProfileOrder::default()).await?, site.client().call(GetPlace).await?);
     let (mut form, empty) = (Form::new(language), ProfileDraft::default());
     let draft = draft.unwrap_or(&empty);
-    let (words, declined) = (wallet.own_words().await?, wallet.declined().await?);
+    let (words, declined) =
+        (site.client().call(GetOwnWords {}).await?, site.client().call(GetDeclined {}).await?);
     let saved = Saved {
         claims: &profile.claims,
         title: words.titles().first().map(String::as_str),
@@ -85,7 +94,7 @@ pub(super) async fn filled(
         form.sent.set("discreet", "yes");
     }
     own_words::fill(&mut form, labels, &words, &declined, draft);
-    introduction::fill(&mut form, &wallet.introduction().await?);
+    introduction::fill(&mut form, &site.client().call(GetIntroduction {}).await?);
 
     let (terms, sent) = (&profile.terms, &mut form.sent);
     if let Some(town) = draft.town.or(place.town) {
@@ -160,8 +169,10 @@ async fn offer_licences(site: &Site, form: &mut Form, draft: &ProfileDraft) -> R
     if usual.is_empty() || ids(form, "offer").iter().any(licence::is_exact) {
         return Ok(());
     }
-    let certificates =
-        site.client().wallet().credentials_page(Vec::new(), 0, Some(CERTIFICATES_READ)).await?;
+    let certificates = site
+        .client()
+        .call(ListCredentials { names: Vec::new(), skip: 0, most: Some(CERTIFICATES_READ) })
+        .await?;
     for id in usual {
         if !certificates.iter().flat_map(|row| &row.skills).any(|row| row.skill == *id) {
             form.sent.push("offer", id.as_str());
@@ -345,7 +356,7 @@ pub(super) async fn save(site: &Site, form: &mut Form, needs_claim: bool) {
         };
         form.fault(field, language.say(message));
     }
-    let held = match site.client().wallet().own_words().await {
+    let held = match site.client().call(GetOwnWords {}).await {
         Ok(held) => held,
         Err(error) => return form.error("", &error),
     };

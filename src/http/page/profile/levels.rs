@@ -9,11 +9,14 @@ use super::{
     site::{Answer, Outcome, Site},
     words::{Language, Translate},
 };
-use crate::api::{Error, publication::certified::ChooseLevel};
+use crate::api::{
+    Error,
+    publication::certified::{ChooseLevel, GetLevelChoices},
+};
 
 /// Says which level employers see, and offers the other. `step` is that of the first steps, or empty.
 pub(super) async fn choices(site: &Site, language: Language, step: &str) -> Result<Markup, Error> {
-    let choices = site.client().publication().level_choices().await?;
+    let choices = site.client().call(GetLevelChoices).await?;
     let labels = Labels::new(site, language);
     Ok(html! {
         @for choice in &choices {
@@ -44,6 +47,6 @@ pub(super) async fn choices(site: &Site, language: Language, step: &str) -> Resu
 /// Saves the choice, and shows the card that results.
 pub(super) async fn choose(site: &Site, sent: &Sent) -> Outcome {
     let choice = ChooseLevel::new(sent.get("skill"), sent.get("own") == "yes");
-    site.client().publication().choose_level(choice).await?;
+    site.client().call(choice).await?;
     Ok(Answer::Go(if sent.get("step").is_empty() { "/others-see" } else { "/others-see?step=4" }.to_owned()))
 }

@@ -11,7 +11,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Code, Error, hub::membership::HubRow},
+    api::{Code, Error, hub::membership::HubRow, inquiry::kept_reply::GetKeptReply},
     page::preferences::{Preferences, Recovery},
     system::is_browser,
 };
@@ -159,8 +159,10 @@ fn next_of(sent: &Sent) -> &str {
 pub(super) async fn show(site: &Site, mut form: Form) -> Outcome {
     let (language, hub) = (form.language, mailing_hub(site).await?);
     if !form.has_faults() {
-        let (pending, contact) =
-            (hub.map(|hub| hub.mail), site.client().inquiry().kept_reply().await?.contact);
+        let (pending, contact) = (
+            hub.map(|hub| hub.mail),
+            site.client().call(GetKeptReply { only_names: Some(true) }).await?.contact,
+        );
         let typed = Some(contact).filter(|contact| contact.contains('@') && !contact.contains(' '));
         form.sent.set("address", pending.filter(|address| !address.is_empty()).or(typed).unwrap_or_default());
     }

@@ -15,7 +15,12 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{CredentialRow, Error, Exit, ProfileOrder, SkillRow},
+    api::{
+        CredentialRow, Error, Exit, ProfileOrder, SkillRow,
+        inquiry::kept_reply::{ForgetReply, GetKeptReply},
+        publication::state::GetPublication,
+        wallet::{ForgetCredentials, ListCredentials, paper::DeclarePapers},
+    },
     page::{issuer::collecting, revision},
 };
 
@@ -47,7 +52,7 @@ pub(super) async fn save(site: &Site, mut form: Form) -> Outcome {
 
 async fn draw(site: &Site, form: &Form, asked: &Sent) -> Outcome {
     let (language, status) = (form.language, site.status().await?);
-    let state = site.client().publication().state().await?;
+    let state = site.client().call(GetPublication).await?;
     let unpublished = changes::read(site, &status, &state).await?;
     let unpublished = changes::list(site, language, &state, &unpublished).await?;
     // Before the first publication the preview says it, and this screen verifies only one page of certificates.
@@ -86,7 +91,7 @@ async fn confirmed(site: &Site, language: Language, total: usize) -> Result<Mark
         return Ok(Markup::default());
     }
     let (rows, names) = (
-        site.client().wallet().credentials_page(Vec::new(), 0, Some(LEADING)).await?,
+        site.client().call(ListCredentials { names: Vec::new(), skip: 0, most: Some(LEADING) }).await?,
         Names::read_with_badges(site).await?,
     );
     let rows: Vec<_> = rows.iter().filter(|row| !verdict(language, row).1).collect();
@@ -99,7 +104,7 @@ async fn confirmed(site: &Site, language: Language, total: usize) -> Result<Mark
 
 /// What the form of her next reply begins with.
 async fn kept(site: &Site, language: Language) -> Result<Markup, Error> {
-    let kept = site.client().inquiry().kept_reply().await?;
+    let kept = site.client().call(GetKeptReply { only_names: Some(true) }).await?;
     let mut all = vec![kept.name, kept.contact, kept.cv.map(|cv| cv.name).unwrap_or_default()];
     all.retain(|one| !one.is_empty());
     Ok(html! {
@@ -114,14 +119,16 @@ async fn kept(site: &Site, language: Language) -> Result<Markup, Error> {
 }
 
 pub(super) async fn forget_reply(site: &Site) -> Outcome {
-    site.client().inquiry().forget_reply().await?;
+    site.client().call(ForgetReply {}).await?;
     Ok(Answer::Go("/profile".to_owned()))
 }
 
 async fn certificates(site: &Site, language: Language, skip: usize, total: usize) -> Result<Markup, Error> {
-    let rows = site.client().wallet().credentials_page(Vec::new(), skip, Some(AT_ONCE)).await?;
-    let (names, papers) =
-        (Names::read_with_badges(site).await?, site.client().wallet().declare(Vec::new()).await?);
+    let rows = site.client().call(ListCredentials { names: Vec::new(), skip, most: Some(AT_ONCE) }).await?;
+    let (names, papers) = (
+        Names::read_with_badges(site).await?,
+        site.client().call(DeclarePapers { certificates: Vec::new() }).await?,
+    );
     let mut judged: Vec<_> = rows.iter().map(|row| (row, verdict(language, row))).collect();
     // Those that need their owner go first.
     judged.sort_by_key(|(_, (_, is_due))| !*is_due);
@@ -250,7 +257,7 @@ pub(super) async fn claim(site: &Site, language: Language, sent: &Sent) -> Outco
 }
 
 pub(super) async fn remove(site: &Site, sent: &Sent) -> Outcome {
-    site.client().wallet().forget(vec![sent.get("id").to_owned()]).await?;
+    site.client().call(ForgetCredentials { names: vec![sent.get("id").to_owned()] }).await?;
     site.profile().changes = None;
     Ok(Answer::Go("/profile#certificates".to_owned()))
 }

@@ -12,7 +12,10 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Code, Error, Exit, wallet::paper::PaperRow},
+    api::{
+        Code, Error, Exit,
+        wallet::paper::{DeclarePapers, PaperRow},
+    },
     client::wallet::{Claims, PaperCertificate},
 };
 
@@ -118,7 +121,7 @@ async fn add(site: &Site, form: &Form, certificates: Vec<PaperCertificate>) -> R
         return Err(error.with_code(Code::PROFILE_FULL));
     }
     site.profile().changes = None;
-    wallet.declare(certificates).await.map(drop)
+    site.client().call(DeclarePapers { certificates }).await.map(drop)
 }
 
 /// The certificates on paper in the profile.

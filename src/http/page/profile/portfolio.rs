@@ -15,7 +15,12 @@ use super::{
     overview,
 };
 use crate::{
-    api::{Label, ProfileOrder},
+    api::{
+        Label, ProfileOrder,
+        inquiry::kept_reply::GetKeptReply,
+        share::GetPortfolio,
+        wallet::{paper::DeclarePapers, words::GetOwnWords},
+    },
     check,
     client::share::{LinkState, Portfolio, PortfolioDraft},
 };
@@ -31,12 +36,12 @@ pub(super) async fn begin(site: &Site, language: Language) -> Outcome {
     if !client.privacy().is_discreet().await? {
         let claims = client.wallet().profile(ProfileOrder::default()).await?.claims;
         let main = claims.iter().rev().filter(|row| row.skill.is_occupation()).max_by_key(|row| row.level);
-        let title = client.wallet().own_words().await?.titles().first().cloned();
+        let title = client.call(GetOwnWords {}).await?.titles().first().cloned();
         let job = title.or_else(|| main.map(|row| Labels::new(site, language).everyday(&row.skill)));
         if let Some(job) = job {
             form.sent.set("narrative", language.with("portfolio-job", [("job", job.into())]));
         }
-        form.sent.set("name", client.inquiry().kept_reply().await?.name);
+        form.sent.set("name", client.call(GetKeptReply { only_names: Some(true) }).await?.name);
         for row in client.wallet().credentials().await? {
             form.sent.push("credential", row.checks.id.as_str());
         }
@@ -51,8 +56,10 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
     rows.retain(|row| {
         row.copy.is_none() && !row.checks.labels.contains(&Label::HolderNotProven) && !row.checks.has_failed()
     });
-    let (papers, origin) =
-        (client.wallet().declare(Vec::new()).await?, client.shares().site().await?.map(|site| site.origin));
+    let (papers, origin) = (
+        client.call(DeclarePapers { certificates: Vec::new() }).await?,
+        client.shares().site().await?.map(|site| site.origin),
+    );
     let is_published = site.status().await?.published_until.is_some();
     let is_ticked = |field: &str, value: &str| form.sent.all(field).any(|one| one == value);
     let days = [30_u32, 90, 365]
@@ -150,7 +157,7 @@ pub(super) async fn end(site: &Site, id: &str) -> Outcome {
 }
 
 pub(super) async fn file(site: &Site, id: &str) -> Outcome {
-    let text = site.client().shares().portfolio_text(id).await?;
+    let text = site.client().call(GetPortfolio { id: id.to_owned() }).await?;
     Ok(Answer::File("application/ld+json", "portfolio.json".to_owned(), text.into_bytes()))
 }
 

@@ -13,7 +13,10 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Error, publication::state::Renewal},
+    api::{
+        Error,
+        publication::state::{GetPublication, GetRenewal, PreviewRenewal, RenewAtEveryVisit, Renewal},
+    },
     clock::now,
     page::profiles,
     system::is_browser,
@@ -23,8 +26,8 @@ const DAY_MS: u64 = 86_400_000;
 
 pub(super) async fn show(site: &Site, form: &Form) -> Outcome {
     let (language, publication) = (form.language, site.client().publication());
-    let (renewal, others) = (publication.renewal().await?, publication.expiring_others().await?);
-    let offer = publication.preview_renewal().await?.zip(renewal.period_ms);
+    let (renewal, others) = (site.client().call(GetRenewal {}).await?, publication.expiring_others().await?);
+    let offer = site.client().call(PreviewRenewal {}).await?.zip(renewal.period_ms);
     if offer.is_none() && others.is_empty() {
         return Ok(Answer::Go("/others-see".to_owned()));
     }
@@ -64,7 +67,7 @@ pub(super) async fn show(site: &Site, form: &Form) -> Outcome {
 /// What a renewal would lack, such as a certificate that was collected since. Only a review publishes it.
 async fn unpublished(site: &Site, language: Language, renewed: &Content) -> Result<Markup, Error> {
     let publication = site.client().publication();
-    let mut state = publication.state().await?;
+    let mut state = site.client().call(GetPublication).await?;
     state.published = Some(renewed.clone());
     let changes = publication.changes(&state).await?;
     Ok(html! {
@@ -127,7 +130,7 @@ pub(super) fn every_visit(form: &Form, renewal: Renewal) -> Markup {
 
 pub(super) async fn save_every_visit(site: &Site, sent: &Sent) -> Result<(), Error> {
     match ticked(sent) {
-        Some(is_on) => site.client().publication().renew_at_every_visit(is_on).await,
+        Some(is_on) => site.client().call(RenewAtEveryVisit { is_on }).await,
         None => Ok(()),
     }
 }

@@ -22,13 +22,12 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::hub::confirmations::origin,
     api::{
         PreviewReport, ProfileOrder, StatusReport,
-        hub::membership::Membership,
+        hub::{confirmations::origin, membership::Membership},
         publication::{
             proofs::{Issuers, ProofOffer},
-            state::Renewal,
+            state::{GetPublication, GetRenewal, Renewal},
         },
     },
     client::publication::review::{Approval, Approved, digest},
@@ -68,7 +67,8 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
     };
     let offered = publication.review_with(present, sent.claims("show"), proving).await?;
     let (preview, offers) = offered.map(|offered| (offered.preview, offered.proof_offers)).unzip();
-    let (names, status, state) = (Names::read(site).await?, site.status().await?, publication.state().await?);
+    let (names, status, state) =
+        (Names::read(site).await?, site.status().await?, site.client().call(GetPublication).await?);
     let label = language.with("person", [("code", parts::person(&status.view).into())]);
     let drafted = preview.as_ref().map(|preview| preview.all.as_ref().unwrap_or(&preview.content));
     let titles = publication.titles_in(&[drafted, state.published.as_ref()]).await?;
@@ -136,7 +136,7 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
     // Somebody who came for a certificate has not been asked for her job, and searches by job would miss her.
     let lacks_job =
         !is_step && held.is_empty() && !all.claims().iter().any(|claim| claim.skill().is_occupation());
-    let renewing = publication.renewal().await?;
+    let renewing = site.client().call(GetRenewal {}).await?;
     let is_visitor = site.client().hub().is_visitor().await?;
     let fold = |name: &str, is_open: bool, body: Markup| html! { details open[is_open] data-wide { summary { (language.say(name)) } (body) } };
     let body = html! {

@@ -12,7 +12,11 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{ConsentRow, ConsentState, DeletionsReport},
+    api::{
+        ConsentRow, ConsentState, DeletionsReport,
+        inquiry::delivery::{GetRecordGap, ListErasuresAtHub},
+        publication::{consent::ListDeletions, state::GetPublication},
+    },
     clock::now,
     page::{
         inquiry::{inbox::delivery, names::shared},
@@ -33,7 +37,7 @@ async fn draw(site: &Site, language: Language, skip: usize, not_reached: &[Conse
     let all = publication.consents(skip.saturating_add(AT_ONCE + 1), true).await?;
     let rows: Vec<&ConsentRow> = all.iter().skip(skip).take(AT_ONCE).collect();
     let published_until = site.status().await?.published_until;
-    let (names, deletions) = (Names::read(site).await?, publication.deletions().await?);
+    let (names, deletions) = (Names::read(site).await?, site.client().call(ListDeletions {}).await?);
     let is_held = |row: &&ConsentRow| match row.state {
         ConsentState::Given => true,
         ConsentState::Ended => row.deleted.is_none() && row.until.is_some_and(|until| until > now()),
@@ -41,13 +45,14 @@ async fn draw(site: &Site, language: Language, skip: usize, not_reached: &[Conse
     };
     let (given, past): (Vec<_>, Vec<_>) = rows.iter().copied().partition(is_held);
     let applications = applying::pending(site, language, &names).await?;
-    let at_hub = site.client().inquiry().erasures_at_hub().await?;
-    let gap = publication.unrecorded_since().await?;
+    let at_hub = site.client().call(ListErasuresAtHub {}).await?;
+    let gap = site.client().call(GetRecordGap).await?;
     let elsewhere = profiles::other_recipients(site, language, &names).await?;
     let staff_maps = staff::consent::section(site, language).await?;
     let schools = privacy::schools(site, language, &names).await?;
     let title = language.say("seen-title");
-    let audience = if publication.state().await?.members_only { "seen-members" } else { "seen-public" };
+    let audience =
+        if site.client().call(GetPublication).await?.members_only { "seen-members" } else { "seen-public" };
     let body = html! {
         div.head { h1 { (title) } p { (language.say("seen-all")) } }
         p.narrow {

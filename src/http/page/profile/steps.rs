@@ -16,7 +16,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::Exit,
+    api::{Exit, inquiry::kept_reply::KeepReply},
     client::{
         inquiry::{Acceptance, Attachment},
         invitation::InvitationKind,
@@ -137,8 +137,7 @@ pub(super) async fn read_cv(site: &Site, language: Language, sent: Sent) -> Outc
     let mut form = Form::new(language);
     let files = sent.files.iter().map(|file| Attachment::new(file.name.as_str(), file.bytes.to_vec()));
     let mut files: Vec<Attachment> = files.filter(|file| file.bytes.len() <= KEPT_CV_BYTES_MAX).collect();
-    let keep =
-        async |cv| site.client().inquiry().keep_reply(Acceptance { cv, ..Acceptance::default() }).await;
+    let keep = async |cv| site.client().call(KeepReply(Acceptance { cv, ..Acceptance::default() })).await;
     let Some(received) = upload::receive(site, &mut form, sent).await? else { return cv(site, &form).await };
     let is_refused = |row: &ImportOutcome| matches!(row, ImportOutcome::Refused { .. });
     if received.needs_answer() || !received.report.rows.iter().all(is_refused) {

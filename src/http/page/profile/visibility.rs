@@ -12,10 +12,12 @@ use super::{
 use crate::{
     api::{
         Code, DeletionRow, Error, ProfileOrder, StatusReport,
-        publication::state::{Obstacle, PublicationState},
+        publication::{
+            consent::ListDeletions,
+            state::{GetPublication, GetRenewal, Obstacle, PublicationState},
+        },
     },
-    client::partial::Partial,
-    client::publication::WithdrawReport,
+    client::{partial::Partial, publication::WithdrawReport},
     clock::now,
     page::{admin::hubs, issuer::collecting, profiles, tools::projects},
     system::is_browser,
@@ -36,7 +38,7 @@ pub(crate) struct Hiding {
 
 pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
     let status = site.status().await?;
-    let publication = site.client().publication().state().await?;
+    let publication = site.client().call(GetPublication).await?;
     let hiding = match status.published_until {
         Some(_) => None,
         None => hidden_since(site).await?,
@@ -121,8 +123,7 @@ pub(crate) async fn for_header(site: &Site, status: Option<StatusReport>) -> Opt
     if status.published_until.is_some() {
         let obstacle = site
             .client()
-            .publication()
-            .state()
+            .call(GetPublication)
             .await
             .or_log("the publication")
             .and_then(|state| state.obstacle);
@@ -137,7 +138,7 @@ async fn expiry(site: &Site, language: Language, publication: &PublicationState)
         return Ok(Markup::default());
     };
     let name = if publication.lease_ended.is_some() { "home-lease-ended" } else { "home-lease-ending" };
-    let renewal = site.client().publication().renewal().await?;
+    let renewal = site.client().call(GetRenewal {}).await?;
     Ok(html! {
         div.note.care {
             strong { (language.with(name, [("at", dates::moment(language, end).into())])) }
@@ -149,7 +150,7 @@ async fn expiry(site: &Site, language: Language, publication: &PublicationState)
 /// What became of the last withdrawal: what this page did, and who has confirmed since.
 async fn hidden_since(site: &Site) -> Result<Option<Hiding>, Error> {
     let own = site.profile().hiding;
-    let deletions = site.client().publication().deletions().await?;
+    let deletions = site.client().call(ListDeletions {}).await?;
     let of = |rows: &[DeletionRow]| {
         rows.iter().filter(|row| row.what == "published").map(|row| row.since).collect::<Vec<_>>()
     };

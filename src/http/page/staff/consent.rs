@@ -15,7 +15,10 @@ use maud::{Markup, html};
 use crate::{
     api::{
         Error,
-        staff_map::{CONSENT_PATH, Countable, Participation, Selection},
+        staff_map::{
+            CONSENT_PATH, Countable, EndStaffConsent, GiveStaffConsent, HasStaffConsents, ListStaffConsents,
+            Participation, Selection,
+        },
     },
     client::lifetimes::last_day,
     page::{
@@ -33,7 +36,7 @@ const PLACE: &str = "/seen-by";
 
 /// The form of a link. Without one, her consents and a field for a link.
 pub(super) async fn show(site: &Site, mut form: Form) -> Outcome {
-    let (language, all) = (form.language, site.client().workforce().staff_consents().await?);
+    let (language, all) = (form.language, site.client().call(ListStaffConsents {}).await?);
     if let Some((invitation, _)) = Invitation::read(form.sent.get("link")) {
         let earlier = all.into_iter().find(|one| one.employer == invitation.key);
         let is_first = !earlier.as_ref().is_some_and(Participation::is_active);
@@ -84,7 +87,8 @@ pub(super) async fn give(site: &Site, mut form: Form) -> Outcome {
     if is_adding {
         form.sent.set("adding", "yes");
     } else {
-        match site.client().workforce().give_staff_consent(&code, selection.clone()).await {
+        match site.client().call(GiveStaffConsent { code: code.clone(), selection: selection.clone() }).await
+        {
             Ok(_) => return Ok(Answer::Go(CONSENT_PATH.to_owned())),
             Err(error) => form.error("", &error),
         }
@@ -94,24 +98,24 @@ pub(super) async fn give(site: &Site, mut form: Form) -> Outcome {
 
 pub(super) async fn end(site: &Site, sent: &Sent) -> Outcome {
     let Some(employer) = sent.parsed("employer")? else { return Ok(Answer::Nothing) };
-    site.client().workforce().end_staff_consent(employer).await?;
+    site.client().call(EndStaffConsent { employer: Some(employer) }).await?;
     Ok(Answer::Go(CONSENT_PATH.to_owned()))
 }
 
 /// For Privacy. It is empty if she has no consent.
 pub(in crate::page) async fn section(site: &Site, language: Language) -> Result<Markup, Error> {
-    if !site.client().workforce().has_staff_consents().await? {
+    if !site.client().call(HasStaffConsents {}).await? {
         return Ok(Markup::default());
     }
-    Ok(list(site, language, &site.client().workforce().staff_consents().await?))
+    Ok(list(site, language, &site.client().call(ListStaffConsents {}).await?))
 }
 
 /// For Home: the questions about later certificates.
 pub(in crate::page) async fn questions(site: &Site, language: Language) -> Result<Markup, Error> {
-    if !site.client().workforce().has_staff_consents().await? {
+    if !site.client().call(HasStaffConsents {}).await? {
         return Ok(Markup::default());
     }
-    let all = site.client().workforce().staff_consents().await?;
+    let all = site.client().call(ListStaffConsents {}).await?;
     Ok(html! { @for one in &all { (question(language, one)) } })
 }
 

@@ -23,7 +23,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{ContractReport, ContractRow, Named, Position},
+    api::{ContractReport, ContractRow, Named, Position, team::GetStaffing},
     page::access::Access,
     system::is_browser,
 };
@@ -131,7 +131,7 @@ pub(super) async fn show(site: &Site, form: &Form, id: &str) -> Outcome {
         (&report.row, report.issuers.iter().map(|one| one.did.as_str()).collect());
     let names = Names::read_for(site, [issuers.as_slice(), &[report.sponsor.as_str()]].concat()).await?;
     let issuers: Vec<String> = issuers.iter().map(|did| names.of(language, did)).collect();
-    let staffing = team.staffing(row.id).await?;
+    let staffing = site.client().call(GetStaffing { contract: row.id }).await?;
     let sponsor = names.of(language, report.sponsor.as_str());
     let disclosure = positions::disclosure(site, form, report, &staffing, &sponsor).await?;
     let awaits_award =

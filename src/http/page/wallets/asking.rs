@@ -16,7 +16,7 @@ use super::{
 use crate::{
     api::{
         Error,
-        openid4vp::{self, Ask},
+        openid4vp::{self, Ask, ForgetAsk},
     },
     client::openid4vp::{Question, Wanted as Asked},
     clock::now,
@@ -132,7 +132,7 @@ fn answered(site: &Site, language: Language, outcome: &openid4vp::Outcome, names
 
 pub(super) async fn forget(site: &Site, id: &str, session: &str) -> Outcome {
     if own(site, id, session).await?.is_some() {
-        site.client().asks().forget(id).await?;
+        site.client().call(ForgetAsk { id: id.to_owned() }).await?;
     }
     Ok(Answer::Go(HERE.to_owned()))
 }

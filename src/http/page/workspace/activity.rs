@@ -4,6 +4,7 @@ use maud::{Markup, html};
 
 use super::team::PLACE;
 use crate::{
+    api::workspace::ListActivity,
     client::{
         hiring::SavedJob,
         workspace::{Activity, Subject, Team},
@@ -55,7 +56,7 @@ pub(super) fn list(
 pub(super) async fn show(seat: &Seat, language: Language, asked: &Sent) -> Outcome {
     let before = Some(asked.get("before").to_owned()).filter(|before| !before.is_empty());
     let (rows, jobs) =
-        (seat.client.workspace().activity(before, PAGE).await?, seat.client.hiring().list().await?);
+        (seat.client.call(ListActivity { before, most: PAGE }).await?, seat.client.hiring().list().await?);
     let title = language.say("activity");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("activity-how")) } }

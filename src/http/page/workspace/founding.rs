@@ -19,9 +19,11 @@ use super::{
     sign_in::{Goal, Progress},
 };
 use crate::{
-    api::{Code, Error, Exit},
-    client::partial::Partial,
-    client::workspace::{self, AccountState, Founding},
+    api::{Code, Error, Exit, hub::console::GetInvitedName, workspace::IsEmployerCode},
+    client::{
+        partial::Partial,
+        workspace::{self, AccountState, Founding},
+    },
     page::inquiry::conversation::limit,
     words::Translate,
 };
@@ -151,21 +153,21 @@ pub(super) async fn show_new(entry: Entry) -> Step {
 async fn invited(entry: &Entry) -> Result<(String, Option<Named>), Error> {
     entry.server.hosting().ok_or_else(ended)?;
     let code = entry.form.sent.get("invitation").rsplit('#').next().unwrap_or_default().to_owned();
-    let named = entry.server.client.console("").invited_name(&code).await?;
+    let named = entry.server.client.call(GetInvitedName { code: code.clone() }).await?;
     Ok((code, named))
 }
 
 /// The form is drawn without the link's fragment, so its script asks for this.
 pub(super) async fn tell_invited(entry: Entry) -> Step {
     let (code, named) = invited(&entry).await?;
-    let is_valid = entry.server.client.hosting().is_invited(&code).await?;
+    let is_valid = entry.server.client.call(IsEmployerCode { code: code.clone() }).await?;
     let told = |named: Named| json!({ "name": named.name, "is_school": named.kind == Kind::School });
     Ok(Json(named.filter(|_| is_valid).map(told)).into_response())
 }
 
 pub(super) async fn found(mut entry: Entry) -> Step {
     let (code, named) = invited(&entry).await?;
-    if !entry.server.client.hosting().is_invited(&code).await? {
+    if !entry.server.client.call(IsEmployerCode { code: code.clone() }).await? {
         let contact = entry.server.hub.as_ref().map(|hub| hub.contact.clone()).unwrap_or_default();
         refuse(&mut entry, "invitation", &contact);
     } else if let Some(named) = named {

@@ -26,7 +26,7 @@ use super::{
     uploads,
 };
 use crate::{
-    api::{Code, Error, Exit, hub::health::WORKSPACES_PROBE_PATH},
+    api::{Code, Error, Exit, hiring::methods::JobOfInquiry, hub::health::WORKSPACES_PROBE_PATH},
     client::workspace::{AccountState, Hosting, Subject},
     page::{
         access::{Access, Mark},
@@ -36,8 +36,7 @@ use crate::{
         site::{Answer, Outcome, Site},
         tokens::{self, Permission},
     },
-    words::ON_SERVER,
-    words::{Language, Translate},
+    words::{Language, ON_SERVER, Translate},
 };
 
 /// A body up to this size needs no upload slot.
@@ -212,7 +211,7 @@ pub(in crate::page) async fn admit(
     slots.push(server.requests.clone().try_acquire_owned().map_err(busy)?);
     let job = match asked.subject.filter(|_| access == Access::Reviewer && !roles.recruits()) {
         Some(Subject::Job(job)) => Some(Some(job)),
-        Some(Subject::Conversation(inquiry)) => Some(seat.client.hiring().job_of_inquiry(inquiry).await?),
+        Some(Subject::Conversation(inquiry)) => Some(seat.client.call(JobOfInquiry { inquiry }).await?),
         _ => None,
     };
     if !access.admits(roles) || job.is_some_and(|job| !roles.sees(job)) {

@@ -4,7 +4,7 @@ use maud::{Markup, html};
 
 use super::team::PLACE;
 use crate::{
-    api::Error,
+    api::{Error, key_replacement::ListDownloads},
     client::{
         key_replacement::{Counts, KEY_PATH, Stage},
         workspace::Account,
@@ -48,7 +48,7 @@ pub(super) fn banner(seat: &Seat, language: Language) -> Markup {
 
 pub(super) async fn show(seat: &Seat, form: Form) -> Outcome {
     let (language, replacement) = (form.language, seat.client.key_replacement());
-    let (report, downloads) = (replacement.report().await?, replacement.downloads().await?);
+    let (report, downloads) = (replacement.report().await?, seat.client.call(ListDownloads {}).await?);
     let title = language.say("key-title");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("key-what")) } }

@@ -7,7 +7,10 @@ use tracing::debug;
 
 use super::server::{Server, Workspace};
 use crate::{
-    api::Error,
+    api::{
+        Error, hub::console::GetDesk, privacy::ListErasureRequests, team::ListWaitingInContracts,
+        workspace::ListUnread,
+    },
     client::{
         console::CaseKind,
         workspace::{Account, Notified, Team, Waiting},
@@ -59,16 +62,16 @@ pub(super) async fn report_emergency(
 }
 
 async fn waiting(server: &Server, workspace: &Workspace) -> Result<BTreeSet<Waiting>, Error> {
-    let mut items = BTreeSet::from_iter(workspace.client().workspace().unread().await?);
-    items.extend(workspace.client().team().waiting().await?);
-    items.extend(workspace.client().privacy().register_requests().await?.into_iter().map(Waiting::Erasure));
+    let mut items = BTreeSet::from_iter(workspace.client().call(ListUnread {}).await?);
+    items.extend(workspace.client().call(ListWaitingInContracts {}).await?);
+    items.extend(workspace.client().call(ListErasureRequests {}).await?.into_iter().map(Waiting::Erasure));
     if workspace.is_association {
         let schools = server.client.hosting().school_requests().await?;
         items.extend(schools.iter().map(|(hosted, _)| Waiting::School(hosted.created.unix_ms())));
         let requests = server.client.hosting().key_requests().await?;
         items.extend(requests.iter().map(|(_, request)| Waiting::Key(request.at.unix_ms())));
         let open =
-            server.client.console("").desk().await?.cases.into_iter().filter(|case| case.closed.is_none());
+            server.client.call(GetDesk {}).await?.cases.into_iter().filter(|case| case.closed.is_none());
         items.extend(open.map(|case| match case.kind {
             CaseKind::Licence => Waiting::Licence(case.number),
             _ => Waiting::Case(case.number),

@@ -14,7 +14,7 @@ use tower_sessions::Session;
 
 use super::{sign_in::Attempt, throttle::Throttle};
 use crate::{
-    api::Error,
+    api::{Error, workspace::GetTeam},
     client::{
         Client,
         mail_sender::hub_mailer,
@@ -232,7 +232,7 @@ impl Workspace {
     }
 
     pub async fn team(&self) -> Result<Team, Error> {
-        let mut team = self.client().workspace().team().await?;
+        let mut team = self.client().call(GetTeam {}).await?;
         team.requires_authenticator |= self.is_association;
         *lock(&self.has_provider) = team.provider.is_some();
         Ok(team)

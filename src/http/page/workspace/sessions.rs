@@ -27,7 +27,10 @@ use super::{
     sign_in::Progress,
 };
 use crate::{
-    api::{Error, Exit},
+    api::{
+        Error, Exit,
+        workspace::{GetSession, PutSession},
+    },
     client::{
         Client,
         workspace::{SessionRow, digest},
@@ -96,7 +99,8 @@ impl SessionStore for Store {
     }
 
     async fn load(&self, id: &Id) -> session_store::Result<Option<Record>> {
-        let Some(row) = self.0.workspace().session(digest(&id.to_string())).await.map_err(backend)? else {
+        let Some(row) = self.0.call(GetSession { digest: digest(&id.to_string()) }).await.map_err(backend)?
+        else {
             return Ok(None);
         };
         let expiry_date = OffsetDateTime::UNIX_EPOCH + std::time::Duration::from_millis(row.until.unix_ms());
@@ -104,7 +108,7 @@ impl SessionStore for Store {
     }
 
     async fn delete(&self, id: &Id) -> session_store::Result<()> {
-        self.0.workspace().put_session(digest(&id.to_string()), None).await.map_err(backend)
+        self.0.call(PutSession { digest: digest(&id.to_string()), row: None }).await.map_err(backend)
     }
 }
 
@@ -114,7 +118,10 @@ impl Store {
             data: serde_json::to_string(&record.data).map_err(backend)?,
             until: now().plus_ms(SESSION_IDLE_MS),
         };
-        self.0.workspace().put_session(digest(&record.id.to_string()), Some(row)).await.map_err(backend)
+        self.0
+            .call(PutSession { digest: digest(&record.id.to_string()), row: Some(row) })
+            .await
+            .map_err(backend)
     }
 }
 

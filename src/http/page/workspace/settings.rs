@@ -11,7 +11,10 @@ use maud::{Markup, html};
 
 use super::{provider, team::PLACE};
 use crate::{
-    api::{Code, Error, Exit},
+    api::{
+        Code, Error, Exit,
+        workspace::{ChangeHosted, ConfirmRestore},
+    },
     client::workspace::{HostedChange, Provider, Team},
     page::{
         dates,
@@ -174,8 +177,10 @@ pub(super) async fn set_leaving(seat: &Seat, is_leaving: bool) -> Outcome {
     server.hosting().ok_or_else(not_allowed)?;
     server
         .client
-        .hosting()
-        .change(&workspace.id, if is_leaving { HostedChange::Leave } else { HostedChange::Stay })
+        .call(ChangeHosted {
+            id: workspace.id.clone(),
+            change: if is_leaving { HostedChange::Leave } else { HostedChange::Stay },
+        })
         .await?;
     workspace.is_leaving.send_replace(is_leaving);
     let mark = |team: &mut Team| {
@@ -248,7 +253,7 @@ pub(super) async fn close(seat: &Seat, mut form: Form) -> Outcome {
 
 pub(super) async fn confirm_restore(seat: &Seat) -> Outcome {
     if seat.team.in_doubt_since.is_some() {
-        seat.client.workspace().confirm_restore().await?;
+        seat.client.call(ConfirmRestore {}).await?;
     }
     Ok(Answer::Go("/".to_owned()))
 }

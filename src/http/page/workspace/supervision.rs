@@ -18,10 +18,10 @@ use tracing::{info, warn};
 
 use super::{gate, notifications, server::Server};
 use crate::{
-    api::{Error, Exit},
-    client::partial::Partial,
+    api::{Error, Exit, workspace::BeginWithoutHost},
     client::{
         Client,
+        partial::Partial,
         supervisor::{Stop, Supervisor},
         workspace::{Host, OWN},
     },
@@ -52,7 +52,7 @@ impl Workspaces {
         let (stop, stopped) = oneshot::channel();
         let task = tokio::spawn(async move {
             let opened = async {
-                client.workspace().begin().await?;
+                client.call(BeginWithoutHost {}).await?;
                 opening.open(OWN, &client, (false, false)).await
             };
             let opened = opened.await;

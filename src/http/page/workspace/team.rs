@@ -5,7 +5,10 @@ use maud::{Markup, html};
 
 use super::{activity, throttle::DAY};
 use crate::{
-    api::{Code, Error, Exit},
+    api::{
+        Code, Error, Exit,
+        workspace::{GetTeam, ListActivity},
+    },
     client::{
         hiring::SavedJob,
         mail_sender::without_links,
@@ -101,8 +104,8 @@ fn standing(language: Language, account: &Account) -> Markup {
 /// `notice` is what became of an invitation.
 pub(super) async fn show(seat: &Seat, form: Form, notice: Option<Markup>) -> Outcome {
     let (language, team, jobs) =
-        (form.language, seat.client.workspace().team().await?, seat.client.hiring().list().await?);
-    let recent = seat.client.workspace().activity(None, RECENT).await?;
+        (form.language, seat.client.call(GetTeam {}).await?, seat.client.hiring().list().await?);
+    let recent = seat.client.call(ListActivity { before: None, most: RECENT }).await?;
     let title = language.say("colleagues");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("colleagues-how")) } }

@@ -18,7 +18,7 @@ use super::{
     replies,
 };
 use crate::{
-    api::{Error, InquiryState, ProfileOrder, ProofsOrder, place::Place},
+    api::{Error, InquiryState, ProfileOrder, ProofsOrder, hiring::methods::MarkSeen, place::Place},
     client::{
         hiring::Contact,
         inquiry::OrganisationProfile,
@@ -197,7 +197,7 @@ pub(super) async fn pipeline(recruiter: &Actor, job: u64, people: &[(Actor, Pers
                 .await?;
         }
     }
-    hiring.mark_seen(job).await?;
+    recruiter.client.call(MarkSeen { number: job }).await?;
     for (actor, person) in people.iter().filter(|(_, person)| person.stage == Stage::New) {
         profile(actor, person, recruiter).await?;
     }

@@ -6,6 +6,7 @@ use serde_json::json;
 
 use super::RELEASES;
 use crate::harness::{records::assert_declared, text, world};
+use knackmesh_node::api::hub::console::GetDesk;
 
 const SCHOOL: &str = "did:key:z6MkuNcf9V87kzuK21GPyyDo4HBDWQ4Lj19po7aoyEFPhK7U";
 
@@ -21,7 +22,7 @@ fn a_hub_keeps_its_partners_on_the_terms_that_they_had() {
         assert_eq!(names, Vec::from_iter((1..=6).map(|number| format!("Sample Union {number}"))));
 
         let client = || Client::open(hub.home()).expect("a home");
-        let partners = world::block_on(client().console("test").desk()).expect("a desk").partners;
+        let partners = world::block_on(client().call(GetDesk {})).expect("a desk").partners;
         let licences_only = PartnerTerms::new(false, true, false);
         assert_eq!(partners.iter().filter(|partner| partner.terms == licences_only).count(), 6);
         let standing = || {

@@ -8,7 +8,7 @@ use knackmesh_client::{
     readers::posting_files::{PostingFiles, day, region},
 };
 use knackmesh_node::{
-    api::jobs::trends::DatedJob,
+    api::jobs::trends::{DatedJob, ForgetImported},
     clock::today,
     files::document::listing::{Address, Listing},
 };
@@ -149,7 +149,7 @@ async fn a_folder_imported_twice_counts_once_and_can_be_forgotten() {
         assert!(matches!(&report.skipped[..], [old] if old.ends_with("not within the last 260 weeks")));
         assert_eq!(client.jobs().trends("4w", None, None, 5).await.unwrap().samples.imported.postings, 1);
     }
-    client.jobs().forget_imported_postings().await.unwrap();
+    client.call(ForgetImported {}).await.unwrap();
     assert_eq!(client.jobs().trends("4w", None, None, 5).await.unwrap().later, None);
 }
 

@@ -11,13 +11,14 @@ use knackmesh_protocol::hub::{
 };
 
 use super::*;
+use knackmesh_node::api::hub::{console::GetDesk, directory::ListAssociations};
 
 const ROWS: [&str; 5] =
     ["directory", "report", "outcome of a report", "reason of a warning", "job for an employer"];
 
 async fn has_decision(client: &Client, outcome: Outcome, reason: &str) -> Result<bool, Error> {
     client.associations().refresh().await;
-    let (all, _) = client.associations().list().await?;
+    let (all, _) = client.call(ListAssociations {}).await?;
     Ok(all[0].1.decisions.iter().any(|one| (one.outcome, one.reason.as_str()) == (outcome, reason)))
 }
 
@@ -41,7 +42,7 @@ pub(super) async fn decisions_arrive(column: Column) -> Result<(), Error> {
     let person = story.begin(PERSON).await;
     arrives!(story, ROWS[0], {
         person.associations().refresh().await;
-        person.associations().list().await?.0[0].1.confirmed == 1
+        person.call(ListAssociations {}).await?.0[0].1.confirmed == 1
     });
     let received = until!("the inquiry", about(&person, false, "Engineer").await?);
     person.associations().report(Complaint::Inquiry(received), Ground::Spam, "Every day.").await?;
@@ -51,12 +52,12 @@ pub(super) async fn decisions_arrive(column: Column) -> Result<(), Error> {
     let (person, hub) = (story.begin(PERSON).await, story.hubs[0].client());
     arrives!(story, ROWS[1], {
         person.associations().refresh().await;
-        hub.console("Olga").desk().await?.cases.len() == 1
+        hub.call(GetDesk {}).await?.cases.len() == 1
     });
-    let number = hub.console("Olga").desk().await?.cases[0].number;
+    let number = hub.call(GetDesk {}).await?.cases[0].number;
     hub.console("Olga").decide_report(number, "bar", "Spam.").await?;
     arrives!(story, ROWS[2], has_decision(&person, Outcome::Upheld, "Spam.").await?);
-    assert_eq!(person.associations().list().await?.0[0].1.reports, []);
+    assert_eq!(person.call(ListAssociations {}).await?.0[0].1.reports, []);
     let job = EmployerJob {
         employer: "Sample Forge".to_owned(),
         apply_url: "https://forge.example/7".to_owned(),
@@ -103,8 +104,8 @@ pub(super) async fn referrals_arrive(column: Column) -> Result<(), Error> {
     let [first, second] = [0, 1].map(|at| story.hubs[at].address.clone().expect("an address"));
     story.hubs[1].start(second.split("/p2p/").next().expect("an address"), Some(first)).await;
     let hub = story.hubs[1].client();
-    arrives!(story, "report to another hub", !hub.console("Olga").desk().await?.cases.is_empty());
-    let case = hub.console("Olga").desk().await?.cases.remove(0);
+    arrives!(story, "report to another hub", !hub.call(GetDesk {}).await?.cases.is_empty());
+    let case = hub.call(GetDesk {}).await?.cases.remove(0);
     assert_eq!((case.target, case.note.as_str()), (Some(Target::Member(view)), ""));
     drop(hub);
     for hub in &mut story.hubs {

@@ -1,7 +1,14 @@
 //! The rows of the delivery table for enrolments: she passes one course, fails one, and cancels one.
 
 use knackmesh::client::hiring::Verification;
-use knackmesh_node::api::jobs::enrolments::EnrolmentState::{Enrolled, Failed, Published};
+use knackmesh_node::api::{
+    jobs::enrolments::{
+        CountOpenEnrolments,
+        EnrolmentState::{Enrolled, Failed, Published},
+        ListEnrolledClasses, ListEnrolments,
+    },
+    publication::state::GetPublication,
+};
 
 use super::*;
 
@@ -19,7 +26,7 @@ const COURSES: [&str; 3] = ["python", "kubernetes", "sql"];
 async fn take_turns(story: &mut Story) -> Result<(), Error> {
     let person = story.begin(PERSON).await;
     // Only a running node reaches a hub that she has not joined, and the turn may end before its duty has asked.
-    for one in person.jobs().enrolments().await?.into_iter().filter(|one| one.state == Enrolled) {
+    for one in person.call(ListEnrolments {}).await?.into_iter().filter(|one| one.state == Enrolled) {
         if story.column == Column::PersonWithoutHub {
             person.jobs().enrol(one.request.course, one.request.name, one.request.email, true).await?;
         }
@@ -66,12 +73,12 @@ pub(super) async fn results_arrive(column: Column) -> Result<(), Error> {
     story.end(PERSON, person).await;
 
     let school = story.begin(ORGANISATION).await;
-    arrives!(story, "enrolment", school.issuer().open_enrolments().await? == 3);
+    arrives!(story, "enrolment", school.call(CountOpenEnrolments {}).await? == 3);
     assert_eq!(school.issuer().pickups(&Default::default()).await?.total, 0, "nothing is issued yet");
     story.end(ORGANISATION, school).await;
 
     let states = async |person: &Client| {
-        Ok::<Vec<_>, Error>(person.jobs().enrolments().await?.iter().map(|one| one.state).collect())
+        Ok::<Vec<_>, Error>(person.call(ListEnrolments {}).await?.iter().map(|one| one.state).collect())
     };
     let person = story.begin(PERSON).await;
     arrives!(story, "confirmation of an enrolment", states(&person).await? == [Enrolled; 3]);
@@ -82,8 +89,8 @@ pub(super) async fn results_arrive(column: Column) -> Result<(), Error> {
     story.end(PERSON, person).await;
 
     let school = story.begin(ORGANISATION).await;
-    arrives!(story, "cancelled enrolment", school.issuer().open_enrolments().await? == 2);
-    for class in school.issuer().enrolled_classes().await? {
+    arrives!(story, "cancelled enrolment", school.call(CountOpenEnrolments {}).await? == 2);
+    for class in school.call(ListEnrolledClasses {}).await? {
         let (students, passed) = ([class.students[0].id], class.certificate.title == "Sample python");
         assert_eq!(class.students[0].name, "Sample Person");
         assert_eq!(school.issuer().mark_results(&students, passed).await?.len(), usize::from(passed));
@@ -99,7 +106,7 @@ pub(super) async fn results_arrive(column: Column) -> Result<(), Error> {
     arrives!(story, "pre-authorised certificate", states(&person).await? == [Published, Failed]);
     assert_eq!(person.admin().status().await?.credentials, 1);
     let has_proof = |content: knackmesh_protocol::summary::Content| content.proofs().len() == 1;
-    until!("the proof", person.publication().state().await?.published.is_some_and(has_proof).then_some(()));
+    until!("the proof", person.call(GetPublication).await?.published.is_some_and(has_proof).then_some(()));
     story.end(PERSON, person).await;
 
     let school = story.begin(ORGANISATION).await;

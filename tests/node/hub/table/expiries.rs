@@ -4,7 +4,13 @@ use knackmesh::client::{
     issuer::Badge,
     wallet::{File, Import},
 };
-use knackmesh_node::api::inquiry::delivery::Delivery;
+use knackmesh_node::api::{
+    inquiry::{
+        delivery::{Delivery, Track},
+        details::GetCv,
+    },
+    publication::state::GetPublication,
+};
 
 use super::*;
 
@@ -37,7 +43,7 @@ async fn expiries_arrive(column: Column) -> Result<(), Error> {
     person.wallet().profile(ProfileOrder { terms: None, claim, drop: Vec::new() }).await?;
     let publish = Publish { lease_ms: 90 * DAY_MS, ..Publish::default() };
     person.publication().publish(publish).await?;
-    let expiring = person.publication().state().await?.expiring;
+    let expiring = person.call(GetPublication).await?.expiring;
     assert_eq!(expiring.len(), 1, "the warning comes while the person is there");
     story.end(PERSON, person).await;
 
@@ -58,14 +64,14 @@ async fn expiries_arrive(column: Column) -> Result<(), Error> {
 
     let person = story.begin(PERSON).await;
     let received = until!("the inquiry", about(&person, false, "Engineer").await?);
-    let state = person.publication().state().await?;
+    let state = person.call(GetPublication).await?;
     arrives!(story, ROWS[1], state.removed == expiring && state.expiring.is_empty());
     person.inquiry().reply(received, reply(b"Sample CV")).await?;
     story.end(PERSON, person).await;
 
     let organisation = story.begin(ORGANISATION).await;
     let sent = until!("the sent inquiry", about(&organisation, true, "Engineer").await?);
-    until!("the CV", Some(organisation.inquiry().cv(sent).await?));
+    until!("the CV", Some(organisation.call(GetCv { number: sent }).await?));
     story.end(ORGANISATION, organisation).await;
     tokio::time::sleep(world::DAY * 20).await;
 
@@ -77,7 +83,7 @@ async fn expiries_arrive(column: Column) -> Result<(), Error> {
 
     let person = story.begin(PERSON).await;
     until!("the message", has_letter(&person, received, "Tuesday?").await?.then_some(()));
-    let tracking = person.inquiry().track(vec![received]).await?.of(received).clone();
+    let tracking = person.call(Track(vec![received])).await?.of(received).clone();
     arrives!(story, ROWS[2], matches!(tracking.latest, Some(Delivery::Delivered { .. })));
     arrives!(story, ROWS[3], tracking.details.cv.as_ref().is_some_and(|cv| cv.delivery.is_unconfirmed()));
     story.end(PERSON, person).await;

@@ -11,6 +11,7 @@ use knackmesh_protocol::{
 };
 
 use super::*;
+use knackmesh_node::api::share::{EndShare, GetPortfolio};
 
 const ROWS: [&str; 7] = [
     "check link",
@@ -101,7 +102,7 @@ pub(super) async fn links_arrive(column: Column) -> Result<(), Error> {
 
     let own = pickup.personal_link.expect("a personal link");
     let control: ControlKey = own.rsplit('/').next().expect("a key").parse().expect("a key");
-    assert!(story.hubs[0].client().shares().end(control.key()).await?);
+    assert!(story.hubs[0].client().call(EndShare { key: control.key().to_string() }).await?);
     let organisation = story.begin(ORGANISATION).await;
     let state = async || {
         organisation.issuer().pickup_row(pickup.row.number).await.map(|row| row.check.map(|link| link.state))
@@ -133,8 +134,8 @@ async fn what_the_holder_issued_or_borrowed_is_never_confirmed() -> Result<(), E
         [&person, &friend].map(|party| party.client().home().expect("a home").keys().expect("keys").root);
     let draft = PortfolioDraft { name: "Sample Person".to_owned(), ..PortfolioDraft::default() };
     let id = client.shares().create_portfolio(draft).await?.id;
-    let mut all =
-        presentation::credentials(&client.shares().portfolio_text(&id).await?).expect("a presentation");
+    let mut all = presentation::credentials(&client.call(GetPortfolio { id: id.clone() }).await?)
+        .expect("a presentation");
     let earned = school.client().issuer().issue(Badge::new(own.did(), "rust", level)).await?;
     for text in [
         earned.replace("Rust", "Surgery"),

@@ -1,6 +1,10 @@
 //! The rows of the delivery table for a member whose hub ends twice: while she is published, and while she is hidden.
 
 use super::*;
+use knackmesh_node::api::{
+    inquiry::details::{GetCv, GetStandings},
+    publication::consent::ListDeletions,
+};
 
 const ROWS: [&str; 7] = [
     "acceptance after a move",
@@ -94,7 +98,7 @@ async fn conversations_follow(is_hosted: bool) -> Result<(), Error> {
 
     let employer = story.employer(workspace.as_ref()).await;
     let sent = about(&employer, true, "Engineer").await?.expect("sent");
-    arrives!(story, ROWS[0], employer.inquiry().cv(sent).await?.bytes == b"Sample CV.");
+    arrives!(story, ROWS[0], employer.call(GetCv { number: sent }).await?.bytes == b"Sample CV.");
     story.stay(ORGANISATION, employer).await;
 
     let person = story.begin(PERSON).await;
@@ -123,7 +127,7 @@ async fn conversations_follow(is_hosted: bool) -> Result<(), Error> {
     arrives!(
         story,
         ROWS[5],
-        employer.inquiry().standings(&[sent, applied]).await?.iter().all(|one| one.erased)
+        employer.call(GetStandings { numbers: vec![sent, applied] }).await?.iter().all(|one| one.erased)
     );
     story.stay(ORGANISATION, employer).await;
 
@@ -132,7 +136,7 @@ async fn conversations_follow(is_hosted: bool) -> Result<(), Error> {
     arrives!(
         story,
         ROWS[6],
-        person.publication().deletions().await?.confirmed.iter().any(|row| is_theirs(&row.to))
+        person.call(ListDeletions {}).await?.confirmed.iter().any(|row| is_theirs(&row.to))
     );
     drop(person);
     story.parties[PERSON].stop().await;

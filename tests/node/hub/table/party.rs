@@ -1,6 +1,7 @@
 //! A home of the delivery table, and its node.
 
 use super::*;
+use knackmesh_node::api::{hub::backups::GetReplica, share::GetHostedStatusList};
 
 pub(super) struct Party {
     pub dir: TempDir,
@@ -57,7 +58,7 @@ impl Party {
         }
         hub.start(ANY_PORT, bootstrap).await;
         if has_replica {
-            until!("the first backup", hub.client().hub().replica().await?.and_then(|one| one.backed_up));
+            until!("the first backup", hub.client().call(GetReplica {}).await?.and_then(|one| one.backed_up));
         }
         hub.address = hub.node.as_ref().map(|node| node.listen[0].clone());
         hub
@@ -94,7 +95,12 @@ impl Party {
         let (hub, heard) = (Arc::new(self.client()), self.heard.clone());
         let lists = hub.clone();
         let list = move |Path((folder, name)): Path<(String, String)>| async move {
-            lists.shares().hosted_status_list(&folder, &name).await.ok().flatten().unwrap_or_default()
+            lists
+                .call(GetHostedStatusList { folder: folder.clone(), name: name.clone() })
+                .await
+                .ok()
+                .flatten()
+                .unwrap_or_default()
         };
         let answer = move |body: Bytes| async move {
             heard.lock().expect("no panic").push(body.clone());

@@ -8,6 +8,7 @@ use knackmesh::client::{
 };
 
 use super::*;
+use knackmesh_node::api::{inquiry::details::GetCv, privacy::ListRecipients, wallet::ForgetCredentials};
 
 const ROWS: [&str; 9] = [
     "discreet profile",
@@ -69,7 +70,7 @@ pub(super) async fn profiles_arrive(column: Column) -> Result<(), Error> {
     let kubernetes = award(&person, &school, "kubernetes").await?;
     person.profiles().create(named("second", &kubernetes)).await?;
     person.profiles().create(named("third", &kubernetes)).await?;
-    person.wallet().forget(vec![kubernetes]).await?;
+    person.call(ForgetCredentials { names: vec![kubernetes] }).await?;
     award(&person, &school, "rust").await?;
     drop(person);
     let backup = story.hubs[0].dir.path().join("hub.age");
@@ -121,7 +122,7 @@ pub(super) async fn profiles_arrive(column: Column) -> Result<(), Error> {
     let report = person.profiles().remove("second", erasure(false)).await?;
     let steps: Vec<Step> = report.unconfirmed.iter().map(|one| one.step).collect();
     assert_eq!((report.erased, steps), (false, vec![Step::Deletion]));
-    assert!(person.privacy().recipients().await?[0].asked);
+    assert!(person.call(ListRecipients {}).await?[0].asked);
     story.end(PERSON, person).await;
 
     let organisation = story.begin(ORGANISATION).await;
@@ -156,7 +157,7 @@ pub(super) async fn profiles_arrive(column: Column) -> Result<(), Error> {
     story.end(PERSON, person).await;
 
     let organisation = story.begin(ORGANISATION).await;
-    until!("the CV", Some(organisation.inquiry().cv(of_third).await?));
+    until!("the CV", Some(organisation.call(GetCv { number: of_third }).await?));
     story.end(ORGANISATION, organisation).await;
 
     // Without a node, and without waiting for the organisation.

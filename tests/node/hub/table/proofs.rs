@@ -8,6 +8,7 @@ use knackmesh::client::{
 };
 
 use super::*;
+use knackmesh_node::api::publication::state::GetPublication;
 
 const ROWS: [&str; 5] = [
     "copies of a collected certificate",
@@ -81,7 +82,7 @@ pub(super) async fn proofs_arrive(column: Column) -> Result<(), Error> {
         let person = story.begin(PERSON).await;
         arrives!(story, "copies of an imported credential", proven(&person).await? == 2);
         let published = async || {
-            Ok::<_, Error>(person.publication().state().await?.published.map(|one| one.proofs().len()))
+            Ok::<_, Error>(person.call(GetPublication).await?.published.map(|one| one.proofs().len()))
         };
         until!("the new publication", (published().await? == Some(2)).then_some(()));
         story.end(PERSON, person).await;

@@ -3,6 +3,7 @@
 use knackmesh::{client::hiring::Verification, home::Home};
 use knackmesh_client::console::roll::{RollOptions, licence_named};
 use knackmesh_node::{
+    api::publication::state::GetPublication,
     clock::now,
     language::{Language, Translate},
 };
@@ -61,7 +62,7 @@ pub(super) async fn renewals_arrive(column: Column) -> Result<(), Error> {
     until!("the certificate", person.wallet().collections().await?.remove(0).credential);
     let publish = Publish { proofs_from: Some(vec!["all".to_owned()]), ..Publish::default() };
     person.publication().publish(publish).await?;
-    let first = person.publication().state().await?.published.expect("published");
+    let first = person.call(GetPublication).await?.published.expect("published");
     story.end(PERSON, person).await;
 
     let organisation = story.begin(ORGANISATION).await;
@@ -89,7 +90,7 @@ pub(super) async fn renewals_arrive(column: Column) -> Result<(), Error> {
         let held = person.wallet().credentials().await?;
         held.len() == 1 && !person.wallet().export(&held[0].checks.id).await?.contains("validUntil")
     });
-    let second = person.publication().state().await?.published.expect("published");
+    let second = person.call(GetPublication).await?.published.expect("published");
     assert_ne!(second.claims()[0].backing(), first.claims()[0].backing());
     story.end(PERSON, person).await;
     if column == Column::Restored {

@@ -1,12 +1,13 @@
 //! The rows of the delivery table for an organisation that is restored from a backup which is older than its replies.
 
 use super::*;
+use knackmesh_node::api::inquiry::{delivery::Track, details::GetCv, kept_reply::KeepReply};
 
 const ROWS: [&str; 3] = ["lost acceptance with CV", "lost message", "lost acceptance whose CV was replaced"];
 
 /// Whether its owner sees that the CV of a conversation is lost.
 async fn has_lost_cv(client: &Client, number: u64) -> Result<bool, Error> {
-    let tracked = serde_json::to_string(&client.inquiry().track(vec![number]).await?).expect("JSON");
+    let tracked = serde_json::to_string(&client.call(Track(vec![number])).await?).expect("JSON");
     Ok(tracked.contains("no copy was found"))
 }
 
@@ -44,14 +45,14 @@ async fn lost_replies_arrive(column: Column) -> Result<(), Error> {
     for (role, cv) in cvs {
         let received = until!("the inquiry", about(&person, false, role).await?);
         person.inquiry().reply(received, reply(cv)).await?;
-        person.inquiry().keep_reply(reply(cv)).await?;
+        person.call(KeepReply(reply(cv))).await?;
         person.inquiry().write(received, "Friday").await?;
     }
     story.end(PERSON, person).await;
 
     let organisation = story.begin(ORGANISATION).await;
     for number in &sent {
-        until!("her CV", Some(organisation.inquiry().cv(*number).await?));
+        until!("her CV", Some(organisation.call(GetCv { number: *number }).await?));
         until!("her message", has_letter(&organisation, *number, "Friday").await?.then_some(()));
     }
     story.end(ORGANISATION, organisation).await;
@@ -62,20 +63,20 @@ async fn lost_replies_arrive(column: Column) -> Result<(), Error> {
     let home = story.parties[ORGANISATION].dir.path().join("home");
     restore(&home, &backup).await?;
     let organisation = story.begin(ORGANISATION).await;
-    assert!(organisation.inquiry().cv(sent[1]).await.is_err());
+    assert!(organisation.call(GetCv { number: sent[1] }).await.is_err());
     story.end(ORGANISATION, organisation).await;
 
     let person = story.begin(PERSON).await;
     story.end(PERSON, person).await;
 
     let organisation = story.begin(ORGANISATION).await;
-    arrives!(story, ROWS[0], organisation.inquiry().cv(sent[1]).await?.bytes == cvs[1].1);
+    arrives!(story, ROWS[0], organisation.call(GetCv { number: sent[1] }).await?.bytes == cvs[1].1);
     arrives!(story, ROWS[1], has_letter(&organisation, sent[1], "Friday").await?);
     arrives!(story, ROWS[2], has_letter(&organisation, sent[0], "Friday").await?);
     story.end(ORGANISATION, organisation).await;
     let inquiries = story.parties[ORGANISATION].client();
     assert_eq!(inquiries.inquiry().show(sent[0], true).await?.row.state, InquiryState::Accepted);
-    assert!(inquiries.inquiry().cv(sent[0]).await.is_err(), "a CV that she did not send here");
+    assert!(inquiries.call(GetCv { number: sent[0] }).await.is_err(), "a CV that she did not send here");
     let person = story.parties[PERSON].client();
     for ((role, _), (number, is_lost)) in cvs.into_iter().zip([(sent[0], true), (sent[1], false)]) {
         let received = about(&person, false, role).await?.expect("received");
@@ -97,7 +98,10 @@ async fn lost_replies_arrive(column: Column) -> Result<(), Error> {
             story.end(party, client).await;
         }
         let organisation = story.begin(ORGANISATION).await;
-        assert_eq!(until!("her CV", Some(organisation.inquiry().cv(sent[1]).await?)).bytes, cvs[1].1);
+        assert_eq!(
+            until!("her CV", Some(organisation.call(GetCv { number: sent[1] }).await?)).bytes,
+            cvs[1].1
+        );
         until!("the notice", has_lost_cv(&organisation, sent[0]).await?.then_some(()));
         story.end(ORGANISATION, organisation).await;
     }

@@ -3,10 +3,11 @@
 use knackmesh_protocol::staff_map::Receipt;
 
 use super::*;
+use knackmesh_node::api::staff_map::{EndStaffConsent, GiveStaffConsent, ListStaffConsents};
 
 /// The employer's screens show no single consent, so its receipt is the evidence.
 async fn is_recorded(person: &Client) -> Result<bool, Error> {
-    Ok(person.workforce().staff_consents().await?.iter().any(|one| one.receipt == Some(Receipt::Recorded)))
+    Ok(person.call(ListStaffConsents {}).await?.iter().any(|one| one.receipt == Some(Receipt::Recorded)))
 }
 
 pub(super) async fn consents_arrive(column: Column) -> Result<(), Error> {
@@ -20,9 +21,13 @@ pub(super) async fn consents_arrive(column: Column) -> Result<(), Error> {
 
     for row in ["staff consent", "end of a staff consent"] {
         let person = story.begin(PERSON).await;
-        match person.workforce().staff_consents().await?.pop() {
-            None => _ = person.workforce().give_staff_consent(&link, Default::default()).await?,
-            Some(given) => person.workforce().end_staff_consent(given.employer).await?,
+        match person.call(ListStaffConsents {}).await?.pop() {
+            None => {
+                _ = person
+                    .call(GiveStaffConsent { code: link.clone(), selection: Default::default() })
+                    .await?
+            }
+            Some(given) => person.call(EndStaffConsent { employer: Some(given.employer) }).await?,
         }
         story.end(PERSON, person).await;
         let employer = story.begin(ORGANISATION).await;

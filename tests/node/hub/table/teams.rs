@@ -11,6 +11,7 @@ use knackmesh::{
 };
 
 use super::*;
+use knackmesh_node::api::publication::state::GetPublication;
 
 const ROWS: [&str; 8] = [
     "contract in the first visit",
@@ -141,7 +142,7 @@ async fn results_arrive(column: Column) -> Result<(), Error> {
 
         let person = story.begin(PERSON).await;
         until!("the new publication", {
-            let published = person.publication().state().await?.published;
+            let published = person.call(GetPublication).await?.published;
             let mut claims = published.iter().flat_map(|one| one.claims());
             claims
                 .any(|one| one.skill().as_str().ends_with("kubernetes") && one.proof().is_some())

@@ -9,6 +9,7 @@ use super::{
     profiles::{ask, award, named},
     *,
 };
+use knackmesh_node::api::wallet::CreateSingleUseKeys;
 
 /// Every byte string, text and large number in a CBOR value, and in the values that are encoded in its byte strings.
 fn collect(value: &Value, found: &mut BTreeSet<Vec<u8>>) {
@@ -106,7 +107,7 @@ pub(super) async fn nothing_is_shared(column: Column) -> Result<(), Error> {
         for secret in [root.as_bytes().as_slice(), root.did().as_str().as_bytes()] {
             assert!(!seen.iter().any(|one| one.windows(secret.len()).any(|window| window == secret)));
         }
-        single_use.extend(client.wallet().single_use_keys(3).await?);
+        single_use.extend(client.call(CreateSingleUseKeys { count: 3 }).await?);
     }
     assert_eq!(single_use.len(), 6);
     Ok(())

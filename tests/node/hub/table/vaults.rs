@@ -2,6 +2,7 @@
 //! rows need a browser, and are in `tests/page/phone`.
 
 use knackmesh_node::{
+    api::inquiry::details::GetCv,
     fetch::Reply,
     vault::{Vault, VaultError},
 };
@@ -55,7 +56,7 @@ pub(super) async fn a_move_arrives(column: Column) -> Result<(), Error> {
 
     let organisation = story.begin(ORGANISATION).await;
     let sent = until!("a sent inquiry", about(&organisation, true, "Engineer").await?);
-    until!("the reply", Some(organisation.inquiry().cv(sent).await?));
+    until!("the reply", Some(organisation.call(GetCv { number: sent }).await?));
     organisation.inquiry().write(sent, "Tuesday?").await?;
     story.end(ORGANISATION, organisation).await;
 

@@ -4,7 +4,10 @@ use knackmesh::{
     api::StatusOrder,
     client::{hiring::Verification, share::Validity},
 };
-use knackmesh_node::api::issuer::SetStatus;
+use knackmesh_node::api::{
+    inquiry::delivery::Track, issuer::SetStatus, publication::state::GetPublication,
+    wallet::versions::ListOwnNames,
+};
 use knackmesh_protocol::credential::status::Purpose;
 
 use super::{links::visit, proofs::proof_of, *};
@@ -102,7 +105,7 @@ async fn show_names(story: &mut Story) -> Result<(), Error> {
     arrives!(
         story,
         "name credential",
-        person.wallet().checked_names().await?.iter().any(|one| one.name == "Ray Sample")
+        person.call(ListOwnNames {}).await?.iter().any(|one| one.name == "Ray Sample")
     );
     assert_eq!(person.wallet().credentials().await?.len(), 1, "the name cannot be published");
     for (role, name, choice, _) in REPLIES {
@@ -118,7 +121,7 @@ async fn show_names(story: &mut Story) -> Result<(), Error> {
         let number = about(&organisation, true, role).await?.expect("sent");
         let presented = until!(role, organisation.inquiry().show(number, true).await?.presented);
         assert_eq!((presented.verified, presented.checks.len()), (true, 1));
-        let tracked = organisation.inquiry().track(vec![number]).await?;
+        let tracked = organisation.call(Track(vec![number])).await?;
         let names =
             tracked.of(number).details.checked_names.iter().map(|one| (one.name.as_deref(), one.differs));
         assert_eq!(Vec::from_iter(names), [(is_shown.then_some("Ray Sample"), differs)]);
@@ -135,7 +138,7 @@ async fn reinstate(story: &mut Story) -> Result<(), Error> {
     {
         Box::pin(suspend(story, true)).await?;
         let person = story.begin(PERSON).await;
-        arrives!(story, "suspension", person.publication().state().await?.paused);
+        arrives!(story, "suspension", person.call(GetPublication).await?.paused);
         let claim = vec![("kubernetes".to_owned(), 3.try_into().expect("a level"))];
         person.wallet().profile(ProfileOrder { terms: None, claim, drop: Vec::new() }).await?;
         if withdraws {

@@ -4,6 +4,13 @@
 use knackmesh_client::workspace::{Founding, Host};
 
 use super::*;
+use knackmesh_node::api::{
+    inquiry::{
+        delivery::Track,
+        details::{GetCv, GetStandings},
+    },
+    publication::consent::ListDeletions,
+};
 
 const ROWS: [&str; 10] = [
     "profile at a workspace",
@@ -54,7 +61,7 @@ pub(super) async fn hosted_work_arrives(column: Column) -> Result<(), Error> {
     workspace.inquiry().send(order).await?;
     let sent = about(&workspace, true, "Engineer").await?.expect("sent");
     let delivery = async || {
-        Ok::<_, Error>(serde_json::to_string(&workspace.inquiry().track(vec![sent]).await?).expect("JSON"))
+        Ok::<_, Error>(serde_json::to_string(&workspace.call(Track(vec![sent])).await?).expect("JSON"))
     };
     until!("the inquiry at her hub", delivery().await?.contains("at_hub").then_some(()));
     let mut certificate = Certificate::new("Sample Person", "person@example.org", "Rust basics");
@@ -74,7 +81,7 @@ pub(super) async fn hosted_work_arrives(column: Column) -> Result<(), Error> {
     arrives!(
         story,
         ROWS[1],
-        person.inquiry().track(vec![received]).await?.of(received).details.hosted_by.as_deref()
+        person.call(Track(vec![received])).await?.of(received).details.hosted_by.as_deref()
             == Some("127.0.0.1")
     );
     person.wallet().collect(&code).await?;
@@ -84,7 +91,7 @@ pub(super) async fn hosted_work_arrives(column: Column) -> Result<(), Error> {
     person.team().join(&invitation, "lead").await?;
     story.end(PERSON, person).await;
 
-    arrives!(story, ROWS[3], workspace.inquiry().cv(sent).await.map(|_| true)?);
+    arrives!(story, ROWS[3], workspace.call(GetCv { number: sent }).await.map(|_| true)?);
     workspace.inquiry().write(sent, "Tuesday?").await?;
     arrives!(story, ROWS[8], workspace.team().status("").await?.places[0].applicants.len() == 1);
     workspace.team().assign("", Vec::new()).await?;
@@ -94,10 +101,10 @@ pub(super) async fn hosted_work_arrives(column: Column) -> Result<(), Error> {
     arrives!(story, ROWS[9], person.team().status("").await?.places[0].member.is_some());
     person.publication().request_erasure(Some(did)).await?;
     story.end(PERSON, person).await;
-    arrives!(story, ROWS[5], workspace.inquiry().standings(&[sent]).await?[0].erased);
+    arrives!(story, ROWS[5], workspace.call(GetStandings { numbers: vec![sent] }).await?[0].erased);
 
     let person = story.begin(PERSON).await;
-    arrives!(story, ROWS[6], !person.publication().deletions().await?.confirmed.is_empty());
+    arrives!(story, ROWS[6], !person.call(ListDeletions {}).await?.confirmed.is_empty());
     story.end(PERSON, person).await;
     running.stop().await.expect("stopped");
     assert_eq!(story.seen, BTreeSet::from(ROWS));

@@ -5,7 +5,10 @@ use maud::{Markup, html};
 
 use super::{PLACE, completion, is_filled_by_others, is_running, next, state};
 use crate::{
-    api::{Error, Position},
+    api::{
+        Error, Position,
+        team::{GetStaffing, HasContracts},
+    },
     clock::now,
     page::{
         parts::Names,
@@ -17,7 +20,7 @@ use crate::{
 /// Each project with its next step. `with_past` adds those that need nothing more from her.
 pub(crate) async fn overview(site: &Site, language: Language, with_past: bool) -> Result<Markup, Error> {
     // A phone without projects downloads none of their code.
-    match site.client().team().has_any().await? {
+    match site.client().call(HasContracts {}).await? {
         true => list(site, language, with_past).await,
         false => Ok(Markup::default()),
     }
@@ -37,7 +40,8 @@ fn list(
                 continue;
             }
             let details = team.details(team.status(&row.id.to_string()).await?).await?;
-            let (report, staffing) = (&details.report, team.staffing(row.id).await?);
+            let (report, staffing) =
+                (&details.report, site.client().call(GetStaffing { contract: row.id }).await?);
             let is_past = staffing.is_published || row.ends <= now() || is_filled_by_others(report);
             if is_past && !with_past {
                 continue;
