@@ -102,8 +102,14 @@ impl Apply {
         let skills = summary.content().claims().iter().map(|claim| claim.skill().clone()).collect();
         let nonce = Nonce(Id::of(&[self.posting.as_bytes(), &self.summary.id().0[..]].concat()).0);
         let issued = summary.issued();
-        let invitation =
-            Invitation { node, role: self.title.clone(), job, text: String::new(), organisation: None };
+        let invitation = Invitation {
+            node,
+            role: self.title.clone(),
+            job,
+            text: String::new(),
+            project: None,
+            organisation: None,
+        };
         Inquiry::try_from(InquiryDraft {
             format: Format2,
             seeker: employer,
@@ -198,6 +204,7 @@ mod tests {
                 role: role.into(),
                 job: Job::default(),
                 text: String::new(),
+                project: None,
                 organisation: None,
             };
             asked.unwrap().inviting(invitation, until).unwrap()

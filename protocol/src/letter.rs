@@ -15,7 +15,7 @@ use crate::{
         CONTACT_BYTES_MAX, HEADER_VALUE_BYTES_MAX, LETTER_BYTES_MAX, LETTER_TEXT_BYTES_MAX,
         ORGANISATION_BYTES_MAX,
     },
-    matter::Matter,
+    matter::{Matter, ProjectInvitation},
     signed::{Signed, Statement},
     text::is_visible,
     time::Timestamp,
@@ -33,6 +33,9 @@ pub struct Invitation {
     pub job: Job,
     /// What else the seeker writes; may be empty.
     pub text: String,
+    /// A project to which the seeker invites.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub project: Option<ProjectInvitation>,
     /// A credential about the seeker, by which an organisation says that the seeker acts for it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub organisation: Option<String>,
@@ -48,14 +51,23 @@ pub struct Organisation {
 }
 
 impl Invitation {
+    /// The job, the message and the project in English, for a reader who is shown only a text.
+    pub fn to_text(&self) -> String {
+        match &self.project {
+            Some(project) => self.job.above(&project.to_text(&self.text)),
+            None => self.job.above(&self.text),
+        }
+    }
+
     /// Whether an inquiry may carry it.
     ///
     /// # Errors
     /// When a text is out of bounds.
     pub fn check(&self) -> Result<(), InquiryError> {
-        let Invitation { role, job, text, organisation, .. } = self;
+        let Invitation { role, job, text, project, organisation, .. } = self;
         job.check()?;
-        let is_sized = organisation.as_ref().is_none_or(|text| text.len() <= ORGANISATION_BYTES_MAX);
+        let is_sized = organisation.as_ref().is_none_or(|text| text.len() <= ORGANISATION_BYTES_MAX)
+            && project.as_ref().is_none_or(ProjectInvitation::is_legal);
         let is_named = !role.trim().is_empty() && is_text(role) && is_text(text);
         if is_named && is_sized { Ok(()) } else { Err(InquiryError::Invitation) }
     }

@@ -260,12 +260,7 @@ pub fn invitation(text: &str) -> Result<Invitation, Error> {
         .map_err(|e: NotAnInvitation| Error::new(Exit::Usage, e.to_string(), "copy the line once more"))
 }
 
-/// The first invitation in a text, such as a whole e-mail.
-pub fn invitation_in(text: &str) -> Option<Invitation> {
-    invitation_as_written(text)?.parse().ok()
-}
-
-/// Its text, with the hub that a member's names.
+/// The first invitation in a text that somebody pastes, such as a whole e-mail, with the hub that a member's names.
 pub fn invitation_as_written(text: &str) -> Option<&str> {
     let is_one = |word: &&str| word.parse::<Invitation>().is_ok();
     let mut words = text.split(|c: char| !c.is_ascii_alphanumeric() && !"@/".contains(c));

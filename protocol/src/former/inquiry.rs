@@ -1,6 +1,7 @@
 //! Inquiries of format 1.
 //!
 //! The job was in header lines of the invitation's text, the host at the end of the contact, and the purpose in words.
+//! An invitation to a project was a code in the text.
 //! A text becomes a value only if the value prints as that very text, so reports and links stay as they were.
 
 use serde::{Deserialize, Serialize};
@@ -75,12 +76,13 @@ pub(crate) fn lift(bytes: &[u8]) -> Option<Inquiry> {
     plain.check().ok().filter(|()| !skills.is_empty())?;
     let invitation = match invitation {
         Some(FormerInvitation { node, role, text, organisation }) => {
-            let plain = Invitation { node, role, job: Job::default(), text, organisation };
+            let plain = Invitation { node, role, job: Job::default(), text, project: None, organisation };
             plain.check().ok()?;
             skills.retain(|skill| skill.as_str() != NO_PROFILE);
             let (job, message) = job_in(&plain.text);
-            let text = message.to_owned();
-            Some(Box::new(Invitation { job, text, ..plain }))
+            let (project, rest) = super::letter::project_in(message).unzip();
+            let text = rest.unwrap_or(message).to_owned();
+            Some(Box::new(Invitation { job, text, project, ..plain }))
         }
         None => None,
     };
@@ -292,6 +294,19 @@ mod tests {
         for text in ["Pay: a\nPay: b", "Pay: a\nEmployer: b", "Pay: a\nHello", "\nHello", ""] {
             assert_eq!(job_in(text), (Job::default(), text));
         }
+    }
+
+    #[test]
+    fn the_code_of_a_project_becomes_a_field() {
+        let code = format!("{}@{}", Id([7; 32]), NodeId::of(&SecretKey::from_seed([1; 32]).public()));
+        let text = format!("{HEADED}\n\nJoin us:\n{code}");
+        let (inquiry, _) = signed("urn:skill:a", &text);
+        let invitation = inquiry.body().invitation().unwrap();
+        assert_eq!(
+            (invitation.text.as_str(), &invitation.project),
+            ("Join us:", &Some(code.parse().unwrap()))
+        );
+        assert_eq!(invitation.to_text(), text);
     }
 
     #[test]

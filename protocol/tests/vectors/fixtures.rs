@@ -159,6 +159,7 @@ pub fn invitation() -> Signed<Inquiry> {
         role: "Systems engineer".into(),
         job: Job::default(),
         text: "We would like to meet you.\nA team of four.".into(),
+        project: None,
         organisation: None,
     };
     let asked = inquiry().body().clone().inviting(invitation, now().plus_ms(INVITATION_AGE_MAX_MS)).unwrap();

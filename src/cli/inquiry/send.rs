@@ -55,6 +55,10 @@ pub struct Args {
     #[arg(long, value_name = "TEXT", value_parser = written)]
     message: Option<String>,
 
+    /// Invite them to this project of `knack team status`
+    #[arg(long, value_name = "CONTRACT")]
+    project: Option<String>,
+
     /// The purpose of the inquiry [default: hiring]
     #[arg(long, value_name = "TEXT")]
     purpose: Option<String>,
@@ -83,6 +87,7 @@ impl Args {
             purpose: self.purpose.map_or(InviteOrder::PURPOSE, Into::into),
             role,
             text,
+            project: self.project,
             retention_days: self.retention,
             contact: self.contact.unwrap_or_default(),
             reply_by_ms: self.reply_by,

@@ -79,6 +79,7 @@ pub(super) fn invitation(ranks: Vec<usize>, role: &str) -> InviteOrder {
         retention_days: 1,
         contact: "demo@example.org".to_owned(),
         reply_by_ms: 3_600_000,
+        project: None,
         organisation: None,
     }
 }

@@ -60,6 +60,9 @@ pub struct InviteOrder {
     pub role: String,
     /// What else is written; may be empty.
     pub text: String,
+    /// One of the home's contracts, by its id or the start of it, to invite them to that project.
+    #[serde(default)]
+    pub project: Option<String>,
     /// For how many days what is presented is kept.
     pub retention_days: u32,
     /// Where holders exercise their rights.
@@ -86,6 +89,7 @@ impl InviteOrder {
             purpose: InviteOrder::PURPOSE,
             role: role.into(),
             text: String::new(),
+            project: None,
             retention_days: InviteOrder::RETENTION_DAYS,
             contact: contact.into(),
             reply_by_ms: InviteOrder::REPLY_BY_MS,
@@ -184,10 +188,13 @@ pub struct InquiryReport {
     /// The inquiry.
     #[serde(flatten)]
     pub row: InquiryRow,
-    /// The job's details, each on a line, and then `message`.
+    /// The job's details, each on a line, then `message`, and then the invitation to `project`.
     pub text: String,
     /// What else the seeker wrote.
     pub message: String,
+    /// The project to which the request invites.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub project: Option<InvitedProject>,
     /// For how many days the seeker keeps what is presented.
     pub retention_days: u32,
     /// Where the holder exercises rights over the data, and who hosts the seeker.

@@ -200,7 +200,8 @@ impl OpenHome {
         let address = shown(&asked.undertaking().contact);
         Ok(InquiryReport {
             row: self.inquiry_row(number, thread)?,
-            text: asked.invitation().map(|one| one.job.above(&one.text)).unwrap_or_default(),
+            text: asked.invitation().map(|one| one.to_text()).unwrap_or_default(),
+            project: asked.invitation().and_then(|one| one.project.as_ref()).map(Into::into),
             message: asked.invitation().map(|one| one.text.clone()).unwrap_or_default(),
             retention_days: asked.undertaking().retention_days,
             contact: contact_line(&address, asked.undertaking().host.as_deref()),

@@ -115,6 +115,7 @@ impl OpenHome {
             role: order.role.clone(),
             job: job.shown(),
             text: normalised(&order.text),
+            project: order.project.as_deref().map(|name| self.project_invitation(name)).transpose()?,
             organisation: order.organisation.clone(),
         };
         let mut nonce = [0; 32];

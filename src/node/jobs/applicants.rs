@@ -110,6 +110,7 @@ impl OpenHome {
             retention_days: terms.retention_days,
             contact: terms.contact,
             reply_by_ms: APPLICATION_REPLY_MS,
+            project: None,
             organisation: None,
         };
         let (number, inquiry) = self.open_inquiry(&apply.summary, &order, &job)?;

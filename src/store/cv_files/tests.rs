@@ -38,6 +38,7 @@ pub(crate) fn receive(store: &Store, person: u8, cv: &[u8]) -> u64 {
         role: "Engineer".into(),
         job: Job::default(),
         text: String::new(),
+        project: None,
         organisation: None,
     };
     let asked = Signed::sign(asked.inviting(invitation, NOW.plus_ms(86_400_000)).unwrap(), &seeker);

@@ -45,6 +45,7 @@ fn thread(summary: &Signed<Summary>, seeker: &SecretKey, nonce: u8) -> Thread {
         role: "Engineer".into(),
         job: Job::default(),
         text: String::new(),
+        project: None,
         organisation: None,
     };
     let asked = asked.unwrap().inviting(invitation, NOW.plus_ms(DAY_MS)).unwrap();

@@ -46,6 +46,8 @@ pub struct Question {
     job: JobDetails,
     #[serde(default)]
     message: String,
+    /// The id of a contract, to invite them to that project.
+    project: Option<String>,
     purpose: Option<String>,
     reply_by_ms: Option<u64>,
     retention_days: Option<u32>,
@@ -61,6 +63,7 @@ impl From<Question> for InviteOrder {
             people: asked.people,
             purpose: asked.purpose.map_or(default.purpose, Into::into),
             text: asked.message,
+            project: asked.project,
             retention_days: asked.retention_days.unwrap_or(default.retention_days),
             reply_by_ms: asked.reply_by_ms.unwrap_or(default.reply_by_ms),
             organisation: asked.organisation,

@@ -131,11 +131,10 @@ pub(super) async fn send_reply(site: &Site, number: u64, mut form: Form) -> Outc
             Ok(_) => {
                 reply::keep(site, reply).await;
                 // On a computer, opening a project dials its sponsor, and so takes a press of its own.
-                let text = inquiries.show(number, true).await?.text;
                 if crate::system::is_browser()
-                    && text.contains('@')
+                    && let Some(invited) = inquiries.show(number, true).await?.project
                     && let Ok(Some(project)) =
-                        crate::page::tools::projects::invitations::open(site, &text).await
+                        crate::page::tools::projects::invitations::open(site, &invited.invitation).await
                 {
                     return Ok(Answer::Go(project));
                 }

@@ -196,7 +196,6 @@ pub(super) async fn send(site: &Site, language: Language, sent: Sent) -> Outcome
         form.error("acting", &error);
         None
     });
-    let text = invitations::text(site, &mut form).await;
     if site.seat().is_some() && !form.has_faults() {
         let (sent, names) = (site.client().inquiry().list(true).await?, Names::read(site).await?);
         let is_open =
@@ -223,7 +222,8 @@ pub(super) async fn send(site: &Site, language: Language, sent: Sent) -> Outcome
             people,
             purpose,
             role,
-            text,
+            text: form.sent.get("text").to_owned(),
+            project: invitations::chosen(&form).map(str::to_owned),
             retention_days,
             contact,
             reply_by_ms,

@@ -28,6 +28,7 @@ use crate::{
         },
     },
     client::workspace::{Subject, Topic},
+    links::linked,
     system::is_browser,
 };
 
@@ -124,8 +125,9 @@ impl Conversation<'_> {
                 }
             }
             @if !row.sent && message.len() > UNFOLDED_BYTES {
-                details { summary { (language.say("request-advert")) } (written(language, message, false)) }
-            } @else if !message.is_empty() { hr; (written(language, message, row.sent)) }
+                details { summary { (language.say("request-advert")) } (written(message)) }
+            } @else if !message.is_empty() { hr; (written(message)) }
+            @if let Some(project) = &self.report.project { (invitations::card(language, project, row.sent)) }
         }
     }
 
@@ -215,7 +217,7 @@ impl Conversation<'_> {
             @if let Some(MatterRow::Interview { step, start, offset_minutes, minutes, place }) = matter {
                 (interview::step(language, *step, &interview::when(language, *start, *minutes, *offset_minutes), place))
             }
-            (words(&letter.message))
+            (written(&letter.message))
             @if let Some(MatterRow::Project { project }) = matter { (invitations::card(language, project, letter.own)) }
             @if letter.name.is_some() || letter.contact.is_some() || cv.is_some() {
                 dl.facts {
@@ -276,13 +278,8 @@ impl Conversation<'_> {
 }
 
 /// A text of several lines that somebody else wrote.
-fn written(language: Language, text: &str, is_own: bool) -> Markup {
-    html! { @if !text.is_empty() { div.written { @for line in lines(text) { (invitations::line(language, &line, is_own)) } } } }
-}
-
-/// The words of a letter.
-fn words(text: &str) -> Markup {
-    html! { @if !text.is_empty() { div.written { @for line in lines(text) { p { (crate::links::linked(&line)) } } } } }
+fn written(text: &str) -> Markup {
+    html! { @if !text.is_empty() { div.written { @for line in lines(text) { p { (linked(&line)) } } } } }
 }
 
 /// Marks a field that is longer than `most` bytes.

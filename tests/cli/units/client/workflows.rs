@@ -361,7 +361,7 @@ mod search_export {
 }
 
 mod team {
-    use knackmesh_client::team::{invitation_as_written, invitation_in};
+    use knackmesh_client::team::invitation_as_written;
     use knackmesh_protocol::id::Id;
 
     proptest::proptest! {
@@ -373,12 +373,13 @@ mod team {
         #[test]
         fn an_invitation_is_found_in_any_text_around_it(before in "\\PC{0,40}[ \n(<„]", after in "[ \n.)>“]\\PC{0,40}") {
             let invitation = format!("{}@12D3KooWJWoaqZhDaoEFshF7Rh1bpY9ohihFhzcW6d69Lr2NASuq", Id([7; 32]));
-            let found = invitation_in(&format!("{before}{invitation}{after}"));
-            proptest::prop_assert_eq!(found.map(|found| found.to_string()), Some(invitation.clone()));
+            let plain = format!("{before}{invitation}{after}");
+            proptest::prop_assert_eq!(invitation_as_written(&plain), Some(invitation.as_str()));
             let with_hub = format!("{invitation}/12D3KooWJWoaqZhDaoEFshF7Rh1bpY9ohihFhzcW6d69Lr2NASuq");
             let text = format!("{before}{with_hub}{after}");
             proptest::prop_assert_eq!(invitation_as_written(&text), Some(with_hub.as_str()));
-            proptest::prop_assert_eq!(invitation_in(&(before + &after)), None);
+            let without = before + &after;
+            proptest::prop_assert_eq!(invitation_as_written(&without), None);
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Invitations to projects in requests and messages. They travel as a line of the text, so every release can read them.
+//! Invitations to projects in requests and messages.
 
 use knackmesh_protocol::team::State;
 use maud::{Markup, html};
@@ -6,8 +6,7 @@ use maud::{Markup, html};
 use super::PLACE;
 use crate::{
     api::{Error, InvitedProject, Position},
-    client::team::{invitation_as_written, invitation_in},
-    links::linked,
+    client::team::{invitation, invitation_as_written},
     page::{
         form::Form,
         site::Site,
@@ -60,51 +59,12 @@ pub(crate) fn card(language: Language, project: &InvitedProject, is_own: bool) -
     }
 }
 
-/// The form's field `text`, followed by the invitation to the project that was chosen.
-pub(crate) async fn text(site: &Site, form: &mut Form) -> String {
-    let (text, project) = (form.sent.get("text").to_owned(), form.sent.get("project").to_owned());
-    if project.is_empty() {
-        return text;
-    }
-    match site.client().team().status(&project).await {
-        Ok(report) => {
-            let sentence = form.language.with("project-invite-text", [("title", report.row.title.into())]);
-            format!("{text}\n{sentence}\n{}", report.invitation).trim_start().to_owned()
-        }
-        Err(error) => {
-            form.error("", &error);
-            text
-        }
-    }
-}
-
-/// Follows the invitation in a text, if it has one, and returns the address of its project.
+/// Follows the invitation in a text that was pasted, if it has one, and returns the address of its project.
 pub(crate) async fn open(site: &Site, text: &str) -> Result<Option<String>, Error> {
-    let Some((invitation, written)) = invitation_in(text).zip(invitation_as_written(text)) else {
-        return Ok(None);
-    };
+    let Some(written) = invitation_as_written(text) else { return Ok(None) };
+    let invitation = invitation(written)?;
     let to = format!("{PLACE}/{}", invitation.contract);
     site.client().hub().note_invitation(written).await?;
     site.client().team().follow(invitation).await?;
     Ok(Some(to))
-}
-
-/// A line of a message, with a button in place of an invitation in it.
-pub(crate) fn line(language: Language, line: &str, is_own: bool) -> Markup {
-    let Some((invitation, written)) = invitation_in(line).zip(invitation_as_written(line)) else {
-        return html! { p { (linked(line)) } };
-    };
-    let rest = line.replace(written, "");
-    html! {
-        @if rest.contains(char::is_alphanumeric) { p { (linked(&rest)) } }
-        @if is_own {
-            p { a href={ (PLACE) "/" (invitation.contract) } { (language.say("project-read-now")) } }
-        } @else {
-            form.actions method="post" action=(PLACE) {
-                input type="hidden" name="line" value=(written);
-                button name="what" value="read" { (language.say("project-read-now")) }
-                span.hint { (language.say("project-read-why")) }
-            }
-        }
-    }
 }
