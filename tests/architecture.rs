@@ -3,6 +3,8 @@
 //! Each rule is a function from sources to what breaks it. It is applied to the project, and to made-up files that
 //! break it once, so that a rule that catches nothing is noticed.
 
+#[path = "architecture/features.rs"]
+mod features;
 #[path = "architecture/source.rs"]
 mod source;
 #[path = "architecture/translations.rs"]
@@ -171,11 +173,8 @@ const PLATFORMS: [&str; 5] = ["unix", "windows", "linux", "macos", "fd"];
 const UNIX_TYPES: [&str; 4] = ["UnixListener", "UnixStream", "UnixSocket", "UnixDatagram"];
 
 /// Modules, and the modules and types of this crate that they may not name.
-const UNNAMED: [(&str, &[&str], &[&str]); 3] = [
-    ("cli", &["store", "socket", "service"], &["Erased"]),
-    ("http", &["store", "service"], &["Erased"]),
-    ("service", &["network", "index", "node"], &[]),
-];
+const UNNAMED: [(&str, &[&str], &[&str]); 2] =
+    [("cli", &["store", "socket"], &["Erased"]), ("http", &["store"], &["Erased"])];
 
 /// The calls that get a credential's JSON as it is written, by file. Under a proof over RDF a holder can rewrite that JSON, so
 /// whatever shows or judges a claim reads `statements()`.
@@ -190,8 +189,8 @@ const WRITTEN_READERS: [(&str, usize); 11] = [
     // To pass it on.
     ("credential/certified.rs", 1),
     ("credential/presentation.rs", 1),
-    ("node/service/issuer/issuance/recertification.rs", 1),
-    ("node/service/issuer/issuance.rs", 1),
+    ("node/issuer/issuance/recertification.rs", 1),
+    ("node/issuer/issuance.rs", 1),
     // To refuse it for its size, or for undefined terms.
     ("files/quota.rs", 1),
     ("http/vc_api/verifying.rs", 1),
@@ -286,7 +285,7 @@ fn platform_names(sources: &[Source]) -> Vec<String> {
     broken
 }
 
-/// Front ends reach a home through the client alone, and the service has no network.
+/// Front ends reach a home through the client alone.
 fn bypasses(sources: &[Source]) -> Vec<String> {
     let mut broken = Vec::new();
     for source in sources {
@@ -314,7 +313,7 @@ fn unsigned_reads(sources: &[Source]) -> Vec<String> {
             // Drafts that are about to be signed have a method of the same name.
             ["issuance", ..] => false,
             ["self", ..] if source.file == "credential/open_badge.rs" => false,
-            ["list", ..] if source.file == "node/service/issuer/register.rs" => false,
+            ["list", ..] if source.file == "node/issuer/register.rs" => false,
             [_, ".", "document" | "secured_document", "(", ")"] | ["Credential", "::", "document", ..] => {
                 true
             }
@@ -442,14 +441,10 @@ fn made_up(files: &[(&str, &str)]) -> Vec<Source> {
 
 #[test]
 fn in_src_dependencies_point_upwards_and_adapters_do_not_know_each_other() {
-    let node = layers(&read("src/node/lib.rs"));
-    let at = |module: &str| node.iter().position(|l| l.contains(&module.to_owned())).expect("a module");
-    let order = ["api", "verify", "service", "node"];
-    assert!(order.is_sorted_by_key(|module| at(module)), "{node:?}");
-    for name in ["src/host", "src/node", "src/lab"] {
+    for name in ["src/host", "src/lab"] {
         let layers = layers(&read(&format!("{name}/lib.rs")));
         let mut sources = source::load(&root().join(name));
-        sources.retain(|source| !["build.rs", "no_index.rs"].contains(&source.file.as_str()));
+        sources.retain(|source| source.file != "build.rs");
         none(upward_uses(&layers, &sources, Siblings::Unknown));
     }
 }
@@ -501,7 +496,7 @@ fn each_crate_has_real_copies_of_the_licence_files() {
 }
 
 #[test]
-fn front_ends_call_the_client_and_the_service_has_no_network() {
+fn front_ends_call_the_client() {
     none(bypasses(&private_sources()));
 }
 
@@ -510,7 +505,6 @@ fn a_way_around_the_client_is_caught() {
     let check = |file: &str, text: &str| bypasses(&made_up(&[(file, text)]));
     caught(check("cli/peers.rs", "use crate::api::method::Erased;"), "`Erased`");
     caught(check("http/page/inbox.rs", "use crate::store::Askers;"), "`store`");
-    caught(check("service/team.rs", "use crate::network;"), "`network`");
     none(check("client/wallet.rs", "use crate::api::method::Erased;"));
 }
 

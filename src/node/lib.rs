@@ -33,12 +33,17 @@ pub mod wallet_settings;
 #[doc(hidden)]
 pub mod workspace_settings;
 
+pub mod api;
+
+pub mod batch;
+pub mod openid;
+pub mod verify;
+
+pub mod former;
+
 // Features and the runtime use each other. In a feature, only `node` may use the network, the index or the `Node`.
 pub mod admin;
-pub mod api;
-pub mod batch;
 pub mod events;
-pub mod former;
 pub mod hiring;
 pub mod hub;
 pub mod inquiry;
@@ -47,7 +52,6 @@ pub mod jobs;
 pub mod key_replacement;
 pub mod lifetimes;
 pub mod names;
-pub mod openid;
 pub mod openid4vp;
 pub mod place;
 pub mod privacy;
@@ -61,9 +65,9 @@ pub mod table;
 pub mod team;
 pub mod tlog;
 pub mod trust;
-pub mod verify;
 pub mod wallet;
 pub mod workforce;
 pub mod workspace;
 
+pub(crate) use self::runtime::open_home;
 pub use self::{api::Error, runtime as node, runtime::socket};

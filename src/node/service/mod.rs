@@ -6,7 +6,7 @@ use knackmesh_protocol::id::Id;
 
 use crate::home::HomeError;
 #[allow(unused_imports)]
-pub(crate) use crate::runtime::open_home::{self, OpenHome, knowledge};
+pub(crate) use crate::open_home::{self, OpenHome, knowledge};
 pub use crate::{
     admin, events, hiring, hub, inquiry, issuer, jobs, key_replacement, lifetimes, names, openid4vp, place,
     privacy, profiles, publication, search, share, table, team, tlog, trust, wallet, workforce, workspace,
