@@ -118,6 +118,7 @@ impl Apply {
             skills,
             undertaking: self.terms.clone(),
             nonce,
+            log_proofs: false,
             issued,
             reply_by: issued.plus_ms(APPLICATION_REPLY_MS),
             invitation: Some(Box::new(invitation)),

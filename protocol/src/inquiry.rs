@@ -56,6 +56,8 @@ pub struct Inquiry {
     skills: Vec<SkillId>,
     undertaking: Undertaking,
     nonce: Nonce,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    log_proofs: bool,
     issued: Timestamp,
     reply_by: Timestamp,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -72,6 +74,8 @@ pub(crate) struct InquiryDraft {
     pub skills: Vec<SkillId>,
     pub undertaking: Undertaking,
     pub nonce: Nonce,
+    #[serde(default)]
+    pub log_proofs: bool,
     pub issued: Timestamp,
     pub reply_by: Timestamp,
     #[serde(default)]
@@ -140,6 +144,7 @@ impl TryFrom<InquiryDraft> for Inquiry {
             skills,
             undertaking,
             nonce,
+            log_proofs,
             issued,
             reply_by,
             invitation,
@@ -152,6 +157,7 @@ impl TryFrom<InquiryDraft> for Inquiry {
             skills,
             undertaking,
             nonce,
+            log_proofs,
             issued,
             reply_by,
             invitation,
@@ -197,7 +203,7 @@ impl Inquiry {
         reply_by: Timestamp,
     ) -> Result<Self, InquiryError> {
         let (view, summary) = (summary.body().view(), summary.id());
-        let (format, invitation) = (Format2, None);
+        let (format, log_proofs, invitation) = (Format2, false, None);
         InquiryDraft {
             format,
             seeker,
@@ -206,6 +212,7 @@ impl Inquiry {
             skills,
             undertaking,
             nonce,
+            log_proofs,
             issued,
             reply_by,
             invitation,
@@ -218,7 +225,8 @@ impl Inquiry {
     /// # Errors
     /// When a part is out of bounds.
     pub fn inviting(self, invitation: Invitation, reply_by: Timestamp) -> Result<Self, InquiryError> {
-        let Inquiry { format, seeker, view, summary, skills, undertaking, nonce, issued, .. } = self;
+        let Inquiry { format, seeker, view, summary, skills, undertaking, nonce, log_proofs, issued, .. } =
+            self;
         let invitation = Some(Box::new(invitation));
         InquiryDraft {
             format,
@@ -228,11 +236,23 @@ impl Inquiry {
             skills,
             undertaking,
             nonce,
+            log_proofs,
             issued,
             reply_by,
             invitation,
         }
         .try_into()
+    }
+
+    /// The same, asking for the credentials' inclusion proofs or not.
+    #[must_use]
+    pub fn with_log_proofs(self, log_proofs: bool) -> Self {
+        Inquiry { log_proofs, ..self }
+    }
+
+    /// Whether a disclosure comes with inclusion proofs. The answer to an invitation always does.
+    pub fn wants_log_proofs(&self) -> bool {
+        self.log_proofs || self.invitation.is_some()
     }
 
     /// Who asks.

@@ -5,8 +5,6 @@
 
 use serde::{Deserialize, Deserializer, Serialize, de};
 
-#[doc(hidden)]
-pub use crate::request::Request;
 use crate::{
     cell::{Cell, Descriptor, Path, Receipt},
     id::Id,

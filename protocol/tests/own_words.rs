@@ -206,7 +206,9 @@ fn own_words_tell_people_of_one_occupation_apart_and_nobody_loses_by_having_none
     // A title in another language keeps the points of the occupation's label.
     let german = accountant(&["Buchhalterin"]);
     assert!(100 * points("accountant", &german).unwrap() > 85 * points("accountant", &silent).unwrap());
-    assert!(!query("Fund Accountant without:fund").to_string().contains("fund="));
+    let has_fund =
+        |text: &str| query(text).to_string().split(['|', ' ', '"']).any(|word| word.ends_with(":fund"));
+    assert!(has_fund("Fund Accountant") && !has_fund("Fund Accountant without:fund"));
 }
 
 #[test]

@@ -277,6 +277,14 @@ fn an_area_filters_and_neither_ranks_nor_selects_shards() {
 }
 
 #[test]
+fn an_area_and_hours_are_no_skills() {
+    let (bremen, hours) = (town("Bremen"), Hours::FullTime);
+    let finds = |text: String| points(&query(&text), Some(bremen), Some(hours)).is_some();
+    assert!(!finds(format!("<{}>", bremen.area().id())) && !finds(format!("<{}>", hours.id())));
+    assert!(finds(format!("<{SKILL}> NOT <{}>", hours.id())));
+}
+
+#[test]
 fn a_town_at_the_end_of_a_title_is_a_place_unless_it_is_part_of_the_work() {
     let expected = query("nurse within:\"Bremen, Germany + 30 km\"");
     for text in
@@ -362,11 +370,10 @@ proptest! {
         let within = Within::new(*at.get(&TOWNS), km);
         let asked = query(&format!("<{SKILL}> {}", within.term()));
         prop_assert_eq!(&query(&asked.to_string()), &asked);
-        let text = asked.to_string();
+        let areas: Vec<Area> = within.areas().collect();
         let near = TOWNS.iter().filter(|town| town.region() == within.town.region() && town.km_to(within.town) < km + 80);
         for town in near.step_by(7).take(40) {
-            let id = town.area().id();
-            let is_asked = text.contains(&format!("{id}|")) || text.contains(&format!("{id}>"));
+            let is_asked = areas.contains(&town.area());
             prop_assert_eq!(is_asked, within.reaches(town.area()));
             prop_assert!(if is_asked { town.km_to(within.town) <= km + 33 } else { !within.contains(*town) }, "{town}");
         }

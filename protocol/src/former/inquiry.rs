@@ -26,6 +26,9 @@ use crate::{
 /// The one claim of somebody who applied without a profile.
 pub(super) const NO_PROFILE: &str = "urn:knackmesh:application:no-profile";
 
+/// How a nonce began whose seeker wanted inclusion proofs.
+const WANTS_LOG_PROOFS: &[u8] = b"tlog/v1\0";
+
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Former {
@@ -86,10 +89,23 @@ pub(crate) fn lift(bytes: &[u8]) -> Option<Inquiry> {
         }
         None => None,
     };
+    let log_proofs = nonce.0.starts_with(WANTS_LOG_PROOFS);
     let (undertaking, format) = (undertaking.lifted(), super::Format2);
-    InquiryDraft { format, seeker, view, summary, skills, undertaking, nonce, issued, reply_by, invitation }
-        .try_into()
-        .ok()
+    InquiryDraft {
+        format,
+        seeker,
+        view,
+        summary,
+        skills,
+        undertaking,
+        nonce,
+        log_proofs,
+        issued,
+        reply_by,
+        invitation,
+    }
+    .try_into()
+    .ok()
 }
 
 /// Signs the inquiry of format 1 that says what `offered` says, if `accepted` is its id.
@@ -272,6 +288,19 @@ mod tests {
     }
 
     #[test]
+    fn only_a_nonce_of_format_1_asks_for_log_proofs() {
+        let mut nonce = Nonce([4; 32]);
+        nonce.0[..WANTS_LOG_PROOFS.len()].copy_from_slice(WANTS_LOG_PROOFS);
+        let plain: Former = wire::decode_kept(signed("urn:a", "").0.bytes()).unwrap();
+        let plain = Former { invitation: None, ..plain };
+        assert!(!lift(&wire::encode(&plain)).unwrap().wants_log_proofs());
+        let lifted = lift(&wire::encode(&Former { nonce, ..plain })).unwrap();
+        assert!(lifted.wants_log_proofs());
+        let today: Inquiry = wire::decode_kept(&wire::encode(&lifted.with_log_proofs(false))).unwrap();
+        assert_eq!((today.nonce(), today.wants_log_proofs()), (nonce, false));
+    }
+
+    #[test]
     fn the_disguises_of_format_1_become_fields() {
         let (inquiry, _) = signed(NO_PROFILE, &format!("{HEADED}\n\nHello"));
         let (terms, invitation) = (inquiry.body().undertaking(), inquiry.body().invitation().unwrap());
@@ -334,6 +363,7 @@ mod tests {
             skills: old.skills().to_vec(),
             undertaking,
             nonce: old.nonce(),
+            log_proofs: false,
             issued: old.issued(),
             reply_by: old.reply_by(),
             invitation: Some(Box::new(invitation)),

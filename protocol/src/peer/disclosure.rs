@@ -77,8 +77,7 @@ impl Peer {
         };
         let (mut disclosure, credentials) =
             answering.answer(now, inquiry, asked.skills(), &publication.openings)?;
-        // Every release that sends invitations reads the field.
-        if asked.invitation().is_some() || disclosure.link.body().nonce.wants_log_proofs() {
+        if asked.wants_log_proofs() {
             disclosure.log_proofs = credentials.iter().filter_map(|id| lent.wallet.log_proof(id)).collect();
         }
         self.outputs.push(Output::Persist(Change::Disclosed {

@@ -4,12 +4,9 @@
 
 use crate::{
     credential::{Check, CheckName, Credential, Reason, Recognition},
-    inquiry::{Nonce, Proven},
+    inquiry::Proven,
     ranking::Standing,
 };
-
-/// How a nonce begins when its seeker wants inclusion proofs.
-const WANTS_LOG_PROOFS: &[u8; 8] = b"tlog/v1\0";
 
 /// A finding in the issuer's transparency log that counts against a credential.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -62,18 +59,5 @@ impl Proven {
                 }
             }
         }
-    }
-}
-
-impl Nonce {
-    pub(super) fn for_search(mut random: [u8; 32], wants_log_proofs: bool) -> Nonce {
-        if wants_log_proofs {
-            random[..WANTS_LOG_PROOFS.len()].copy_from_slice(WANTS_LOG_PROOFS);
-        }
-        Nonce(random)
-    }
-
-    pub(super) fn wants_log_proofs(&self) -> bool {
-        self.0.starts_with(WANTS_LOG_PROOFS)
     }
 }

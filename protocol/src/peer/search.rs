@@ -514,12 +514,13 @@ impl Peer {
                     &lead.summary,
                     skills,
                     search.specification.undertaking.clone(),
-                    Nonce::for_search(self.random(), lent.wallet.wants_log_proofs()),
+                    Nonce(self.random()),
                     now,
                     search.deadline,
                 );
                 match inquiry {
                     Ok(inquiry) => {
+                        let inquiry = inquiry.with_log_proofs(lent.wallet.wants_log_proofs());
                         let inquiry = Signed::sign(inquiry, &self.identity.root);
                         sends.push((view, lead.summary.body().reach().node().clone(), inquiry.clone()));
                         lead.inquiry = Some(inquiry);

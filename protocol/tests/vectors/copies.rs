@@ -27,7 +27,7 @@ pub fn cases() -> Vec<Case> {
     let case = |description: &str, original: &Credential| json!({"description": description, "issuer_seed": issuer, "now": NOW, "request": hex(request(original).to_request())});
     let mut unknown = case("The body has a field that the request lacks.", &credential());
     let body = json!({"key": null, "original": {"credential": ""}, "slot": 1});
-    unknown["request"] = json!(hex(wire::encode(&json!({"extension": {"name": "copies", "body": body}}))));
+    unknown["request"] = json!(hex(wire::encode(&json!({"copies": body}))));
     unknown["expect"] = json!({"error": "malformed"});
     vec![
         (
