@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     key::Did,
     limits::{QUERY_BYTES_MAX, QUERY_DEPTH_MAX, QUERY_EXPANSION_MAX, QUERY_NODES_MAX, QUERY_PLACES_MAX},
-    place::{Hours, Within},
+    place::{Area, Hours, Within},
     skill::{Level, OCCUPATION, SkillId, Tier},
     terms::{Availability, Language, Region, WorkMode},
 };
@@ -68,6 +68,8 @@ pub enum Expr {
     Text(Words),
     /// Lives in this region.
     Region(Region),
+    /// Has published this area.
+    Area(Area),
     /// Has published an area that is so near to a town.
     Within(Within),
     /// Does not want only the other kind of hours.
@@ -428,6 +430,7 @@ impl fmt::Display for Expr {
             Expr::Job(term) => term.fields().fmt(f),
             // Names of towns are not unique.
             Expr::Within(Within { town, km }) => write!(f, "within:\"#{} + {km} km\"", town.id()),
+            Expr::Area(area) => write!(f, "area:{area}"),
             Expr::Hours(hours) => write!(f, "hours:{hours}"),
             Expr::Text(words) => write!(f, "text:\"{words}\""),
             Expr::Region(region) => write!(f, "region:{region}"),

@@ -352,6 +352,14 @@ fn the_area_and_the_hours_take_no_claims_room() {
 }
 
 #[test]
+fn a_query_can_ask_for_one_area() {
+    let asked = query(&format!("<{SKILL}> area:715-595"));
+    assert_eq!(query(&asked.to_string()), asked);
+    let homes = [Some(town("Bremen")), Some(town("Hamburg")), None];
+    assert_eq!(homes.map(|home| points(&asked, home, None).is_some()), [true, false, false]);
+}
+
+#[test]
 fn every_row_of_the_grid_has_cells_of_at_least_20_km() {
     for row in 1..899 {
         let columns =

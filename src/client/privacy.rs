@@ -130,9 +130,8 @@ impl Privacy<'_> {
         let occupation =
             occupations.min_by_key(|claim| std::cmp::Reverse(claim.level())).map(|claim| claim.skill());
         let (area, region) = (own.area(), own.terms().region.as_ref());
-        let place = area
-            .map(|area| format!("AND <{}>", area.id()))
-            .or(region.map(|region| format!("region:{region}")));
+        let place =
+            area.map(|area| format!("area:{area}")).or(region.map(|region| format!("region:{region}")));
         let (Some(occupation), Some(place)) = (occupation, place) else {
             let message = "counting needs an occupation, and a town or a region";
             let error =

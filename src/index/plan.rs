@@ -87,6 +87,7 @@ fn translate<'q>(expr: &'q Expr, scope: &Scope<'q>, fields: &Fields) -> Box<dyn 
         Expr::Not(part) => all_but(translate(part, &Scope::default(), fields), fields),
         Expr::Skill(term) => skill(term, scope, fields),
         Expr::Job(term) => skill(term.claims(), scope, fields),
+        Expr::Area(area) => any_of(vec![fields.area(*area)]),
         Expr::Within(within) => any_of(within.areas().map(|area| fields.area(area)).collect()),
         Expr::Hours(hours) => {
             all_but(any_of(Vec::from_iter(hours.opposite().map(|other| fields.hours(other)))), fields)

@@ -7,7 +7,7 @@ use super::{
 };
 use crate::{
     key::Did,
-    place::{self, Hours},
+    place::{self, Area, Hours},
     terms::{Availability, Language, Region, WorkMode},
     time::Timestamp,
 };
@@ -195,6 +195,11 @@ pub(super) fn read(
         "mode" => {
             let mode: WorkMode = value.parse().map_err(|e| refuse(format!("{e}"), "mode:remote"))?;
             Ok((Expr::Mode(mode), format!("works {mode}")))
+        }
+        "area" => {
+            let area: Area =
+                value.parse().map_err(|e| refuse(format!("{e}"), "within:\"Bremen + 30 km\""))?;
+            Ok((Expr::Area(area), format!("has published the area {area}")))
         }
         "hours" => {
             let hours = value.parse::<Hours>().ok().filter(|hours| hours.opposite().is_some());

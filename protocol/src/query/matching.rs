@@ -93,6 +93,7 @@ fn holds(expr: &Expr, profile: &Profile<'_>, scope: &Scope<'_>) -> bool {
         Expr::Not(part) => !holds(part, profile, &Scope::default()),
         Expr::Skill(term) => is_claimed(term),
         Expr::Job(term) => is_claimed(term.claims()),
+        Expr::Area(area) => profile.area == Some(*area),
         Expr::Within(within) => profile.area.is_some_and(|area| within.reaches(area)),
         Expr::Hours(hours) => profile.hours.is_none_or(|own| Some(own) != hours.opposite()),
         Expr::Tier(_) | Expr::Issuer(_) => {
