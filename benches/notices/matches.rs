@@ -25,7 +25,7 @@ use knackmesh_protocol::{
     id::{Id, NodeId},
     key::SecretKey,
     limits::{LEASE_MAX_MS, NOTICES_MAX},
-    notice::{Announced, Notice, NoticeItem},
+    notice::{Announced, Notice, NoticeItem, Posting},
     place::{Hours, Town},
     posting::Details,
     role::{Role, RoleDraft},
@@ -255,7 +255,7 @@ impl<'v> Market<'v> {
             contact: Some(format!("jobs@employer-{employer}.example")),
             ..Details::default()
         };
-        (details.town, details.hours) = (Some(self.towns[town]), Some(Hours::PartTime));
+        (details.town_id, details.hours) = (Some(self.towns[town].id()), Some(Hours::PartTime));
         details.posted = Some(now().minus_ms(60_000 * self.below(40_000) as u64));
         details.closes = Some(Availability::from_now(now().plus_ms(4 * LEASE_MAX_MS)));
         (details.node, details.retention_days) = (Some(NodeId::of(&root.public())), Some(180));
@@ -266,10 +266,10 @@ impl<'v> Market<'v> {
             must,
             nice,
             terms: Terms { region: Some(self.towns[town].region()), modes, ..Terms::default() },
-            apply: Some(details.join(&format!("https://employer-{employer}.example/jobs/{number}"))),
+            apply: Some(format!("https://employer-{employer}.example/jobs/{number}")),
             ..RoleDraft::default()
         };
-        let role = Announced::Role(Box::new(Role::try_from(draft)?));
+        let role = Posting { content: Announced::Role(Box::new(Role::try_from(draft)?)), details };
         Ok(NoticeItem::Notice(Notice::sign(role, &root, &root.of_notice(number), 1, LEASE_MAX_MS, now())?))
     }
 }

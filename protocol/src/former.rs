@@ -8,6 +8,7 @@
 pub(crate) mod consent;
 pub mod inquiry;
 pub(crate) mod letter;
+pub mod notice;
 pub mod query;
 pub(crate) mod request;
 pub mod summary;

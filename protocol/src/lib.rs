@@ -38,7 +38,6 @@ pub mod cell;
 pub mod published;
 
 pub mod decision;
-pub mod host_notice;
 pub mod inquiry;
 pub mod interview;
 pub mod letter;

@@ -297,13 +297,15 @@ limits! {
     /// A text of a role or an offer, in bytes of UTF-8.
     NOTICE_TEXT_BYTES_MAX: usize = 200;
     /// An address that a role or an offer names.
-    NOTICE_URL_BYTES_MAX: usize = 512;
+    NOTICE_URL_BYTES_MAX: usize = 2048;
+    /// The organisation's name, its contact or the source in a notice's details, in bytes of UTF-8.
+    NOTICE_DETAIL_BYTES_MAX: usize = 512;
     /// An amount of money, in the smallest unit of its currency.
     AMOUNT_MAX: u64 = 10_000_000_000;
     /// Sets of offers that are looked at for the best path.
     PATH_STEPS_MAX: usize = 50_000;
     /// A notice, without its signature.
-    NOTICE_BYTES_MAX: usize = 8192;
+    NOTICE_BYTES_MAX: usize = 12 * 1024;
     /// Notices that a node keeps, and tombstones of others.
     NOTICES_MAX: usize = 50_000;
     /// Notices that one party may forward by gossip in a minute; ten times as many at once.

@@ -12,10 +12,12 @@ use serde::{Deserialize, Serialize};
 
 pub use self::outline::Outline;
 use crate::{
+    former::{self, Format2},
     id::Id,
     key::{Did, PublicKey, SecretKey, Signature},
     limits::{CLOCK_SKEW_MAX_MS, DID_URL_BYTES_MAX, GOSSIP_BYTES_MAX, LEASE_MAX_MS, NOTICE_BYTES_MAX},
     message::Frame,
+    posting::{Details, IllegalDetails},
     role::{NoticeError, Offer, Role},
     signed::{Kept, Signed, Statement},
     summary::Tombstone,
@@ -32,6 +34,7 @@ const VOUCH: &[u8] = b"knackmesh/1 vouch\0";
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "NoticeDraft", deny_unknown_fields)]
 pub struct Notice {
+    format: Format2,
     view: PublicKey,
     sequence: u64,
     issued: Timestamp,
@@ -39,6 +42,22 @@ pub struct Notice {
     by: Did,
     vouch: Vouch,
     content: Announced,
+    details: Details,
+}
+
+/// All that a notice announces. Its renewals repeat it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Posting {
+    /// The job or the course.
+    pub content: Announced,
+    /// Whose it is, where, and how to apply.
+    pub details: Details,
+}
+
+impl From<Announced> for Posting {
+    fn from(content: Announced) -> Posting {
+        Posting { content, details: Details::default() }
+    }
 }
 
 /// What is announced.
@@ -63,14 +82,23 @@ pub struct Vouch {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct NoticeDraft {
-    view: PublicKey,
-    sequence: u64,
-    issued: Timestamp,
-    expires: Timestamp,
-    by: Did,
-    vouch: Vouch,
-    content: Announced,
+pub(crate) struct NoticeDraft {
+    pub format: Format2,
+    pub view: PublicKey,
+    pub sequence: u64,
+    pub issued: Timestamp,
+    pub expires: Timestamp,
+    pub by: Did,
+    pub vouch: Vouch,
+    pub content: Announced,
+    pub details: Details,
+}
+
+impl NoticeDraft {
+    fn unchecked(self) -> Notice {
+        let NoticeDraft { format, view, sequence, issued, expires, by, vouch, content, details } = self;
+        Notice { format, view, sequence, issued, expires, by, vouch, content, details }
+    }
 }
 
 /// Why something is no notice.
@@ -82,9 +110,12 @@ pub enum IllegalNotice {
     /// The organisation that it names did not vouch for it.
     #[error("the organisation that is named did not vouch for it")]
     Vouch,
-    /// It names no page on which people apply or register.
+    /// It names neither a page on which people apply or register, nor a contact.
     #[error("a page on which people apply or register is missing")]
     Page,
+    /// A detail is out of bounds.
+    #[error(transparent)]
+    Details(#[from] IllegalDetails),
     /// It is too long.
     #[error("it has more than {NOTICE_BYTES_MAX} bytes")]
     TooLong,
@@ -97,17 +128,17 @@ impl TryFrom<NoticeDraft> for Notice {
         if d.expires <= d.issued || d.expires.since_ms(d.issued) > LEASE_MAX_MS {
             return Err(IllegalNotice::Lease);
         }
-        if d.content.page().is_none() {
+        if d.content.page().is_none() && d.details.contact.is_none() {
             return Err(IllegalNotice::Page);
         }
+        d.details.check()?;
         // Of another method the key may be the organisation's or not: who knows its document can tell.
         let is_own = |key: PublicKey| key.verify(&vouched(&d.view), &d.vouch.signature).is_ok();
         let is_named = d.vouch.method.strip_prefix(d.by.as_str()).is_some_and(|rest| rest.starts_with('#'));
         if !is_named || d.vouch.method.len() > DID_URL_BYTES_MAX || !d.by.public_key().is_none_or(is_own) {
             return Err(IllegalNotice::Vouch);
         }
-        let NoticeDraft { view, sequence, issued, expires, by, vouch, content } = d;
-        Ok(Notice { view, sequence, issued, expires, by, vouch, content })
+        Ok(d.unchecked())
     }
 }
 
@@ -137,11 +168,11 @@ impl Announced {
         }
     }
 
-    /// The same with another page.
+    /// The same with another page, or none.
     ///
     /// # Errors
     /// When the URL is illegal or too long.
-    pub fn with_page(self, url: String) -> Result<Announced, NoticeError> {
+    pub fn with_page(self, url: Option<String>) -> Result<Announced, NoticeError> {
         Ok(match self {
             Announced::Role(role) => Announced::Role(Box::new(role.with_apply(url)?)),
             Announced::Offer(offer) => Announced::Offer(Box::new(offer.with_register(url)?)),
@@ -156,7 +187,7 @@ impl Notice {
     /// # Errors
     /// [`IllegalNotice`] says which rule is broken.
     pub fn sign(
-        content: Announced,
+        posting: impl Into<Posting>,
         root: &SecretKey,
         view: &SecretKey,
         sequence: u64,
@@ -167,7 +198,18 @@ impl Notice {
         let method = format!("{by}#{}", root.public().multibase());
         let vouch = Vouch { method, signature: root.sign(&vouched(&view.public())) };
         let (view_key, expires) = (view.public(), now.plus_ms(lease_ms));
-        let draft = NoticeDraft { view: view_key, sequence, issued: now, expires, by, vouch, content };
+        let (format, Posting { content, details }) = (Format2, posting.into());
+        let draft = NoticeDraft {
+            format,
+            view: view_key,
+            sequence,
+            issued: now,
+            expires,
+            by,
+            vouch,
+            content,
+            details,
+        };
         let notice = Notice::try_from(draft)?;
         if wire::encode(&notice).len() > NOTICE_BYTES_MAX {
             return Err(IllegalNotice::TooLong);
@@ -209,6 +251,21 @@ impl Notice {
     pub fn content(&self) -> &Announced {
         &self.content
     }
+
+    /// What it says besides.
+    pub fn details(&self) -> &Details {
+        &self.details
+    }
+
+    /// A copy of both, to be signed again.
+    pub fn posting(&self) -> Posting {
+        Posting { content: self.content.clone(), details: self.details.clone() }
+    }
+
+    /// Whether both announce the same, as a lease and its renewal do.
+    pub fn announces_same(&self, other: &Notice) -> bool {
+        (&self.content, &self.details) == (&other.content, &other.details)
+    }
 }
 
 impl Statement for Notice {
@@ -220,8 +277,11 @@ impl Statement for Notice {
     }
 
     fn decode_kept(bytes: &[u8]) -> Result<Self, WireError> {
-        let NoticeDraft { view, sequence, issued, expires, by, vouch, content } = wire::decode_kept(bytes)?;
-        Ok(Notice { view, sequence, issued, expires, by, vouch, content })
+        wire::decode_kept(bytes).map(NoticeDraft::unchecked)
+    }
+
+    fn lift(bytes: &[u8]) -> Option<Self> {
+        former::notice::lift(bytes)
     }
 }
 

@@ -7,7 +7,7 @@
 
 mod drafting;
 
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize, de};
 
 pub use self::drafting::{Draft, Drafted, Omissions, excluding};
 pub use crate::money::{Cost, Currency, NotACurrency, Pay, Per};
@@ -25,8 +25,7 @@ use crate::{
 };
 
 /// A job, as far as it asks for skills.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(try_from = "RoleDraft")]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Role {
     title: String,
     must: Vec<Need>,
@@ -141,7 +140,7 @@ impl Role {
         &self.title
     }
 
-    /// What somebody must have.
+    /// What somebody must have. It is empty for a job whose requirements only its advert states.
     pub fn must(&self) -> &[Need] {
         &self.must
     }
@@ -171,16 +170,21 @@ impl Role {
         self.apply.as_deref()
     }
 
-    /// The same with another page.
-    pub(crate) fn with_apply(self, url: String) -> Result<Role, NoticeError> {
-        check_url("`apply`", Some(&url))?;
-        Ok(Role { apply: Some(url), ..self })
+    /// The same with another page, or none.
+    pub(crate) fn with_apply(self, apply: Option<String>) -> Result<Role, NoticeError> {
+        check_url("`apply`", apply.as_ref())?;
+        Ok(Role { apply, ..self })
+    }
+
+    /// The same, requiring nothing.
+    pub(crate) fn without_requirements(self) -> Role {
+        Role { must: Vec::new(), ..self }
     }
 
     /// Whom the role is for: whoever has all that it must have, and fits its terms.
     ///
     /// # Errors
-    /// [`IllegalQuery`] where that is more than a query may ask; never for a role that came to be.
+    /// [`IllegalQuery`] where that is more than a query may ask; never for a role that requires something.
     pub fn query(&self) -> Result<Query, IllegalQuery> {
         let Terms { region, languages, modes, available: _ } = &self.terms;
         let one_of = |parts: Vec<Expr>| (!parts.is_empty()).then_some(Expr::Or(parts));
@@ -206,8 +210,28 @@ impl TryFrom<RoleDraft> for Role {
     type Error = NoticeError;
 
     fn try_from(draft: RoleDraft) -> Result<Role, NoticeError> {
+        Role::checked(draft, 1)
+    }
+}
+
+impl<'de> Deserialize<'de> for Role {
+    fn deserialize<D: Deserializer<'de>>(d: D) -> Result<Role, D::Error> {
+        Role::advertised(RoleDraft::deserialize(d)?).map_err(de::Error::custom)
+    }
+}
+
+impl Role {
+    /// The role of an advert in which perhaps no requirement was recognised, so that `must` may be empty.
+    ///
+    /// # Errors
+    /// As for [`Role::try_from`].
+    pub fn advertised(draft: RoleDraft) -> Result<Role, NoticeError> {
+        Role::checked(draft, 0)
+    }
+
+    fn checked(draft: RoleDraft, needs_min: usize) -> Result<Role, NoticeError> {
         check_text("the title", Some(&draft.title))?;
-        check_list("`must`", &draft.must, 1, ROLE_NEEDS_MAX)?;
+        check_list("`must`", &draft.must, needs_min, ROLE_NEEDS_MAX)?;
         check_list("`nice`", &draft.nice, 0, ROLE_NEEDS_MAX)?;
         check_list("`accepts`", &draft.accepts, 0, ROLE_ACCEPTS_MAX)?;
         check_url("`apply`", draft.apply.as_ref())?;
@@ -216,7 +240,9 @@ impl TryFrom<RoleDraft> for Role {
         }
         let RoleDraft { title, must, nice, accepts, terms, pay, apply } = draft;
         let role = Role { title, must, nice, accepts, terms, pay, apply };
-        role.query()?;
+        if !role.must.is_empty() {
+            role.query()?;
+        }
         Ok(role)
     }
 }
@@ -267,10 +293,10 @@ impl Offer {
         self.register.as_deref()
     }
 
-    /// The same with another page.
-    pub(crate) fn with_register(self, url: String) -> Result<Offer, NoticeError> {
-        check_url("`register`", Some(&url))?;
-        Ok(Offer { register: Some(url), ..self })
+    /// The same with another page, or none.
+    pub(crate) fn with_register(self, register: Option<String>) -> Result<Offer, NoticeError> {
+        check_url("`register`", register.as_ref())?;
+        Ok(Offer { register, ..self })
     }
 }
 

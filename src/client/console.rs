@@ -141,7 +141,7 @@ impl Console<'_> {
             after = next;
             if after.is_none() {
                 all.sort_by_cached_key(|one| {
-                    (!one.awaits_approval, std::cmp::Reverse(one.listing.details().posted))
+                    (!one.awaits_approval, std::cmp::Reverse(one.listing.details.posted))
                 });
                 return Ok(all);
             }

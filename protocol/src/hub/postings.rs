@@ -96,10 +96,11 @@ impl Hosting {
     /// Whether the leases are one posting that names `hub`, without a gap, and the text is its advert.
     pub(super) fn is_legal(&self, hub: &NodeId) -> bool {
         let Some(first) = self.leases.first().map(Signed::body) else { return false };
-        let details = details_of(first);
+        let details = first.details();
         let follows = |pair: &[Signed<Notice>]| {
             let (before, lease) = (pair[0].body(), pair[1].body());
-            (lease.view(), lease.by(), lease.content()) == (first.view(), first.by(), first.content())
+            (lease.view(), lease.by()) == (first.view(), first.by())
+                && lease.announces_same(first)
                 && before.sequence().checked_add(1) == Some(lease.sequence())
                 && (before.issued() < lease.issued() && lease.issued() <= before.expires())
                 && before.expires() <= lease.expires()
@@ -136,13 +137,13 @@ impl Renewal {
         key: &SecretKey,
     ) -> Result<Signed<Notice>, IllegalNotice> {
         let lease_ms = self.expires.since_ms(self.issued);
-        Notice::sign(earlier.content().clone(), root, key, self.sequence, lease_ms, self.issued)
+        Notice::sign(earlier.posting(), root, key, self.sequence, lease_ms, self.issued)
     }
 }
 
 /// The leases that follow `present` until its closing date.
 pub fn renewals(present: &Notice) -> impl Iterator<Item = Renewal> + use<> {
-    let end = details_of(present).end().unwrap_or(Timestamp::EPOCH);
+    let end = present.details().end().unwrap_or(Timestamp::EPOCH);
     let next = move |before: &Renewal| {
         let issued = before.issued.plus_ms(before.expires.since_ms(before.issued).div_ceil(2));
         let (sequence, expires) = (before.sequence.checked_add(1)?, end.min(issued.plus_ms(LEASE_MAX_MS)));
@@ -160,15 +161,10 @@ pub fn last_sequence(present: &Notice) -> u64 {
 
 /// Whether a posting has what a job board needs: it is a job with an advert and an employer's name, and it is remote or has
 /// a town or a region.
-pub fn suits_board(content: &Announced) -> bool {
+pub fn suits_board(content: &Announced, details: &Details) -> bool {
     let Announced::Role(role) = content else { return false };
-    let details = Details::split(role.apply().unwrap_or_default()).1;
     let terms = role.terms();
     let has_place =
-        details.town.is_some() || terms.region.is_some() || terms.modes.contains(&WorkMode::Remote);
+        details.town().is_some() || terms.region.is_some() || terms.modes.contains(&WorkMode::Remote);
     has_place && details.text.is_some() && details.organisation.is_some()
-}
-
-pub(super) fn details_of(notice: &Notice) -> Details {
-    Details::split(notice.content().page().unwrap_or_default()).1
 }

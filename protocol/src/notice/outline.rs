@@ -4,6 +4,7 @@
 //! for bytes that were verified before they were kept.
 
 use crate::{
+    former,
     limits::CLOCK_SKEW_MAX_MS,
     skill::{Level, Tier},
     terms::{Region, WorkMode},
@@ -24,12 +25,17 @@ pub struct Outline<'b> {
     pub is_role: bool,
     /// What it is called.
     pub title: &'b str,
-    /// Where people apply for a role; empty for an offer.
-    pub apply: &'b str,
+    /// As in its [details](crate::posting::Details).
+    pub organisation: Option<String>,
+    /// Likewise.
+    pub town_id: Option<u32>,
+    /// Likewise.
+    pub posted: Option<Timestamp>,
     /// The region of its terms.
     pub region: Option<Region>,
     /// Whether its terms allow remote work.
     pub is_remote: bool,
+    page: &'b str,
     /// The skills of all that a role must have.
     skills: Vec<&'b str>,
     /// For each need, where its skills end, its level and its tier.
@@ -53,7 +59,7 @@ impl<'b> Outline<'b> {
 
     /// Reads the signed bytes of a notice that this node has verified. `None` if they are damaged.
     pub fn read(body: &'b [u8]) -> Option<Self> {
-        let mut outline = Outline::default();
+        let (mut outline, mut has_details) = (Outline::default(), false);
         Cursor::new(body).fields(|name, cursor| {
             match name {
                 b"by" => outline.by = cursor.text()?,
@@ -63,11 +69,15 @@ impl<'b> Outline<'b> {
                     outline.is_role = kind == b"role";
                     outline.read_content(cursor)
                 })?,
+                b"details" => {
+                    has_details = true;
+                    outline.read_details(cursor)?;
+                }
                 _ => cursor.skip()?,
             }
             Some(())
         })?;
-        Some(outline)
+        Some(if has_details { outline } else { outline.lifted() })
     }
 
     /// What a role must have: of each need the URIs, the level and the tier.
@@ -83,11 +93,37 @@ impl<'b> Outline<'b> {
         self.issued <= now.plus_ms(CLOCK_SKEW_MAX_MS) && now < self.expires
     }
 
+    /// The outline of a notice of format 1, which has no field for its details.
+    fn lifted(mut self) -> Self {
+        if former::notice::is_stand_in(self.skills.iter().copied()) {
+            self.needs.clear();
+        }
+        let details = former::notice::split(self.page).1;
+        Outline {
+            organisation: details.organisation,
+            town_id: details.town_id,
+            posted: details.posted,
+            ..self
+        }
+    }
+
+    fn read_details(&mut self, cursor: &mut Cursor<'b>) -> Option<()> {
+        cursor.fields(|name, cursor| {
+            match name {
+                b"organisation" => self.organisation = Some(cursor.text()?.to_owned()),
+                b"town" => self.town_id = u32::try_from(cursor.number()?).ok(),
+                b"posted" => self.posted = Some(Timestamp::from_unix_ms(cursor.number()?)),
+                _ => cursor.skip()?,
+            }
+            Some(())
+        })
+    }
+
     fn read_content(&mut self, cursor: &mut Cursor<'b>) -> Option<()> {
         cursor.fields(|name, cursor| {
             match name {
                 b"title" => self.title = cursor.text()?,
-                b"apply" => self.apply = cursor.text()?,
+                b"apply" | b"register" => self.page = cursor.text()?,
                 b"must" => cursor.elements(|cursor| self.read_need(cursor))?,
                 b"terms" => self.read_terms(cursor)?,
                 _ => cursor.skip()?,
@@ -131,7 +167,8 @@ mod tests {
     use crate::{
         id::Id,
         key::SecretKey,
-        notice::{Announced, Notice, NoticeItem},
+        notice::{Announced, Notice, NoticeItem, Posting},
+        posting::Details,
         signed::Signed,
         summary::Tombstone,
     };
@@ -148,6 +185,7 @@ mod tests {
             region in prop::option::of("[A-Z]{2}(-[A-Z]{2})?"),
             modes in prop::sample::subsequence(WorkMode::ALL.to_vec(), 0..=3),
             is_role: bool,
+            (organisation, town_id) in (prop::option::of("[a-zü]{1,20}"), any::<Option<u32>>()),
             damage in prop::collection::vec(any::<(prop::sample::Index, u8)>(), 32),
         ) {
             let need = |(at, (skills, level, tier)): (usize, &(usize, u8, Tier))| {
@@ -164,7 +202,9 @@ mod tests {
                 json!({ "offer": { "title": title, "gains": gains, "needs": needs[..1], "cost": cost, "days": 5, "terms": terms, "register": page } })
             };
             let key = SecretKey::from_seed([1; 32]);
-            let signed = Notice::sign(serde_json::from_value(content).unwrap(), &key, &key, 1, 1000, NOW).unwrap();
+            let details = Details { organisation, town_id, posted: Some(NOW), quotations: vec![0..0, 3..9], ..Details::default() };
+            let posting = Posting { content: serde_json::from_value(content).unwrap(), details: details.clone() };
+            let signed = Notice::sign(posting, &key, &key, 1, 1000, NOW).unwrap();
             let (notice, item) = (signed.body(), NoticeItem::Notice(signed.clone()).encode());
 
             let body = Outline::body(&item).unwrap();
@@ -176,7 +216,7 @@ mod tests {
                 Announced::Role(role) => (role.terms(), role.must()),
                 Announced::Offer(offer) => (offer.terms(), &[][..]),
             };
-            prop_assert_eq!(outline.apply, if is_role { page } else { "" });
+            prop_assert_eq!((&outline.organisation, outline.town_id, outline.posted), (&details.organisation, town_id, Some(NOW)));
             prop_assert_eq!((&outline.region, outline.is_remote), (&terms.region, modes.contains(&WorkMode::Remote)));
             let read: Vec<_> = outline.must().map(|(skills, level, tier)| (skills.to_vec(), level, tier)).collect();
             let decoded = must.iter().map(|need| {

@@ -12,8 +12,8 @@ use knackmesh_protocol::{
     id::NodeId,
     key::{PublicKey, SecretKey},
     limits::{HUB_POSTINGS_PAGE_MAX, LEASE_MAX_MS, MESSAGE_BYTES_MAX, OWN_NOTICES_MAX, SERIES_LENGTH_MAX},
-    notice::{Announced, Notice, NoticeItem},
-    posting::{Details, NO_PAGE, end_of},
+    notice::{Announced, Notice, NoticeItem, Posting},
+    posting::{Details, end_of},
     request::TypedRequest,
     role::{Role, RoleDraft},
     signed::Signed,
@@ -53,11 +53,12 @@ impl Job {
             title: self.title.to_owned(),
             must: vec![Need::of("urn:a".parse().unwrap())],
             terms: Terms { region: self.region.parse().ok(), ..Terms::default() },
-            apply: Some(details.join(NO_PAGE)),
+            apply: Some("https://inn.example/".to_owned()),
             ..RoleDraft::default()
         });
         let content = Announced::Role(Box::new(role.unwrap()));
-        Notice::sign(content, &key(9), &self.key, at.unix_ms(), LEASE_MAX_MS, at).unwrap()
+        Notice::sign(Posting { content, details }, &key(9), &self.key, at.unix_ms(), LEASE_MAX_MS, at)
+            .unwrap()
     }
 
     pub fn hosting(&self, at: Timestamp, owner: &SecretKey, board: bool) -> Hosting {

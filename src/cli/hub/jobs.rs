@@ -128,7 +128,7 @@ impl Serialize for Row<'_> {
         let of_network = |PassedPosting { listing, is_on_board, .. }: &PassedPosting| {
             json!({
                 "key": listing.key, "title": shown(listing.row.content.title()), "is_job": listing.row.content.is_role(),
-                "organisation": listing.details().organisation.as_deref().map(shown), "by": listing.row.by, "owner": null,
+                "organisation": listing.details.organisation.as_deref().map(shown), "by": listing.row.by, "owner": null,
                 "ends": listing.row.expires.to_rfc3339_seconds(), "is_on_board": is_on_board,
             })
         };

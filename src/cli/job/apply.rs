@@ -97,9 +97,6 @@ struct Report {
     /// What the file holds; null where none was written.
     credentials: Option<Vec<String>>,
     file: Option<String>,
-    /// Whether the posting names a page.
-    #[serde(skip)]
-    has_page: bool,
 }
 
 impl Args {
@@ -142,7 +139,6 @@ impl Args {
             title: shown(job.role.title()),
             by: job.notice.by.to_string(),
             page: job.role.apply().map(shown).unwrap_or_default(),
-            has_page: job.notice.page().is_some(),
             proves: application.proves,
             lacks: application.lacks,
             credentials: self.out.is_some().then(|| shows.clone()),
@@ -234,7 +230,7 @@ fn print(report: &Report, by: &str) {
         data!("no credential of yours proves: {}", report.lacks.join(", "));
     }
     match &report.file {
-        _ if !report.has_page => {
+        _ if report.page.is_empty() => {
             report.file.iter().for_each(|file| data!("wrote {file}"));
             data!("nothing was sent: the posting names no page, so apply with --send");
         }

@@ -76,6 +76,7 @@ impl Args {
                         false => count,
                     },
                     match (labels.is_empty(), more) {
+                        _ if gap.must.is_empty() => "see the advert".to_owned(),
                         (true, _) if !unanswered.is_empty() => "not known yet".to_owned(),
                         (true, _) => "nothing".to_owned(),
                         (false, 0) => labels.join(", "),

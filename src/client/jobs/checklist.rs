@@ -70,7 +70,7 @@ impl Answered {
             let mut credits = coverage.credits(need.any_of());
             credits.any(|one| one.can_meet() && (one.held.level >= level || !has_levels(&one.held.skill)))
         };
-        if reaches(need.level()) || need.skill().as_str() == knackmesh_protocol::posting::NO_REQUIREMENT {
+        if reaches(need.level()) {
             return Vec::new();
         }
         let question = |skill: &SkillId| Question {

@@ -5,8 +5,6 @@ use std::cmp::Reverse;
 use knackmesh_protocol::{
     growth::{Coverage, Holding, State},
     hub::alerts::Alert,
-    posting::NO_REQUIREMENT,
-    role::Role,
     terms::{Region, WorkMode},
     vocabulary::Vocabulary,
 };
@@ -135,11 +133,6 @@ impl Jobs<'_> {
     }
 }
 
-/// False for an outside job in which nothing was recognised.
-pub fn states_requirements(role: &Role) -> bool {
-    role.must().iter().any(|need| need.skill().as_str() != NO_REQUIREMENT)
-}
-
 pub fn has_words(job: &JobRow, words: &Words) -> bool {
     let town = job.town.map(|town| town.name(words.german));
     [Some(job.title.as_str()), job.organisation.as_deref(), town]
@@ -152,10 +145,16 @@ impl Market {
     pub fn rows(&self, region: Option<&Region>, vocabulary: &Vocabulary) -> Vec<JobRow> {
         let coverage = Coverage::new(&self.holdings, vocabulary);
         let ranked = self.board.ranked(region, &self.holdings, vocabulary);
-        let mut rows: Vec<JobRow> = ranked.into_iter().filter_map(|job| self.row(job, &coverage)).collect();
-        let share = |row: &JobRow| (100 * row.met).checked_div(row.required).unwrap_or(100);
-        rows.sort_by_key(|row| (!row.is_near, !row.is_own_occupation, Reverse(share(row))));
-        rows
+        let with_share = |job: Job<'_>| {
+            let row = self.row(job, &coverage)?;
+            // Nothing is known to be met of a job that states no requirement.
+            let share = (!job.role.must().is_empty())
+                .then(|| (100 * row.met).checked_div(row.required).unwrap_or(100));
+            Some((row, share.unwrap_or(0)))
+        };
+        let mut rows: Vec<(JobRow, usize)> = ranked.into_iter().filter_map(with_share).collect();
+        rows.sort_by_key(|(row, share)| (!row.is_near, !row.is_own_occupation, Reverse(*share)));
+        rows.into_iter().map(|(row, _)| row).collect()
     }
 
     pub fn newest(&self, most: usize, vocabulary: &Vocabulary) -> Vec<JobRow> {
@@ -174,12 +173,12 @@ impl Market {
 
     pub fn row(&self, Job { notice, role }: Job<'_>, coverage: &Coverage<'_>) -> Option<JobRow> {
         let particulars = self.board.particulars(notice)?;
-        let (key, (details, posted)) = (particulars.key, particulars.read());
+        let (key, details, posted) = (particulars.key, &*particulars.details, particulars.posted());
         let lines = coverage.readiness(role.must(), |_| 0).gap.0;
         let count = coverage.count(role.must());
         let is_remote = role.terms().modes.contains(&WorkMode::Remote);
         let is_within =
-            self.place.within().zip(details.town).is_some_and(|(within, town)| within.contains(town));
+            self.place.within().zip(details.town()).is_some_and(|(within, town)| within.contains(town));
         let application = self.applications.iter().find(|row| row.posting == key);
         Some(JobRow {
             key,
@@ -188,22 +187,22 @@ impl Market {
             vouched: notice.vouched,
             own: notice.own,
             organisation: details.organisation.clone(),
-            town: details.town,
-            distance_km: self.place.town.zip(details.town).map(|(home, town)| home.km_to(town)),
+            town: details.town(),
+            distance_km: self.place.town.zip(details.town()).map(|(home, town)| home.km_to(town)),
             is_remote,
             is_near: is_remote || is_within,
             pay: role.pay().cloned(),
             pay_wording: details.pay_wording.clone(),
             hours: details.hours,
             met: count.met,
-            required: if states_requirements(role) { count.required } else { 0 },
+            required: count.required,
             unanswered: self.answered.unanswered(role.must(), coverage).len(),
             is_own_occupation: lines.iter().any(|line| line.need.is_occupation() && line.state == State::Met),
             posted,
             is_new: now().since_ms(posted) < NEW_MS && application.is_none() && !notice.own,
             application: application.filter(|row| !row.is_over()).map(|row| row.state),
             application_status: application.and_then(|row| row.status),
-            party: self.names.poster_of(notice, &details),
+            party: self.names.poster_of(notice, details),
         })
     }
 }

@@ -52,16 +52,13 @@ pub struct Board {
 pub struct Particulars {
     pub key: PublicKey,
     issued: Timestamp,
-    /// The page as it was signed.
-    url: String,
+    pub details: Box<Details>,
 }
 
 impl Particulars {
-    /// The details, and when the posting was first posted.
-    pub fn read(&self) -> (Details, Timestamp) {
-        let (_, details) = Details::split(&self.url);
-        let posted = details.posted.map_or(self.issued, |posted| posted.min(self.issued));
-        (details, posted)
+    /// When the posting was first posted.
+    pub fn posted(&self) -> Timestamp {
+        self.details.posted.map_or(self.issued, |posted| posted.min(self.issued))
     }
 }
 
@@ -116,9 +113,9 @@ impl Board {
     }
 
     pub(super) fn add(&mut self, listings: Vec<Listing>) {
-        for Listing { row, key, issued, url, .. } in listings {
+        for Listing { row, key, issued, details, .. } in listings {
             // Pages overlap when postings arrive between them.
-            if self.particulars.insert(row.id, Particulars { key, issued, url }).is_none() {
+            if self.particulars.insert(row.id, Particulars { key, issued, details }).is_none() {
                 self.notices.push(row);
             }
         }
@@ -136,7 +133,7 @@ impl Board {
 
     /// The organisation's name, the town and whatever else a posting states besides its role or offer.
     pub fn details(&self, notice: &NoticeRow) -> Details {
-        self.particulars(notice).map(|particulars| particulars.read().0).unwrap_or_default()
+        self.particulars(notice).map(|particulars| (*particulars.details).clone()).unwrap_or_default()
     }
 
     /// The job with this key.

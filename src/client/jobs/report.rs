@@ -6,17 +6,19 @@ use std::{
 };
 
 use knackmesh_protocol::{
+    former::notice::NO_REQUIREMENT,
     growth::{
         Basis, Coverage, Credit, Gap, Holding, Line, Need, Opening, Readiness, RequirementCount, State,
         demand, requirements,
     },
     id::Id,
+    ranking::SCALE,
     role::Role,
     skill::{Level, SkillId, Tier},
     vocabulary::{Vocabulary, licence},
 };
 use schemars::JsonSchema;
-use serde::Serialize;
+use serde::{Serialize, Serializer};
 
 use crate::api::{jobs::selection::DemandCounts, schemas};
 
@@ -32,12 +34,26 @@ pub struct GapReport {
     /// Points that there are.
     pub of: u64,
     /// What it must have, in its order.
+    #[serde(serialize_with = "at_least_one")]
+    #[schemars(with = "Vec<GapRow>")]
     pub must: Vec<GapRow>,
     /// What is welcome besides. It earns nothing.
     pub nice: Vec<GapRow>,
     /// The digest of the names and occupations by which this was reckoned.
     #[schemars(with = "String")]
     pub vocabulary: Id,
+}
+
+/// Scripts rely on one requirement. A job that states none has the placeholder of its posting's JSON.
+fn at_least_one<S: Serializer>(rows: &[GapRow], s: S) -> Result<S::Ok, S::Error> {
+    if !rows.is_empty() {
+        return rows.serialize(s);
+    }
+    let row = serde_json::json!({
+        "skill": NO_REQUIREMENT, "label": "see-the-advert", "or": [], "level": 1, "tier": "claimed", "state": "new",
+        "because": "new to you", "share": SCALE, "points": 0, "usual": 0, "held": null,
+    });
+    s.collect_seq([row])
 }
 
 /// A need, and how far it is met.
@@ -120,7 +136,7 @@ impl GapReport {
             title: role.title().to_owned(),
             percent: found.gap.percent(),
             ready: found.gap.ready(),
-            of: found.gap.of(),
+            of: if role.must().is_empty() { SCALE } else { found.gap.of() },
             must,
             nice: rows(&coverage.uncapped(role.nice(), usual)),
             vocabulary: vocabulary.digest(),
@@ -331,8 +347,7 @@ impl DemandReport {
             recognised: None,
             skill,
         };
-        let DemandCounts { roles, organisations, mut skills } = counts;
-        skills.retain(|(skill, ..)| skill.as_str() != knackmesh_protocol::posting::NO_REQUIREMENT);
+        let DemandCounts { roles, organisations, skills } = counts;
         DemandReport { roles, organisations, skills: skills.into_iter().map(row).collect() }
     }
 }

@@ -12,10 +12,9 @@ use axum::{
     routing::get,
 };
 use knackmesh_protocol::{
-    host_notice,
     notice::Announced,
     place::{Hours, region_name},
-    posting::{Details, NO_REQUIREMENT},
+    posting::Details,
     role::{Pay, Per, Role},
     terms::WorkMode,
     text::shown,
@@ -72,7 +71,7 @@ pub(super) fn origin(state: &State) -> &str {
 pub(super) struct Job<'l> {
     pub listing: &'l Listing,
     pub role: &'l Role,
-    pub details: Details,
+    pub details: &'l Details,
     party: &'l Party,
     partner: Option<&'l PartnerBoard>,
 }
@@ -108,7 +107,7 @@ async fn job(
     let (title, url) = (shown(job.role.title()), job.url(&state));
     let button = job.apply_button(language, state.app.is_some());
     let ways = job.ways_to_apply(language, button.is_some());
-    let host = job.details.contact.as_deref().and_then(|contact| host_notice::split(contact).1);
+    let host = job.details.host.as_deref();
     let outside = job.outside_link().and_then(|url| url.parse::<Uri>().ok());
     let recipient = html! {
         @if let Some(domain) = outside.as_ref().and_then(Uri::host) {
@@ -145,7 +144,7 @@ async fn job(
 impl<'l> Job<'l> {
     pub fn of(listing: &'l Listing, party: &'l Party, partner: Option<&'l PartnerBoard>) -> Option<Self> {
         let Announced::Role(role) = &listing.row.content else { return None };
-        Some(Job { listing, role, details: listing.details(), party, partner })
+        Some(Job { listing, role, details: &listing.details, party, partner })
     }
 
     pub fn card(&self, language: Language) -> Markup {
@@ -188,8 +187,7 @@ impl<'l> Job<'l> {
     /// What a search looks at: title, employer, and the names of its skills.
     pub fn searched(&self, language: Language) -> String {
         let skills = self.role.must().iter().chain(self.role.nice()).flat_map(|need| need.any_of());
-        let names =
-            skills.filter(|skill| skill.as_str() != NO_REQUIREMENT).map(|skill| VOCABULARY.label(skill));
+        let names = skills.map(|skill| VOCABULARY.label(skill));
         let own = [
             self.role.title().to_owned(),
             self.party.name.clone().unwrap_or_default(),
@@ -213,7 +211,7 @@ impl<'l> Job<'l> {
     pub fn location(&self, language: Language) -> String {
         let german = language.is_german();
         let region = || self.role.terms().region.as_ref().map(|region| region_name(region, german));
-        let place = self.details.town.map(|town| town.label(german)).or_else(region).unwrap_or_default();
+        let place = self.details.town().map(|town| town.label(german)).or_else(region).unwrap_or_default();
         match self.is_remote() {
             true if place.is_empty() => language.say("vacancies-remote-anywhere"),
             true => language.with("vacancies-remote", [("place", place.into())]),
@@ -312,7 +310,7 @@ impl<'l> Job<'l> {
 
     /// Those besides the button, if there are any.
     fn ways_to_apply(&self, language: Language, has_button: bool) -> Markup {
-        let contact = self.details.contact.as_deref().map(|contact| shown(host_notice::split(contact).0));
+        let contact = self.details.contact.as_deref().map(shown);
         let ways = html! {
             // The protocol allows only `https://` here.
             @if let Some(url) = self.listing.row.page().filter(|_| self.outside_link().is_none()) {
@@ -334,8 +332,8 @@ impl<'l> Job<'l> {
 
     /// A schema.org `JobPosting`.
     fn structured(&self, text: &str, url: &str) -> Value {
-        let (details, terms, posted) = (&self.details, self.role.terms(), self.posted());
-        let region = details.town.map(|town| town.region()).or_else(|| terms.region.clone());
+        let (details, terms, posted) = (self.details, self.role.terms(), self.posted());
+        let region = details.town().map(|town| town.region()).or_else(|| terms.region.clone());
         let country = region.as_ref().map(|region| region.country());
         let mut posting = json!({
             "@context": "https://schema.org",
@@ -356,13 +354,13 @@ impl<'l> Job<'l> {
             posting["jobLocation"] = json!({ "@type": "Place", "address": { "@type": "PostalAddress", "addressCountry": country } });
         }
         let stated = region.as_ref().and_then(|region| Some(region.as_str().split_once('-')?.1));
-        if let Some(state) = details.town.and_then(|town| town.state()).or(stated) {
+        if let Some(state) = details.town().and_then(|town| town.state()).or(stated) {
             posting["jobLocation"]["address"]["addressRegion"] = json!(state);
         }
         if let Some(domain) = &self.party.domain {
             posting["hiringOrganization"]["sameAs"] = json!(format!("https://{domain}"));
         }
-        if let Some(town) = details.town {
+        if let Some(town) = details.town() {
             posting["jobLocation"]["address"]["addressLocality"] = json!(town.name(false));
         }
         if self.is_remote() {
@@ -381,7 +379,7 @@ impl<'l> Job<'l> {
         if let Some(pay) = self.role.pay() {
             posting["baseSalary"] = salary(pay, None);
         } else if let Some((bound, pay)) =
-            details.pay_wording.as_ref().and_then(|words| read_pay_bound(words, details.town))
+            details.pay_wording.as_ref().and_then(|words| read_pay_bound(words, details.town()))
         {
             posting["baseSalary"] = salary(&pay, Some(bound));
         }

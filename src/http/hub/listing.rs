@@ -136,7 +136,7 @@ async fn list(
         let is_named = |title: &str| towns.iter().any(|town| title.contains(town.name(false)));
         jobs.retain(|entry| {
             entry.job().is_some_and(|job| {
-                job.is_remote() || job.details.town.map_or_else(|| is_named(job.role.title()), is_near)
+                job.is_remote() || job.details.town().map_or_else(|| is_named(job.role.title()), is_near)
             })
         });
     }

@@ -252,12 +252,12 @@ impl OpenHome {
 
     /// Who has posted. A DID that the posting only states gets nothing that is known of it.
     pub(crate) fn poster(&self, listing: &Listing) -> Party {
-        let details = listing.details();
+        let details = &*listing.details;
         let stated = details.organisation.clone();
         match listing.row.vouched {
             true => {
                 let party = self.party(&listing.row.by, stated.as_deref());
-                self.vouching().with_source(party, &listing.row.by, &details)
+                self.vouching().with_source(party, &listing.row.by, details)
             }
             false => self.vouching().party("", stated.as_deref(), None, None),
         }

@@ -7,6 +7,7 @@ mod conditions;
 pub mod enrolments;
 pub mod hosting;
 pub mod postings;
+mod printed;
 mod question;
 pub mod selection;
 pub mod trends;
@@ -15,7 +16,6 @@ use knackmesh_protocol::{
     id::Id,
     key::Did,
     notice::{Announced, Notice},
-    posting::{Details, NO_PAGE},
     signed::Signed,
     time::Timestamp,
 };
@@ -59,7 +59,7 @@ impl Code {
     pub const ORGANISATION_NEEDED: Code = Code::new("organisation_needed");
     /// The closing date of a posting is in the past.
     pub const CLOSING_DATE_PASSED: Code = Code::new("closing_date_passed");
-    /// The page, the organisation's name and its contact are not a legal URL together.
+    /// The page on which people apply or register is no https URL, or too long.
     pub const POSTING_URL_INVALID: Code = Code::new("posting_url_invalid");
     /// The job is no longer posted.
     pub const POSTING_CLOSED: Code = Code::new("posting_closed");
@@ -113,32 +113,28 @@ pub struct NoticeRow {
     #[schemars(with = "schemas::DateTime")]
     pub expires: Timestamp,
     /// What it says.
+    #[serde(with = "printed")]
     #[schemars(with = "schemas::Announced")]
     pub content: Announced,
 }
 
 impl NoticeRow {
-    /// A notice as it is listed: its page is without the [`Details`] in its fragment.
+    /// A notice as it is listed, without its details.
     pub fn new(notice: &Signed<Notice>, own: bool) -> Self {
         let body = notice.body();
-        let page = Details::page(body.content().page().unwrap_or_default());
         NoticeRow {
             id: notice.id(),
             by: body.by().clone(),
             vouched: body.is_vouched(),
             own,
             expires: body.expires(),
-            content: body
-                .content()
-                .clone()
-                .with_page(page.to_owned())
-                .unwrap_or_else(|_| body.content().clone()),
+            content: body.content().clone(),
         }
     }
 
     /// The page on which people apply or register, if the organisation has one.
     pub fn page(&self) -> Option<&str> {
-        self.content.page().filter(|page| *page != NO_PAGE)
+        self.content.page()
     }
 
     /// The beginning of its id, by which commands take it.

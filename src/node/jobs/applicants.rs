@@ -31,7 +31,7 @@ impl OpenHome {
             return Ok(Err(Applied::Closed));
         };
         let is_same = (&terms, role.title()) == (&apply.terms, apply.title.as_str());
-        Ok(if is_same { Ok(job_of_posting(role, &details)) } else { Err(Applied::Changed) })
+        Ok(if is_same { Ok(job_of_posting(role, details)) } else { Err(Applied::Changed) })
     }
 
     /// An application keeps the employer's period from the time of its arrival.

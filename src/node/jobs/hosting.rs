@@ -52,7 +52,7 @@ impl OwnNotice {
         let site = receipt.and_then(|receipt| receipt.site.as_ref());
         let board = match state {
             _ if !self.board => BoardState::Off,
-            _ if !suits_board(self.notice.body().content()) => BoardState::Incomplete,
+            _ if !suits_board(self.notice.body().content(), self.details()) => BoardState::Incomplete,
             HostingState::Hosted if site.is_some() && receipt.is_some_and(|receipt| receipt.is_held) => {
                 BoardState::Held
             }
@@ -96,15 +96,13 @@ impl OpenHome {
                 problem: Some("the hub has barred your organisation, or holds it for a decision".to_owned()),
                 board: if own.board { BoardState::Waiting } else { BoardState::Off },
                 board_url: None,
-                ..own.at_hub(label(&hub), true, is_hosted)
+                ..own.at_hub(label(hub), true, is_hosted)
             }),
-            Details { hub_node: Some(hub), .. } => Some(own.at_hub(label(&hub), !used.is_empty(), is_hosted)),
-            // It was posted before joining, and names a node that nobody can reach now.
-            Details { node: Some(_), .. } => used.first().map(|first| PostingAtHub {
-                state: HostingState::Refused,
-                problem: Some("its URL leaves no room to name the hub; shorten it".to_owned()),
-                ..own.at_hub(first.label(), true, is_hosted)
-            }),
+            Details { hub_node: Some(hub), .. } => Some(own.at_hub(label(hub), !used.is_empty(), is_hosted)),
+            // It was posted before joining, and the next pass names the hub.
+            Details { node: Some(_), .. } => {
+                used.first().map(|first| own.at_hub(first.label(), true, is_hosted))
+            }
             _ => None,
         };
         let listing = |own: &OwnNotice| Listing { hub: at_hub(own), ..Listing::new(&own.notice, true) };
@@ -117,7 +115,7 @@ impl OpenHome {
         let duty = |own: &OwnNotice| {
             let is_removed =
                 own.current_receipt().is_some_and(|receipt| receipt.state == HostingState::Removed);
-            Some(HostingDuty { hub: own.details().hub_node?, version: own.version(), is_removed })
+            Some(HostingDuty { hub: own.details().hub_node.clone()?, version: own.version(), is_removed })
         };
         let open = own.notices.iter().filter(|own| own.is_open(at)).filter_map(duty).collect();
         if own.is_suspended {
@@ -216,14 +214,14 @@ impl OpenHome {
             return Err(error.with_code(Code::POSTING_NOT_FOUND));
         };
         if is_on {
-            self.check_for_board(open.notice.body().content())?;
+            self.check_for_board(open.notice.body().content(), open.details())?;
         }
         open.board = is_on;
         Ok(self.store.put(SETTING, &own)?)
     }
 
     /// Fails if it is known beforehand that no job board would show this.
-    pub(crate) fn check_for_board(&self, content: &Announced) -> Result<(), Error> {
+    pub(crate) fn check_for_board(&self, content: &Announced, details: &Details) -> Result<(), Error> {
         let unavailable = |message: &str, hint: &str| {
             Err(Error::new(Exit::Refused, message, hint).with_code(Code::BOARD_UNAVAILABLE))
         };
@@ -236,7 +234,7 @@ impl OpenHome {
         if self.used_hubs()?.iter().any(|one| one.hub.node == hub && one.members_only) {
             return unavailable("your hub is members-only, and has no public job board", "post without it");
         }
-        BoardNeed::of(content).map_or(Ok(()), |need| Err(need.error()))
+        BoardNeed::of(content, details).map_or(Ok(()), |need| Err(need.error()))
     }
 
     /// The latest comes last.

@@ -15,7 +15,6 @@ use knackmesh_protocol::{
     key::{Did, PublicKey},
     notice::Outline,
     peer::Notices,
-    posting::Headline,
     skill::SkillId,
     terms::Region,
     time::Timestamp,
@@ -101,18 +100,17 @@ impl PostingIndex {
             must.extend(NeedTerm::of(skills.iter().map_while(|uri| self.skills.number(uri)), level, tier));
             (must.len() == length).then_some(())?;
         }
-        let Headline { organisation, town, posted, .. } = Headline::of(outline.apply);
         Some(Entry {
             key,
             id,
             by: self.organisations.number(outline.by)?,
-            posted: posted.map_or(outline.issued, |posted| posted.min(outline.issued)),
+            posted: outline.posted.map_or(outline.issued, |posted| posted.min(outline.issued)),
             expires: outline.expires,
             is_job: outline.is_role,
             is_remote: outline.is_remote,
             title: outline.title.into(),
-            organisation,
-            town,
+            organisation: outline.organisation.clone(),
+            town: outline.town_id,
             region: outline.region.clone(),
             must: must.into(),
         })

@@ -4,15 +4,16 @@ use std::{collections::BTreeSet, ops::Range};
 
 use knackmesh_protocol::{
     advert,
+    former::notice::is_lifted,
     growth::Need,
     hub::postings::{Renewal, renewals},
     id::{Id, NodeId},
     key::{PublicKey, SecretKey},
-    limits::{ADVERT_TEXT_BYTES_MAX, NOTICE_URL_BYTES_MAX, SERIES_LENGTH_MAX, WORDING_BYTES_MAX},
-    notice::{Announced, Notice},
-    posting::{Details, NO_PAGE},
+    limits::{ADVERT_TEXT_BYTES_MAX, SERIES_LENGTH_MAX, WORDING_BYTES_MAX},
+    notice::{Announced, Notice, Posting},
+    place::Town,
+    posting::Details,
     retention,
-    role::Role,
     signed::Signed,
     text::shown,
     time::Timestamp,
@@ -76,8 +77,8 @@ impl OwnNotice {
         self.notice.body().view()
     }
 
-    pub fn details(&self) -> Details {
-        Details::split(self.notice.body().content().page().unwrap_or_default()).1
+    pub fn details(&self) -> &Details {
+        self.notice.body().details()
     }
 
     /// A posting with a closing date is open until then, even if its lease ran out while the node was stopped.
@@ -101,10 +102,11 @@ impl OwnNotice {
         (self.renews_at()? <= at && left_ms > 0).then(|| self.lease_ms().min(left_ms))
     }
 
-    /// The latest of the leases that its hub announces by itself, if one is due.
+    /// The latest of the leases that its hub announces by itself, if one is due. Those of format 1 cannot be signed again.
     pub fn hosted_renewal(&self, at: Timestamp) -> Option<Renewal> {
-        self.details().hub_node?;
-        renewals(self.notice.body()).take_while(|renewal| renewal.issued <= at).last()
+        self.details().hub_node.as_ref()?;
+        let due = renewals(self.notice.body()).take_while(|renewal| renewal.issued <= at).last();
+        due.filter(|_| !is_lifted(&self.notice))
     }
 
     /// The greatest sequence that may have been signed, also for a hub.
@@ -116,7 +118,7 @@ impl OwnNotice {
     /// What its hub, if it has one, is told when it is withdrawn.
     pub fn withdrawal(&self) -> Option<WithdrawnPosting> {
         Some(WithdrawnPosting {
-            hub: self.details().hub_node?,
+            hub: self.details().hub_node.clone()?,
             posting: self.key(),
             title: shown(self.notice.body().content().title()),
             ends: self.ends(),
@@ -149,28 +151,34 @@ pub(crate) fn retention_terms(
     })
 }
 
-/// The content with `hub` in its details. One whose URL has no room for that stays as it is.
-pub(crate) fn naming_hub(content: &Announced, hub: Option<&NodeId>) -> Announced {
-    let (page, mut details) = Details::split(content.page().unwrap_or_default());
-    if page.is_empty() || details.hub_node.as_ref() == hub {
-        return content.clone();
-    }
-    details.hub_node = hub.cloned();
-    make_room(&mut details, page);
-    let url = if details == Details::default() { page.to_owned() } else { details.join(page) };
-    content.clone().with_page(url).unwrap_or_else(|_| content.clone())
+/// The posting with `hub` in its details.
+pub(crate) fn naming_hub(mut posting: Posting, hub: Option<&NodeId>) -> Posting {
+    posting.details.hub_node = hub.cloned();
+    posting
 }
 
-/// Adds the advert's words for pay and needs, as far as the URL has room.
-pub(crate) fn add_wording(details: &mut Details, role: &Role, options: &PostingOptions, page: &str) {
-    details.pay_wording = options.pay_wording.clone().filter(|_| role.pay().is_none());
-    details.quotations = role
-        .must()
-        .iter()
-        .chain(role.nice())
-        .map(|need| quotation(need, options).unwrap_or_default())
-        .collect();
-    make_room(details, page);
+/// The details that follow from `options` alone.
+pub(crate) fn stated_details(content: &Announced, options: &PostingOptions, posted: Timestamp) -> Details {
+    let role = match content {
+        Announced::Role(role) => Some(role),
+        Announced::Offer(_) => None,
+    };
+    let needs = role.into_iter().flat_map(|role| role.must().iter().chain(role.nice()));
+    let mut quotations: Vec<_> = needs.map(|need| quotation(need, options).unwrap_or_default()).collect();
+    quotations.truncate(quotations.iter().rposition(|at| !at.is_empty()).map_or(0, |last| last + 1));
+    let pay_wording =
+        options.pay_wording.as_deref().filter(|_| role.is_some_and(|role| role.pay().is_none()));
+    Details {
+        town_id: options.town.map(Town::id),
+        hours: options.hours,
+        posted: Some(posted),
+        closes: options.closes,
+        text: (!options.text.is_empty()).then(|| advert::digest(&options.text)),
+        pay_wording: pay_wording.map(shown).filter(|words| !words.is_empty()),
+        quotations,
+        applies_outside: options.apply_url.is_some(),
+        ..Details::default()
+    }
 }
 
 /// Where the posted text has the advert's words for a need.
@@ -180,82 +188,55 @@ fn quotation(need: &Need, options: &PostingOptions) -> Option<Range<usize>> {
     (words.len() <= WORDING_BYTES_MAX).then_some(start..start + words.len())
 }
 
-/// Drops the advert's words as far as the URL has no room for them: the last quotations first, then the pay.
-fn make_room(details: &mut Details, page: &str) {
-    let is_full = |details: &Details| details.join(page).len() > NOTICE_URL_BYTES_MAX;
-    while details.quotations.last().is_some_and(|last| last.is_empty() || is_full(details)) {
-        details.quotations.pop();
-    }
-    if is_full(details) {
-        details.pay_wording = None;
-    }
-}
-
-#[knackmesh_macros::operations]
 impl OpenHome {
-    /// A job or course with its details in its page. A job of an organisation with a contact takes applications.
+    /// A job or course with its details. A job of an organisation with a contact takes applications.
     pub(crate) fn with_details(
         &self,
         content: Announced,
         options: &PostingOptions,
         organisation: Option<&OrganisationProfile>,
         (posted, retention_days): (Timestamp, u32),
-    ) -> Result<Announced, Error> {
-        let stated = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
-        let mut details = Details {
-            organisation: organisation.and_then(|own| stated(&own.name)),
-            contact: stated(&self.signed_contact(organisation.map_or("", |own| &own.contact))?),
-            ..Details::default()
-        };
-        (details.town, details.hours, details.closes) = (options.town, options.hours, options.closes);
-        (details.posted, details.hub_node) = (Some(posted), self.posting_hub()?);
-        details.applies_outside = options.apply_url.is_some();
-        if content.is_role() && details.contact.is_some() && !details.applies_outside {
-            details.node = Some(self.identity.node_id.clone());
-            details.retention_days = Some(retention_days);
-        }
+    ) -> Result<Posting, Error> {
         let title = shown(content.title());
         if options.text.len() > ADVERT_TEXT_BYTES_MAX {
             let message = format!("{title}: the advert has more than {ADVERT_TEXT_BYTES_MAX} bytes");
             return Err(Error::new(Exit::Usage, message, "shorten its text").with_code(Code::ADVERT_TOO_LONG));
         }
-        if !options.text.is_empty() {
-            details.node = Some(self.identity.node_id.clone());
-            details.text = Some(advert::digest(&options.text));
-        }
-        let takes_enrolments = !content.is_role()
-            && details.contact.is_some()
-            && details.organisation.is_some()
-            && (options.takes_enrolments || content.page().is_none_or(|page| Details::page(page) == NO_PAGE));
+        let stated = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
+        let contact = organisation.and_then(|own| stated(&own.contact));
+        let mut details = Details {
+            organisation: organisation.and_then(|own| stated(&own.name)),
+            host: self.host()?.filter(|_| contact.is_some()),
+            contact,
+            hub_node: self.posting_hub()?,
+            ..stated_details(&content, options, posted)
+        };
         let website = organisation.and_then(|own| stated(&own.website));
         let page = options.apply_url.as_deref().or(content.page()).map(str::to_owned).or(website);
-        let Some(page) = page.or_else(|| details.contact.as_ref().map(|_| NO_PAGE.to_owned())) else {
+        if page.is_none() && details.contact.is_none() {
             let hint = "give an application or registration URL, or set your organisation's name and contact";
             return Err(Error::new(Exit::Usage, format!("{title}: nobody could apply or register"), hint)
                 .with_code(Code::ORGANISATION_NEEDED));
-        };
-        if takes_enrolments {
-            if let Announced::Offer(offer) = &content {
+        }
+        match &content {
+            _ if details.contact.is_none() => {}
+            Announced::Role(_) if !details.applies_outside => details.retention_days = Some(retention_days),
+            Announced::Offer(offer)
+                if details.organisation.is_some()
+                    && (options.takes_enrolments || offer.register().is_none()) =>
+            {
                 self.require_authority_for(offer)?;
+                details.takes_enrolments = true;
             }
-            let mut with_node = details.clone();
-            (with_node.node, with_node.takes_enrolments) = (Some(self.identity.node_id.clone()), true);
-            if with_node.join(&page).len() <= NOTICE_URL_BYTES_MAX {
-                details = with_node;
-            }
+            Announced::Role(_) | Announced::Offer(_) => {}
         }
-        // A node that takes connections can do without its hub.
-        if details.join(&page).len() > NOTICE_URL_BYTES_MAX && self.used_hubs()?.is_empty() {
-            details.hub_node = None;
-        }
-        if let Announced::Role(role) = &content {
-            add_wording(&mut details, role, options, &page);
-        }
-        content.with_page(details.join(&page)).map_err(|e| {
-            let hint = "correct the URL, or shorten it or your organisation's name and contact";
-            Error::new(Exit::Usage, format!("{title}: {e}, with the posting's details"), hint)
+        let is_asked = details.retention_days.is_some() || details.takes_enrolments || details.text.is_some();
+        details.node = is_asked.then(|| self.identity.node_id.clone());
+        let content = content.with_page(page).map_err(|e| {
+            Error::new(Exit::Usage, format!("{title}: {e}"), "correct the URL")
                 .with_code(Code::POSTING_URL_INVALID)
-        })
+        })?;
+        Ok(Posting { content, details })
     }
 
     /// The hub that the home's postings name: its first hub, else the first that it joined as an employer.
@@ -299,7 +280,12 @@ impl OpenHome {
 mod tests {
     #![allow(clippy::unwrap_used)]
 
-    use knackmesh_protocol::{growth::Need, limits::LEASE_MAX_MS, role::RoleDraft, terms::Availability};
+    use knackmesh_protocol::{
+        growth::Need,
+        limits::LEASE_MAX_MS,
+        role::{Role, RoleDraft},
+        terms::Availability,
+    };
 
     use super::*;
 
@@ -313,13 +299,15 @@ mod tests {
                 closes: closes.map(|closes| Availability::from_now(day(closes))),
                 ..Details::default()
             };
-            let (must, apply) = (vec![Need::of("urn:a".parse().unwrap())], Some(details.join(NO_PAGE)));
+            let (must, apply) =
+                (vec![Need::of("urn:a".parse().unwrap())], Some("https://a.example/".to_owned()));
             let role =
                 Role::try_from(RoleDraft { title: "Nurse".into(), must, apply, ..RoleDraft::default() });
             let (content, key) = (Announced::Role(Box::new(role.unwrap())), SecretKey::from_seed([1; 32]));
             OwnNotice {
                 number: 0,
-                notice: Notice::sign(content, &key, &key, 1, LEASE_MAX_MS, day(0)).unwrap(),
+                notice: Notice::sign(Posting { content, details }, &key, &key, 1, LEASE_MAX_MS, day(0))
+                    .unwrap(),
                 board: false,
                 keep_days: None,
                 receipt: None,

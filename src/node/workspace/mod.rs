@@ -8,7 +8,6 @@ pub(crate) mod standing;
 
 use knackmesh_protocol::{
     credential::status::Purpose,
-    host_notice,
     limits::{WORKSPACE_ACCOUNTS_MAX, WORKSPACE_ACTIVITY_TTL_MS},
     time::Timestamp,
     wire,
@@ -67,15 +66,6 @@ impl OpenHome {
         Ok(HubSettings::of_host(&self.home)?.as_ref().and_then(HubSettings::domain).map(str::to_owned))
     }
 
-    /// A contact as it is signed: with the notice of this home's host, if it has one.
-    pub(crate) fn signed_contact(&self, contact: &str) -> Result<String, Error> {
-        Ok(match HubSettings::of_host(&self.home)?.as_ref().and_then(HubSettings::domain) {
-            Some(host) if !contact.is_empty() => host_notice::append(contact, host),
-            _ => contact.to_owned(),
-        })
-    }
-
-    #[operation(name = GetTeam, Computer)]
     pub(crate) fn workspace_team(&self) -> Result<Team, Error> {
         Ok(self.store.get(TEAM)?.unwrap_or_default())
     }

@@ -12,8 +12,8 @@ use knackmesh_protocol::{
     id::NodeId,
     key::SecretKey,
     limits::LEASE_MAX_MS,
-    notice::{Announced, Notice, NoticeItem},
-    posting::{Details, NO_PAGE},
+    notice::{Announced, Notice, NoticeItem, Posting},
+    posting::Details,
     role::{Role, RoleDraft},
     signed::Signed,
 };
@@ -54,11 +54,18 @@ fn job_of(employer: &SecretKey) -> NoticeItem {
     let role = Role::try_from(RoleDraft {
         title: "Cook".to_owned(),
         must: vec![Need::of("urn:a".parse().expect("an id"))],
-        apply: Some(details.join(NO_PAGE)),
+        apply: Some("https://inn.example/".to_owned()),
         ..RoleDraft::default()
     });
     let content = Announced::Role(Box::new(role.expect("a job")));
-    let lease = Notice::sign(content, employer, &employer.of_notice(1), now().unix_ms(), LEASE_MAX_MS, now());
+    let lease = Notice::sign(
+        Posting { content, details },
+        employer,
+        &employer.of_notice(1),
+        now().unix_ms(),
+        LEASE_MAX_MS,
+        now(),
+    );
     NoticeItem::Notice(lease.expect("a lease"))
 }
 

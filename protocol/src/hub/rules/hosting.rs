@@ -8,21 +8,22 @@ use super::{
     tables::{ALL, Table, damaged},
 };
 use crate::{
+    former::notice::NO_PAGE,
     hub::{
         directory::Blocklist,
         moderation::{Approval, PostingRecord, Status},
-        postings::{Hosted, Hosting, details_of, suits_board},
+        postings::{Hosted, Hosting, suits_board},
         request::{Denial, Response},
         storage::Storage,
     },
     id::{Id, NodeId},
+    inquiry::contact_line,
     key::PublicKey,
     limits::{
         CLOCK_SKEW_MAX_MS, HOSTED_POSTINGS_PART, MAILBOX_BYTES_MAX, MAILBOX_IDLE_MS, NOTICES_MAX,
         OWN_NOTICES_MAX,
     },
     notice::{Notice, NoticeItem},
-    posting::Details,
     signed::Signed,
     summary::Tombstone,
     time::Timestamp,
@@ -140,15 +141,13 @@ fn approval_key(posting: &PublicKey) -> Vec<u8> {
 }
 
 /// What an approval covers: a job that is edited waits again, and one that is only renewed or extended does not.
+///
+/// Approvals are stored as this digest, so its input must stay the same for a notice of either format.
 fn wording(notice: &Notice) -> Id {
-    let (page, details) = Details::split(notice.content().page().unwrap_or_default());
-    Id::of(&wire::encode(&(
-        notice.content().title(),
-        page,
-        details.text,
-        details.organisation,
-        details.contact,
-    )))
+    let (content, details) = (notice.content(), notice.details());
+    let contact = details.contact.as_ref().map(|contact| contact_line(contact, details.host.as_deref()));
+    let page = content.page().unwrap_or(NO_PAGE);
+    Id::of(&wire::encode(&(content.title(), page, details.text, &details.organisation, contact)))
 }
 
 pub(super) fn approve(storage: &mut dyn Storage, notice: &Notice, ends: Timestamp) -> Result<()> {
@@ -293,12 +292,11 @@ impl Hub {
             storage.total(Table::PostingLease)? + more <= self.settings.bytes_max / HOSTED_POSTINGS_PART;
         require(more == 0 || (has_share && self.has_room(storage, more as usize)?), Denial::Full)?;
 
-        let details = details_of(first);
+        let details = first.details();
         let mut edited = Some(first.issued());
         if let Some(earlier) = earlier {
             let old = earlier.lease_at(storage, now)?;
-            let is_renewed = old.body().content() == first.content()
-                && (details_of(old.body()).text, earlier.hosted.board) == (details.text, mandate.board);
+            let is_renewed = old.body().announces_same(first) && earlier.hosted.board == mandate.board;
             if is_renewed {
                 edited = earlier.edited;
             }
@@ -312,7 +310,7 @@ impl Hub {
             ends: last.expires(),
             posted: details.posted.map_or(first.issued(), |posted| posted.min(first.issued())),
             edited,
-            is_on_board: is_outside || (mandate.board && suits_board(first.content())),
+            is_on_board: is_outside || (mandate.board && suits_board(first.content(), details)),
             bytes,
         };
         for (position, lease) in leases.iter().enumerate() {
@@ -494,10 +492,11 @@ impl Hub {
         owner: &PublicKey,
         notice: &Notice,
     ) -> Result<()> {
-        let details = details_of(notice);
-        let [name, contact] = [details.organisation, details.contact].map(Option::unwrap_or_default);
+        let details = notice.details();
+        let [name, contact] =
+            [&details.organisation, &details.contact].map(|text| text.as_deref().unwrap_or_default());
         match notice.is_vouched() {
-            true => self.register(storage, now, owner, notice.by(), [&name, "", &contact]),
+            true => self.register(storage, now, owner, notice.by(), [name, "", contact]),
             false => Ok(()),
         }
     }

@@ -8,11 +8,7 @@ use super::{
 };
 use crate::{
     advert::GetAdvert,
-    hub::{
-        postings::{PostingPage, details_of},
-        request::Response,
-        storage::Storage,
-    },
+    hub::{postings::PostingPage, request::Response, storage::Storage},
     id::{Id, NodeId},
     key::PublicKey,
     limits::{
@@ -217,7 +213,7 @@ impl Hub {
         if !is_new || !item.is_current(now) {
             return Ok(());
         }
-        let details = notice.map(details_of).unwrap_or_default();
+        let details = notice.map(|notice| notice.details().clone()).unwrap_or_default();
         let text = details.text.map(|digest| storage.read::<String>(&advert_key(digest, &posting)));
         let text = text.transpose()?.flatten();
         forget(storage, &posting)?;

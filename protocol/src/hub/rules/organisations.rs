@@ -170,7 +170,7 @@ impl Hub {
             (record.website, record.domain, record.checked) = (shown(website), None, None);
         }
         if !contact.is_empty() {
-            record.contact = shown(crate::host_notice::split(contact).0);
+            record.contact = shown(contact);
         }
         // An invited organisation cannot take another's name later.
         if (1..=HEADER_VALUE_BYTES_MAX).contains(&name.len())

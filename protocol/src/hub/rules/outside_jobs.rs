@@ -9,8 +9,7 @@ use crate::{
     },
     key::SecretKey,
     limits::LEASE_MAX_MS,
-    notice::{Announced, Notice},
-    posting::Details,
+    notice::{Notice, Posting},
     signed::Signed,
     summary::Tombstone,
     time::Timestamp,
@@ -36,13 +35,13 @@ impl Hub {
         storage: &mut dyn Storage,
         now: Timestamp,
         (employer, key): (&SecretKey, &SecretKey),
-        content: Announced,
+        job: Posting,
         text: String,
     ) -> Result<Result<(), Denial>> {
-        let end = Details::split(content.page().unwrap_or_default()).1.end();
+        let end = job.details.end();
         let lease_ms = end.map_or(LEASE_MAX_MS, |end| end.since_ms(now).min(LEASE_MAX_MS));
         let sequence = next_sequence(storage, now, key)?;
-        let Ok(lease) = Notice::sign(content, employer, key, sequence, lease_ms, now) else {
+        let Ok(lease) = Notice::sign(job, employer, key, sequence, lease_ms, now) else {
             return Ok(Err(Denial::Illegal));
         };
         let posting = key.public();

@@ -15,7 +15,6 @@ use crate::{
         HubAddress,
         cases::{Report, Reported},
         moderation::{Attempt, Matter, Objection, Partner, Referral},
-        postings::details_of,
         series::hub_of,
         storage::Storage,
     },
@@ -50,7 +49,7 @@ impl Hub {
         let (did, host) = match item {
             Reported::Posting(lease) => {
                 let notice = lease.body();
-                (notice.is_vouched().then(|| notice.by().clone()), details_of(notice).hub_node)
+                (notice.is_vouched().then(|| notice.by().clone()), notice.details().hub_node.clone())
             }
             Reported::Request { inquiry, .. } => (Some(inquiry.body().seeker().did()), None),
             Reported::Profile(summary) => (None, hub_of(summary.body()).cloned()),

@@ -15,7 +15,6 @@ use crate::{
         moderation::{
             Case, Entry, Matter, Measure, Named, Objection, OrganisationRecord, Ruled, Ruling, Status, Target,
         },
-        postings::details_of,
         storage::{Storage, StorageError},
     },
     id::NodeId,
@@ -519,7 +518,7 @@ impl Hub {
         let known = organisations::load(storage, notice.by())?.filter(|_| notice.is_vouched());
         let owner = self.hosted_posting(storage, now, &notice.view())?.map(|hosted| hosted.owner);
         self.set_removed(storage, now, notice, true)?;
-        let by = details_of(notice).organisation.map(|name| format!(" ({name})")).unwrap_or_default();
+        let by = notice.details().organisation.as_ref().map(|name| format!(" ({name})")).unwrap_or_default();
         let done = Done::new(
             "take_down",
             &format!("{}{by}", notice.content().title()),

@@ -13,7 +13,6 @@ use super::{
 use crate::{
     hub::{
         moderation::{Partner, Status},
-        postings::details_of,
         storage::Storage,
     },
     id::NodeId,
@@ -132,7 +131,7 @@ impl Hub {
         posting: &PublicKey,
     ) -> Result<Option<(Signed<Notice>, Partner)>> {
         let Some(lease) = listing::lease_of(storage, posting)? else { return Ok(None) };
-        let (notice, details) = (lease.body(), details_of(lease.body()));
+        let (notice, details) = (lease.body(), lease.body().details());
         let Some((hub, digest)) = details.hub_node.as_ref().and_then(NodeId::key).zip(details.text) else {
             return Ok(None);
         };

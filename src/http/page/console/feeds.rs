@@ -145,7 +145,7 @@ pub(super) async fn post(page: Page, mut form: Form) -> Outcome {
 
 /// For a job that the operator has posted: its town and closing date, and the button that closes it.
 pub(super) async fn own_job(page: &Page, listing: &Listing) -> Result<Markup, Error> {
-    let details = listing.details();
+    let details = &listing.details;
     if details.source.is_none() || page.console().posted_job(listing.key).await?.is_none() {
         return Ok(Markup::default());
     }
@@ -158,7 +158,7 @@ pub(super) async fn own_job(page: &Page, listing: &Listing) -> Result<Markup, Er
         @if !has_pay { p.note { (page.say("feeds-no-pay")) } }
         form.actions method="post" action="/console/post/close" {
             span {
-                (details.town.map_or_else(|| page.say(no_town), |town| places::town(page.language, town)))
+                (details.town().map_or_else(|| page.say(no_town), |town| places::town(page.language, town)))
                 " · " (page.language.with("announce-until", [("day", until.into())]))
             }
             button.slim name="key" value=(listing.key) { (page.say("feeds-close")) }

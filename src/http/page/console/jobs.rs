@@ -22,7 +22,7 @@ fn state(page: &Page, one: &PassedPosting) -> String {
 
 pub(super) fn row(page: &Page, one: &PassedPosting) -> Markup {
     let detail = html! { bdi { (one.party.text(page.language)) } " · " (state(page, one)) };
-    let (title, posted) = (shown(one.listing.row.content.title()), one.listing.details().posted);
+    let (title, posted) = (shown(one.listing.row.content.title()), one.listing.details.posted);
     page.row(
         &title,
         detail,
@@ -46,7 +46,7 @@ pub(super) async fn list(page: Page, form: Form) -> Outcome {
 
 pub(super) async fn show(page: Page, form: Form) -> Outcome {
     let (one, text) = page.console().posting(form.sent.parsed("key")?.ok_or(Objection::Unknown)?).await?;
-    let (row, details) = (&one.listing.row, one.listing.details());
+    let (row, details) = (&one.listing.row, &one.listing.details);
     let offered = [("approve", one.awaits_approval), ("take_down", true), ("bar", row.vouched)];
     let actions: Vec<&str> =
         offered.into_iter().filter(|(_, is_offered)| *is_offered).map(|(name, _)| name).collect();

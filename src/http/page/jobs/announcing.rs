@@ -73,13 +73,13 @@ pub(super) async fn show(site: &Site, form: &Form, said: &Markup) -> Outcome {
 }
 
 fn line(language: Language, own: &Listing) -> Markup {
-    let (title, details) = (shown(own.row.content.title()), own.details());
+    let (title, details) = (shown(own.row.content.title()), &own.details);
     let day = match details.closes {
         Some(day) => facts::day_text(day, language),
         None => dates::moment(language, own.row.expires),
     };
     let parts = [
-        details.town.map(|town| places::town(language, town)),
+        details.town().map(|town| places::town(language, town)),
         Some(match own.hub.as_ref().is_some_and(PostingAtHub::is_blocked) {
             true => language.say("hosting-not-posted"),
             false => language.with("announce-until", [("day", day.into())]),

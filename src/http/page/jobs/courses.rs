@@ -89,7 +89,7 @@ fn listed(
                     p { (cards::author(language, names, notice.by.as_str(), details.organisation.as_deref(), (notice.own, notice.vouched))) }
                     ul.skills { @for gain in offer.gains() { li { (skill(language, &labels.of(&gain.skill), gain.level)) } } }
                     @if let Some(also) = offer.also() { p.soft { (shown(also)) } }
-                    (conditions(language, labels, &needs, (details.town, offer.terms()), notice.page().or(details.contact.as_deref())))
+                    (conditions(language, labels, &needs, (details.town(), offer.terms()), notice.page().or(details.contact.as_deref())))
                     @if let Some(day) = details.closes { p.hint { (language.with("announce-until", [("day", facts::day_text(day, language).into())])) } }
                     (student.link(language, board, notice))
                     @if notice.vouched && !board.recognises(notice) {

@@ -1,6 +1,6 @@
 //! Enrolling in a posted course, and how an enrolment stands.
 
-use knackmesh_protocol::{host_notice, key::PublicKey, role::Offer, text::shown};
+use knackmesh_protocol::{key::PublicKey, role::Offer, text::shown};
 use maud::{Markup, html};
 
 use super::{
@@ -97,8 +97,7 @@ impl Student {
         sent: Option<&Form>,
     ) -> Markup {
         let Some(course) = board.enrolment_key(notice) else { return Markup::default() };
-        let (school, contact) =
-            (school(language, board, names, notice), board.details(notice).contact.unwrap_or_default());
+        let (school, host) = (school(language, board, names, notice), board.details(notice).host);
         let with_school = |name: &str| language.with(name, [("school", school.as_str().into())]);
         let field = |name: &str, kind: &str, value: &str| {
             let (id, is_faulty) = (
@@ -122,7 +121,7 @@ impl Student {
                 }
                 p.hint {
                     (with_school("enrol-how"))
-                    @if let (_, Some(host)) = host_notice::split(&contact) {
+                    @if let Some(host) = host.as_deref() {
                         " " (language.with("hosted-notice", [("who", school.as_str().into()), ("host", host.into())]))
                     }
                 }

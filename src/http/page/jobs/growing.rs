@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
     growth::{By, Coverage, Holding, Need, RequirementCount, State, has_levels},
-    posting::NO_PAGE,
     role::{Currency, Role},
     skill::Level,
     text::shown,
@@ -404,7 +403,7 @@ pub(super) fn way(
                                 _ => "grow-why-listed",
                             })) }
                             // Schools write it, so it is a text and no link.
-                            @if let Some(register) = step.register.as_ref().filter(|page| *page != NO_PAGE) { p.hint { (language.say("grow-register")) " " (shown(register)) } }
+                            @if let Some(register) = &step.register { p.hint { (language.say("grow-register")) " " (shown(register)) } }
                             (enrol(step))
                         }
                     }

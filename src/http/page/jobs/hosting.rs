@@ -44,10 +44,9 @@ pub(crate) fn wants_board(form: &Form) -> bool {
     !form.sent.get("board").is_empty()
 }
 
-/// What keeps one of the home's postings off the board. Its row has the page without the details.
+/// What keeps one of the home's postings off the board.
 pub(crate) fn board_need(own: &Listing) -> Option<BoardNeed> {
-    let signed = own.row.content.clone().with_page(own.url.clone());
-    BoardNeed::of(signed.as_ref().unwrap_or(&own.row.content))
+    BoardNeed::of(&own.row.content, &own.details)
 }
 
 /// Names what the board lacks, and leads to `form`, where the job is edited.

@@ -31,8 +31,7 @@ use super::{
 use crate::{
     api::{Code, Error, Exit, wallet::ListHoldings},
     client::jobs::{
-        Application, ApplicationState, Board, Comparable, Job, JobRow, Offered,
-        job_list::{Market, states_requirements},
+        Application, ApplicationState, Board, Comparable, Job, JobRow, Offered, job_list::Market,
     },
 };
 
@@ -197,7 +196,7 @@ fn compute(
             }
         },
         // Somebody who applied with a CV alone lacks nothing for want of a profile.
-        gap: html! { @if !(has_applied && market.holdings.is_empty()) && states_requirements(job.role) {
+        gap: html! { @if !(has_applied && market.holdings.is_empty()) && !job.role.must().is_empty() {
             div.flow #requirements {
                 (checklist::confirmation(language, asked))
                 @let compared = growing::lacking(labels, &language.say("job-asks"), &requirements, &actions);

@@ -12,7 +12,6 @@ use knackmesh_protocol::{
     },
     key::PublicKey,
     letter::Tidings,
-    posting::Details,
     signed::Signed,
     summary::Summary,
     text::shown,
@@ -191,7 +190,7 @@ impl CaseRow {
         match item {
             Reported::Posting(lease) => {
                 let content = lease.body().content();
-                let details = Details::split(content.page().unwrap_or_default()).1;
+                let details = lease.body().details();
                 (self.kind, self.title) = (CaseKind::Posting, shown(content.title()));
                 self.stated = details.organisation.as_deref().map(shown);
             }

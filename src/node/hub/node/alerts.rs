@@ -180,12 +180,12 @@ impl Node {
 
 impl From<Offer> for DigestJob {
     fn from(Offer { listing, party, is_on_board, .. }: Offer) -> Self {
-        let details = listing.details();
+        let details = &listing.details;
         DigestJob {
             key: listing.key,
             title: shown(listing.row.content.title()),
             employer: party.name,
-            town: details.town.map(Town::id),
+            town: details.town().map(Town::id),
             closes: details.closes,
             is_on_board,
         }

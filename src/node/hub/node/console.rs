@@ -120,7 +120,7 @@ impl Node {
         let mut file = self.moderate(|hub, table| {
             let Some(case) = hub.case(table, number)? else { return Ok(None) };
             let mut row = CaseRow::from(&case);
-            if let Some(digest) = case.posting().and_then(|lease| Listing::new(lease, false).details().text) {
+            if let Some(digest) = case.posting().and_then(|lease| lease.body().details().text) {
                 row.text = hub.advert(table, digest)?.map(|text| advert::plain(&text)).unwrap_or_default();
             }
             let summary = if let Some(Reported::Profile(summary)) = case.item() {
@@ -192,7 +192,7 @@ impl Node {
             return Ok(None);
         };
         let posting = self.passed(record);
-        let digest = posting.listing.details().text;
+        let digest = posting.listing.details.text;
         let text = self.moderate(|hub, table| digest.map_or(Ok(None), |digest| hub.advert(table, digest)))?;
         Ok(Some((posting, text.map(|text| advert::plain(&text)).unwrap_or_default())))
     }

@@ -1,13 +1,13 @@
 //! A hub's stored feeds, and its outside jobs: their keys, their postings and their renewal.
 
 use knackmesh_protocol::{
-    advert,
+    advert, former,
     hub::{request::Denial, rules::TrustedTime},
     id::Id,
     key::{PublicKey, SecretKey},
-    limits::{ADVERT_TEXT_BYTES_MAX, LEASE_MAX_MS, NOTICE_URL_BYTES_MAX},
-    notice::Announced,
-    posting::{Details, NO_REQUIREMENT, end_of},
+    limits::{ADVERT_TEXT_BYTES_MAX, LEASE_MAX_MS},
+    notice::{Announced, Posting},
+    posting::{Details, end_of},
     role::Role,
     text::shown,
     time::Timestamp,
@@ -18,12 +18,12 @@ use crate::{
     api::{
         Code, Error, Exit,
         hub::feeds::{Feed, JobOrigin, OutsideDraft, OutsideJob, SkipReason},
-        jobs::{Advert, PostingOptions},
+        jobs::PostingOptions,
         lifetimes::{Ending, Kind},
     },
     clock::now,
     node::Node,
-    service::jobs::postings::add_wording,
+    service::jobs::postings::stated_details,
     store::{
         Store, StoreError,
         records::{self, Prefix},
@@ -38,18 +38,34 @@ const PAGE: usize = 100;
 
 /// All that a new lease needs, also while its feed is down.
 #[derive(Serialize, Deserialize)]
+#[serde(from = "StoredContent")]
 struct Content {
     posting: Announced,
+    details: Details,
     text: String,
 }
 
-impl Content {
-    fn details(&self) -> Details {
-        Details::split(self.posting.page().unwrap_or_default()).1
-    }
+/// Before home format 11, the details were in the posting's URL.
+#[derive(Deserialize)]
+struct StoredContent {
+    posting: Announced,
+    details: Option<Details>,
+    text: String,
+}
 
+impl From<StoredContent> for Content {
+    fn from(StoredContent { posting, details, text }: StoredContent) -> Content {
+        let Posting { content, details } = match details {
+            Some(details) => Posting { content: posting, details },
+            None => former::notice::posting_in(posting),
+        };
+        Content { posting: content, details, text }
+    }
+}
+
+impl Content {
     fn is_expired(&self, time: TrustedTime) -> bool {
-        self.details().end().is_some_and(|end| time.has_reached(end))
+        self.details.end().is_some_and(|end| time.has_reached(end))
     }
 }
 
@@ -107,7 +123,7 @@ impl Node {
             return Ok(Err(SkipReason::Removed));
         }
         let earlier: Option<Content> = self.own.store.get(&CONTENTS.at(id))?;
-        let posted = earlier.and_then(|content| content.details().posted).unwrap_or_else(now);
+        let posted = earlier.and_then(|content| content.details.posted).unwrap_or_else(now);
         let time = self.own.trusted_time()?;
         let content = match self.outside_content(draft, posted) {
             Ok(content) if content.is_expired(time) => {
@@ -136,9 +152,8 @@ impl Node {
         if content.is_expired(time) || self.is_source_retired(&source_of(&origin))? {
             return self.close_outside_job(id);
         }
-        let is_due = |ends: Timestamp| {
-            ends.since_ms(now()) < LEASE_MAX_MS / 2 && Some(ends) != content.details().end()
-        };
+        let is_due =
+            |ends: Timestamp| ends.since_ms(now()) < LEASE_MAX_MS / 2 && Some(ends) != content.details.end();
         let key = self.outside_job_key(id).public();
         if self.hosted_until(&key)?.is_none_or(is_due)
             && let Err(reason) = self.host_outside_job(id, &content)?
@@ -156,7 +171,7 @@ impl Node {
             if feed.is_none()
                 && self.hosted_until(&self.outside_job_key(id).public())?.is_some()
                 && let Some(content) = self.own.store.get(&CONTENTS.at(id))?
-                && let Some(end) = content.details().end()
+                && let Some(end) = content.details.end()
             {
                 all.push(Ending::new(Kind::OperatorJob, id, shown(content.posting.title()), end));
             }
@@ -173,12 +188,9 @@ impl Node {
         };
         let (row, usual) = (CONTENTS.at(id), PostingOptions::usual_closing_date());
         let origin: JobOrigin = self.own.store.get(&ORIGINS.at(id))?.ok_or_else(closed)?;
-        let Content { posting, text } = self.own.store.get(&row)?.ok_or_else(closed)?;
-        let (page, mut details) = Details::split(posting.page().unwrap_or_default());
-        let closes = details.closes.map_or(usual, |day| day.max(usual));
-        details.closes = Some(closes);
-        let content =
-            Content { posting: posting.clone().with_page(details.join(page)).map_err(|_| closed())?, text };
+        let mut content = self.own.store.get(&row)?.ok_or_else(closed)?;
+        let closes = content.details.closes.map_or(usual, |day| day.max(usual));
+        content.details.closes = Some(closes);
         self.host_outside_job(origin.id, &content)?.map_err(|_| closed())?;
         self.write_feed_rows(|store| store.put(&row, &content))?;
         Ok(end_of(closes))
@@ -197,28 +209,20 @@ impl Node {
     fn outside_content(&self, draft: OutsideDraft, posted: Timestamp) -> Result<Content, SkipReason> {
         let mut role = draft.advert.draft();
         role.terms.region = role.terms.region.or(draft.region);
-        if role.must.is_empty() {
-            role.must.extend(NO_REQUIREMENT.parse().ok().map(Advert::need));
-        }
-        let role = Role::try_from(role).map_err(|_| SkipReason::Invalid)?;
+        let role = Role::advertised(role).map_err(|_| SkipReason::Invalid)?;
         let mut options = draft.advert.posting_options(PostingOptions::default());
         options.text = shortened(advert::plain(&options.text));
-        let link = options.apply_url.clone().ok_or(SkipReason::Link)?;
-
-        let mut details = Details::default();
-        details.endorse(&self.employer_key(&draft.employer).did(), &self.own.identity.node);
-        (details.organisation, details.source) = (Some(draft.employer), Some(draft.source));
-        (details.town, details.hours, details.closes) = (options.town, options.hours, options.closes);
-        (details.posted, details.text) = (Some(posted), Some(advert::digest(&options.text)));
-        // Earlier releases ask for the advert only if a node is named.
-        (details.applies_outside, details.node) = (true, details.hub_node.clone());
-        if details.join(&link).len() > NOTICE_URL_BYTES_MAX {
-            details.node = None;
+        if options.text.is_empty() {
+            return Err(SkipReason::Invalid);
         }
-        add_wording(&mut details, &role, &options, &link);
-        let posting =
-            Announced::Role(Box::new(role)).with_page(details.join(&link)).map_err(|_| SkipReason::Link)?;
-        Ok(Content { posting, text: options.text })
+        let link = options.apply_url.clone().ok_or(SkipReason::Link)?;
+        let posting = Announced::Role(Box::new(role)).with_page(Some(link)).map_err(|_| SkipReason::Link)?;
+
+        let mut details = stated_details(&posting, &options, posted);
+        details.endorse(&self.employer_key(&draft.employer).did(), &self.own.identity.node);
+        details.organisation = Some(draft.employer).filter(|name| !name.is_empty());
+        details.source = Some(draft.source).filter(|domain| !domain.is_empty());
+        Ok(Content { posting, details, text: options.text })
     }
 
     fn host_outside_job(
@@ -226,8 +230,9 @@ impl Node {
         id: Id,
         content: &Content,
     ) -> Result<Result<PublicKey, SkipReason>, Error> {
-        let employer = self.employer_key(&content.details().organisation.unwrap_or_default());
-        let (key, posting, text) = (self.outside_job_key(id), content.posting.clone(), content.text.clone());
+        let employer = self.employer_key(content.details.organisation.as_deref().unwrap_or_default());
+        let posting = Posting { content: content.posting.clone(), details: content.details.clone() };
+        let (key, text) = (self.outside_job_key(id), content.text.clone());
         Ok(
             match self
                 .moderate(|hub, table| hub.host_outside_job(table, now(), (&employer, &key), posting, text))?

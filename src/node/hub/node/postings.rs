@@ -215,7 +215,7 @@ impl Node {
         let Some((lease, partner)) = found else { return Ok(None) };
         let listing = Listing::new(&lease, false);
         let text =
-            listing.details().text.map(|digest| server.hub.advert(&table, digest)).transpose()?.flatten();
+            listing.details.text.map(|digest| server.hub.advert(&table, digest)).transpose()?.flatten();
         Ok(text.map(|text| BoardJob {
             party: self.own.poster(&listing),
             listing,
@@ -231,7 +231,7 @@ fn row(hosted: &HostedPosting) -> HostedPostingRow {
         key: listing.key,
         title: shown(lease.content().title()),
         is_job: lease.content().is_role(),
-        organisation: listing.details().organisation.as_deref().map(shown),
+        organisation: listing.details.organisation.as_deref().map(shown),
         by: lease.by().clone(),
         owner: hosted.owner,
         ends: hosted.ends,

@@ -153,7 +153,7 @@ pub fn job_of_posting(
 ) -> Job {
     let job = Job {
         employer: details.organisation.as_deref().map(shown).unwrap_or_default(),
-        place: details.town.map(|town| shown(town.name(false))).unwrap_or_default(),
+        place: details.town().map(|town| shown(town.name(false))).unwrap_or_default(),
         hours: details.hours.map(OrText::Value),
         pay: role.pay().cloned().map(OrText::Value),
         ..Job::default()

@@ -117,10 +117,9 @@ pub enum BoardNeed {
 
 impl BoardNeed {
     /// The first thing that a posting lacks.
-    pub fn of(content: &Announced) -> Option<BoardNeed> {
-        let details = Details::split(content.page().unwrap_or_default()).1;
+    pub fn of(content: &Announced, details: &Details) -> Option<BoardNeed> {
         let has_advert = content.is_role() && details.text.is_some();
-        (!suits_board(content)).then(|| BoardNeed::first(has_advert, details.organisation.is_some()))
+        (!suits_board(content, details)).then(|| BoardNeed::first(has_advert, details.organisation.is_some()))
     }
 
     /// The same, for a job that is known to lack something.

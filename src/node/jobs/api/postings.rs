@@ -212,8 +212,7 @@ pub struct Listing {
     pub row: NoticeRow,
     pub key: PublicKey,
     pub issued: Timestamp,
-    /// The page as it was signed.
-    pub url: String,
+    pub details: Box<Details>,
     /// Only in the list of the home's own postings.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub hub: Option<PostingAtHub>,
@@ -222,12 +221,14 @@ pub struct Listing {
 impl Listing {
     pub fn new(notice: &Signed<Notice>, own: bool) -> Listing {
         let body = notice.body();
-        let url = body.content().page().unwrap_or_default().to_owned();
-        Listing { row: NoticeRow::new(notice, own), key: body.view(), issued: body.issued(), url, hub: None }
-    }
-
-    pub fn details(&self) -> Details {
-        Details::split(&self.url).1
+        let details = Box::new(body.details().clone());
+        Listing {
+            row: NoticeRow::new(notice, own),
+            key: body.view(),
+            issued: body.issued(),
+            details,
+            hub: None,
+        }
     }
 
     pub fn into_own(self) -> OwnPosting {
@@ -236,8 +237,8 @@ impl Listing {
             title: self.row.content.title().to_owned(),
             is_job: self.row.content.is_role(),
             expires: self.row.expires,
-            closes: self.details().closes,
-            retention_days: self.details().retention_days,
+            closes: self.details.closes,
+            retention_days: self.details.retention_days,
             hub: self.hub,
         }
     }

@@ -243,12 +243,8 @@ impl<'p> Scored<'p> {
 
     fn list_position(&self) -> impl Ord + use<'p> {
         let Totals { met, required, is_own_occupation, .. } = self.totals;
-        (
-            !self.is_near,
-            !is_own_occupation,
-            Reverse((100 * met).checked_div(required).unwrap_or(100)),
-            self.rank(),
-        )
+        let share = (!self.job.must.is_empty()).then(|| (100 * met).checked_div(required).unwrap_or(100));
+        (!self.is_near, !is_own_occupation, Reverse(share.unwrap_or(0)), self.rank())
     }
 }
 

@@ -8,9 +8,9 @@ use knackmesh_protocol::{
     key::PublicKey,
     limits::{LEASE_MAX_MS, OWN_NOTICES_MAX},
     message::Refusal,
-    notice::{Announced, Notice, NoticeItem, TOPIC},
+    notice::{Announced, IllegalNotice, Notice, NoticeItem, Posting, TOPIC},
     peer::{Act, Contact, Failure, RequestId, Verdict},
-    posting::{Details, end_of},
+    posting::end_of,
     request::TypedRequest,
     signed::Signed,
     summary::Tombstone,
@@ -60,9 +60,9 @@ impl Node {
         let mut own = self.open_notices(at)?;
         let (mut signed, hub) = (Vec::new(), self.own.posting_hub()?);
         for content in contents {
-            let content = naming_hub(&content, hub.as_ref());
             let earlier = own.notices.iter().position(|own| has_title_of(own, &content));
-            signed.push(self.sign_notice(&mut own, earlier, content, lease_ms, at)?);
+            let posting = naming_hub(content.into(), hub.as_ref());
+            signed.push(self.sign_notice(&mut own, earlier, posting, lease_ms, at)?);
         }
         self.publish_notices(&own, &signed, at)?;
         let notices = signed.iter().map(|notice| NoticeRow::new(notice, true)).collect();
@@ -97,7 +97,7 @@ impl Node {
         for content in contents {
             let is_same = |own: &OwnNotice| {
                 has_title_of(own, &content)
-                    && (options.town.is_none() || own.details().town == options.town)
+                    && (options.town.is_none() || own.details().town() == options.town)
                     && !(options.spares_saved_jobs
                         && matches!(self.own.store.saved_jobs().job_of_posting(&own.key()), Ok(Some(_))))
             };
@@ -107,11 +107,11 @@ impl Node {
             let posted = earlier.and_then(|place| own.notices[place].details().posted).unwrap_or(at);
             let (keep_days, days) =
                 retention_terms(earlier.map(|place| &own.notices[place]), options.keep_days, closes);
-            let content = self.own.with_details(content, &options, organisation.as_ref(), (posted, days))?;
+            let posting = self.own.with_details(content, &options, organisation.as_ref(), (posted, days))?;
             if options.board == Some(true) {
-                self.own.check_for_board(&content)?;
+                self.own.check_for_board(&posting.content, &posting.details)?;
             }
-            signed.push(self.sign_notice(&mut own, earlier, content, lease_ms, at)?);
+            signed.push(self.sign_notice(&mut own, earlier, posting, lease_ms, at)?);
             let place = earlier.unwrap_or(own.notices.len() - 1);
             own.notices[place].board = options.board.unwrap_or(own.notices[place].board);
             own.notices[place].keep_days = keep_days;
@@ -131,15 +131,12 @@ impl Node {
             Error::new(Exit::Usage, "this posting has closed", "post it again")
                 .with_code(Code::POSTING_NOT_FOUND)
         })?;
-        let (key, content) = (own.notices[place].key(), own.notices[place].notice.body().content());
-        let (page, mut details) = Details::split(content.page().unwrap_or_default());
-        let closes = details.closes.map_or(usual, |day| day.max(usual));
-        details.closes = Some(closes);
-        let text = details.text.map(|digest| self.own.store.own_advert(digest, at)).transpose()?.flatten();
-        let content = content.clone().with_page(details.join(page)).map_err(|e| {
-            Error::new(Exit::Usage, e.to_string(), "edit the posting").with_code(Code::POSTING_URL_INVALID)
-        })?;
-        let signed = [self.sign_notice(&mut own, Some(place), content, LEASE_MAX_MS, at)?];
+        let (key, mut posting) = (own.notices[place].key(), own.notices[place].notice.body().posting());
+        let closes = posting.details.closes.map_or(usual, |day| day.max(usual));
+        posting.details.closes = Some(closes);
+        let text =
+            posting.details.text.map(|digest| self.own.store.own_advert(digest, at)).transpose()?.flatten();
+        let signed = [self.sign_notice(&mut own, Some(place), posting, LEASE_MAX_MS, at)?];
         self.keep_advert(&own, &signed, &text.unwrap_or_default())
             .and_then(|()| self.own.move_closing_date(&key, closes))
             .and_then(|()| self.publish_notices(&own, &signed, at))
@@ -179,8 +176,7 @@ impl Node {
         let hub = self.own.posting_hub()?;
         for place in 0..own.notices.len() {
             let posting = &own.notices[place];
-            let content = naming_hub(posting.notice.body().content(), hub.as_ref());
-            let has_moved = content != *posting.notice.body().content();
+            let has_moved = posting.details().hub_node != hub;
             // Unless a restored home is behind what the network holds.
             let is_next =
                 |renewal: &Renewal| !has_moved && self.notices.sequence(&posting.key()) <= renewal.sequence;
@@ -197,7 +193,8 @@ impl Node {
             }
             let moved_ms = has_moved.then(|| posting.replacement_ms(at)).filter(|ms| *ms > 0);
             let Some(lease_ms) = posting.renewal_ms(at).or(moved_ms) else { continue };
-            signed.push(self.sign_notice(&mut own, Some(place), content, lease_ms, at)?);
+            let renewed = naming_hub(posting.notice.body().posting(), hub.as_ref());
+            signed.push(self.sign_notice(&mut own, Some(place), renewed, lease_ms, at)?);
         }
         if !signed.is_empty() {
             self.publish_notices(&own, &signed, at)?;
@@ -227,9 +224,8 @@ impl Node {
             let returning = if own.is_suspended { 0 } else { own.notices.len() };
             for place in 0..returning {
                 let posting = &own.notices[place];
-                let (content, lease_ms) =
-                    (posting.notice.body().content().clone(), posting.replacement_ms(at));
-                signed.push(self.sign_notice(&mut own, Some(place), content, lease_ms, at)?);
+                let (same, lease_ms) = (posting.notice.body().posting(), posting.replacement_ms(at));
+                signed.push(self.sign_notice(&mut own, Some(place), same, lease_ms, at)?);
             }
             self.own.store.expedite();
             self.publish_notices(&own, &signed, at)?;
@@ -261,12 +257,12 @@ impl Node {
         &self,
         own: &mut Own,
         earlier: Option<usize>,
-        content: Announced,
+        posting: Posting,
         lease_ms: u64,
         at: Timestamp,
     ) -> Result<Signed<Notice>, Error> {
         crate::service::profiles::require_main(&self.own.home, "post jobs and courses")?;
-        let title = shown(content.title());
+        let title = shown(posting.content.title());
         // Applications for a posting that a restore has lost must not reach another under the same key.
         let lost_tails = self.own.store.lost_tail()?.count;
         own.next += lost_tails.saturating_sub(own.lost_tails) * OWN_NOTICES_MAX as u32;
@@ -276,9 +272,13 @@ impl Node {
         let view = self.own.notice_key(number);
         let ceiling = earlier.map_or(0, |place| own.notices[place].ceiling());
         let sequence = at.unix_ms().max(ceiling.max(self.notices.sequence(&view.public())).saturating_add(1));
-        let signed = Notice::sign(content, &self.own.identity.root, &view, sequence, lease_ms, at);
+        let signed = Notice::sign(posting, &self.own.identity.root, &view, sequence, lease_ms, at);
         let notice = signed.map_err(|e| {
-            let hint = "give an application or registration URL, and a duration of at most seven days";
+            let hint = match e {
+                IllegalNotice::Details(_) => "correct it, and post again",
+                IllegalNotice::TooLong => "remove some requirements",
+                _ => "give an application or registration URL, and a duration of at most seven days",
+            };
             Error::new(Exit::Usage, format!("{title}: {e}"), hint)
         })?;
         let board = earlier.is_some_and(|place| own.notices[place].board);

@@ -43,7 +43,7 @@ impl OpenHome {
             let Announced::Role(role) = &listing.row.content else { continue };
             let name = party.name.as_deref().map(normalised).filter(|name| !name.is_empty());
             let employer = name.unwrap_or_else(|| listing.row.by.to_string());
-            let town = listing.details().town.map_or(0, Town::id);
+            let town = listing.details.town().map_or(0, Town::id);
             let fingerprint = format!("{employer}\n{}\n{town}", normalised(role.title()));
             let needs = || role.must().iter().chain(role.nice());
             let occupation = needs().find(|need| need.is_occupation()).map(Need::skill);

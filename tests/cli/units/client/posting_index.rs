@@ -20,7 +20,7 @@ use knackmesh_node::{
 use knackmesh_protocol::{
     growth::{Gain, Holding, Need},
     key::{PublicKey, SecretKey},
-    notice::{Announced, Notice, NoticeItem},
+    notice::{Announced, Notice, NoticeItem, Posting},
     place::{self, Town},
     posting::Details,
     role::{Role, RoleDraft},
@@ -97,9 +97,9 @@ impl Sample {
         self.towns.get(at).copied()
     }
 
-    fn job(&mut self) -> Announced {
+    fn job(&mut self) -> Posting {
         let (field, mut must) = (self.field(), Vec::new());
-        for at in 0..=self.below(4) {
+        for at in 0..self.below(5) {
             let Holding { skill, level, tier } = self.holding(if at == 0 { &field[..3] } else { &field });
             let others = (0..self.below(5) / 3).map(|_| self.of(&field)).collect();
             must.push(Need::new(skill, others, level, tier).unwrap());
@@ -110,16 +110,17 @@ impl Sample {
             organisation: self.of(&[None, Some("Klinikum Süd".to_owned())]),
             ..Details::default()
         };
-        (details.town, details.posted) = (self.town(), self.of(&[None, Some(now().minus_ms(100 * HOUR_MS))]));
+        (details.town_id, details.posted) =
+            (self.town().map(Town::id), self.of(&[None, Some(now().minus_ms(100 * HOUR_MS))]));
         let modes = self.of(&[vec![], vec![WorkMode::Onsite], vec![WorkMode::Remote, WorkMode::Hybrid]]);
         let draft = RoleDraft {
             title: format!("Job {}", self.below(40)),
             must,
             terms: Terms { region: self.region(), modes, ..Terms::default() },
-            apply: Some(details.join("https://a.example/")),
+            apply: Some("https://a.example/".to_owned()),
             ..RoleDraft::default()
         };
-        Announced::Role(Box::new(Role::try_from(draft).unwrap()))
+        Posting { content: Announced::Role(Box::new(Role::advertised(draft).unwrap())), details }
     }
 
     /// Of all kinds: jobs, courses, and postings that ended or were withdrawn.
@@ -137,7 +138,7 @@ impl Sample {
                 let gains = [Gain { skill: self.field()[3].clone(), level: Level::MAX }];
                 let cost = json!({ "amount": 0, "currency": "EUR" });
                 let offer = json!({ "title": "Job 1", "gains": gains, "cost": cost, "days": 5, "register": "https://a.example/" });
-                serde_json::from_value(json!({ "offer": offer })).unwrap()
+                serde_json::from_value::<Announced>(json!({ "offer": offer })).unwrap().into()
             }
             2 => {
                 issued = issued.minus_ms(2 * HOUR_MS);

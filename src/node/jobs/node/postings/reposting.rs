@@ -1,9 +1,7 @@
 //! A node's first step with new keys: its postings move to them, in the transaction that retires the old ones.
 
 use knackmesh_protocol::{
-    limits::NOTICE_URL_BYTES_MAX,
     notice::{Notice, NoticeItem},
-    posting::Details,
     signed::Signed,
     summary::Tombstone,
     text::shown,
@@ -12,7 +10,7 @@ use knackmesh_protocol::{
 
 use crate::{
     api::{
-        Error, Exit,
+        Error,
         jobs::hosting::{HostingState, WithdrawnPosting},
     },
     clock::now,
@@ -42,7 +40,7 @@ impl Node {
             let (posting, last, ends) = (old.key(), old.ceiling(), old.ends());
             tombstones
                 .push(Signed::sign(Tombstone::up_to(posting, last, ends, at), &root.of_notice(old.number)));
-            if let Some(hub) = old.details().hub_node {
+            if let Some(hub) = old.details().hub_node.clone() {
                 let title = shown(old.notice.body().content().title());
                 own.withdrawn.push(WithdrawnPosting { hub, posting, title, ends, last, is_confirmed: false });
             }
@@ -58,24 +56,18 @@ impl Node {
     /// The new posting has the old one's terms, advert, applicants and saved job.
     fn repost(&self, own: &mut Own, place: usize, at: Timestamp) -> Result<Signed<Notice>, Error> {
         let (old, store) = (own.notices[place].clone(), &self.own.store);
-        let mut content = old.notice.body().content().clone();
-        let (page, mut details) = Details::split(old.notice.body().content().page().unwrap_or_default());
+        let mut posting = old.notice.body().posting();
+        let details = &mut posting.details;
         if details.node.is_some() {
             details.node = Some(self.own.identity.node_id.clone());
             // The earlier contact may be the person who has the old key.
-            if let Some(profile) = self.own.read_organisation(false)?.filter(|_| details.contact.is_some()) {
-                let mut current = details.clone();
-                current.contact = Some(self.own.signed_contact(&profile.contact)?);
-                if current.join(page).len() <= NOTICE_URL_BYTES_MAX {
-                    details = current;
-                }
+            let profile = self.own.read_organisation(false)?.filter(|profile| !profile.contact.is_empty());
+            if let Some(profile) = profile.filter(|_| details.contact.is_some()) {
+                (details.contact, details.host) = (Some(profile.contact), self.own.host()?);
             }
-            content = content
-                .with_page(details.join(page))
-                .map_err(|e| Error::new(Exit::Failed, e.to_string(), "withdraw that posting"))?;
         }
         let text = details.text.map(|digest| store.own_advert(digest, at)).transpose()?.flatten();
-        let signed = self.sign_notice(own, Some(place), content, old.replacement_ms(at), at)?;
+        let signed = self.sign_notice(own, Some(place), posting, old.replacement_ms(at), at)?;
         if let Some(job) = store.saved_jobs().job_of_posting(&old.key())? {
             self.own.relink_posting(job, old.key(), signed.body().view())?;
         }
