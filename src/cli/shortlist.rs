@@ -15,7 +15,7 @@ use super::{
 use crate::{
     api::{
         ListedRow,
-        hiring::methods::{ForgetExport, ListExports, RecordCopy},
+        hiring::methods::{ForgetExports, ListExports, RecordCopy},
     },
     client::{
         hiring::{Export, ExportFormat, ExportRecord},
@@ -169,7 +169,7 @@ async fn write(home: &Home, screen: &Screen, export: Export, out: Option<PathBuf
     let exported = client(home).hiring().export(Export { file, ..export }).await?;
     if let Err(error) = write_whole(&out, &exported.file.bytes) {
         if let Some(record) = exported.record.filter(|_| !out.exists()) {
-            client(home).call(ForgetExport { number: record.number }).await?;
+            client(home).call(ForgetExports { numbers: [record.number].into() }).await?;
         }
         return Err(error);
     }
@@ -188,7 +188,7 @@ async fn write(home: &Home, screen: &Screen, export: Export, out: Option<PathBuf
 async fn exports(home: &Home, screen: &Screen, deleted: Option<u64>) -> Outcome {
     let client = client(home);
     if let Some(number) = deleted {
-        client.call(ForgetExport { number }).await?;
+        client.call(ForgetExports { numbers: [number].into() }).await?;
     }
     let records = client.call(ListExports {}).await?;
     screen.show(&records, || {

@@ -29,7 +29,7 @@ use crate::{
         Error, InquiryRow, InviteOrder,
         hiring::methods::{
             ContactMatches, DeleteJob, FillPosition, GetJob, LinkPosting, ListCandidates, ListJobs,
-            RateCandidates, SaveJob, SearchJob, SetNote, SetShortlisted,
+            RateCandidates, ReplaceJob, SaveJob, SearchJob, SetNote, SetShortlisted,
         },
         inquiry::retention::SetKeepDays,
         search::feedback::Thumb,
@@ -37,7 +37,6 @@ use crate::{
     readers::advert::requote,
     service::hiring,
     taxonomies,
-    workspace::{Subject, Topic},
 };
 
 /// Saved jobs: their matches, and the pipeline from first contact to a filled position.
@@ -84,8 +83,7 @@ impl Hiring<'_> {
     /// # Errors
     /// When the job is invalid, or the home has too many.
     pub async fn save(&self, draft: JobDraft) -> Result<SavedJob, Error> {
-        let job = self.client.call(SaveJob { number: None, draft }).await?;
-        self.sign("job-saved", job.number, vec![Topic::Job(job.number)]).await;
+        let job = self.client.call(SaveJob { draft }).await?;
         let searched = self.search(job.number).await;
         Ok(searched
             .inspect_err(|error| tracing::warn!(%error, "the saved job was not searched"))
@@ -111,19 +109,8 @@ impl Hiring<'_> {
         if let Some(posting) = self.posting(&self.job(number).await?).await? {
             self.post_as(number, &draft.advert, Some(posting.key), None).await?;
         }
-        self.store(number, draft).await?;
+        self.client.call(ReplaceJob { number, draft }).await?;
         self.search(number).await
-    }
-
-    async fn store(&self, number: u64, draft: JobDraft) -> Result<SavedJob, Error> {
-        let job = self.client.call(SaveJob { number: Some(number), draft }).await?;
-        self.sign("job-edited", number, vec![Topic::Job(number)]).await;
-        Ok(job)
-    }
-
-    /// Logs a change to a job in a workspace.
-    async fn sign(&self, action: &str, job: u64, topics: Vec<Topic>) {
-        self.client.workspace().record(action, Some(Subject::Job(job)), topics).await;
     }
 
     /// The saved jobs: open ones first, the newest first.
@@ -212,7 +199,6 @@ impl Hiring<'_> {
             let days = advert.keep_days.unwrap_or(crate::jobs::PostingOptions::KEEP_DAYS);
             self.client.call(SetKeepDays { numbers: sent.clone(), days }).await?;
         }
-        self.sign("contacted", number, Vec::new()).await;
         let mut rows = self.client.inquiry().list(true).await?;
         rows.retain(|row| sent.contains(&row.number));
         Ok(rows)
@@ -225,10 +211,7 @@ impl Hiring<'_> {
     /// # Errors
     /// When somebody is no candidate of the job, or its position is filled.
     pub async fn rate(&self, number: u64, people: Vec<String>, fit: Option<Thumb>) -> Result<(), Error> {
-        let topics = people.iter().map(|view| Topic::Verdict { view: view.clone(), job: number }).collect();
-        self.client.call(RateCandidates { number, people, fit }).await?;
-        self.sign("rated", number, topics).await;
-        Ok(())
+        self.client.call(RateCandidates { number, people, fit }).await
     }
 
     /// Replaces the note on a candidate at any stage.
@@ -236,9 +219,7 @@ impl Hiring<'_> {
     /// # Errors
     /// When the person is no candidate of the job, or the note is too long.
     pub async fn set_note(&self, number: u64, view: &str, note: &str) -> Result<(), Error> {
-        self.client.call(SetNote { number, view: view.to_owned(), note: normalised(note) }).await?;
-        self.sign("noted", number, vec![Topic::Note { view: view.to_owned(), job: Some(number) }]).await;
-        Ok(())
+        self.client.call(SetNote { number, view: view.to_owned(), note: normalised(note) }).await
     }
 
     /// Shortlists somebody who said yes, or replaces the note on them. On shortlisting, an empty note keeps an earlier one.
@@ -246,18 +227,7 @@ impl Hiring<'_> {
     /// # Errors
     /// When the person has not said yes, or their retention period has ended.
     pub async fn shortlist(&self, number: u64, view: &str, note: &str) -> Result<(), Error> {
-        let mut topics = Vec::new();
-        if self.client.actor.is_some() && !note.is_empty() {
-            let before =
-                self.candidates(number, &Selection::people(vec![view.to_owned()])).await?.candidates.pop();
-            let is_new = before.and_then(|one| one.note) != Some(normalised(note));
-            topics.extend(is_new.then(|| Topic::Note { view: view.to_owned(), job: Some(number) }));
-        }
-        self.client
-            .call(SetShortlisted { number, view: view.to_owned(), note: Some(normalised(note)) })
-            .await?;
-        self.sign("shortlisted", number, topics).await;
-        Ok(())
+        self.client.call(SetShortlisted { number, view: view.to_owned(), note: Some(normalised(note)) }).await
     }
 
     /// Takes somebody off a job's shortlist. The note stays with their application.
@@ -265,9 +235,7 @@ impl Hiring<'_> {
     /// # Errors
     /// When the person was not contacted for this job.
     pub async fn remove_from_shortlist(&self, number: u64, view: &str) -> Result<(), Error> {
-        self.client.call(SetShortlisted { number, view: view.to_owned(), note: None }).await?;
-        self.sign("shortlisted", number, Vec::new()).await;
-        Ok(())
+        self.client.call(SetShortlisted { number, view: view.to_owned(), note: None }).await
     }
 
     /// Posts the job until its closing date. Applications appear at [`Stage::Interested`].

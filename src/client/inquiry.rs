@@ -129,7 +129,10 @@ impl Inquiries<'_> {
             .await?
             .is_empty()
         {
-            return Ok(self.signed(self.show(number, false).await?).await);
+            let report = self.show(number, false).await?;
+            let subject = Some(crate::workspace::Subject::Conversation(number));
+            self.client.workspace().record("wrote", subject, Vec::from_iter(report.last_written())).await;
+            return Ok(report);
         }
         self.write(number, last_message).await?;
         self.end(number).await
@@ -195,7 +198,7 @@ impl Inquiries<'_> {
     /// # Errors
     /// When the inquiry is not accepted or was ended, or the text is too long.
     pub async fn write(&self, number: u64, text: &str) -> Result<InquiryReport, Error> {
-        Ok(self.signed(self.client.call(WriteMessage { number, text: normalised(text) }).await?).await)
+        self.client.call(WriteMessage { number, text: normalised(text) }).await
     }
 
     /// Writes as [`Inquiries::write`] does, and invites to the project of one of the home's contracts, if one is named. The
@@ -211,19 +214,7 @@ impl Inquiries<'_> {
     ) -> Result<InquiryReport, Error> {
         let Some(project) = project else { return self.write(number, text).await };
         let order = InviteToProject { number, project: project.to_owned(), text: text.to_owned() };
-        Ok(self.signed(self.client.call(order).await?).await)
-    }
-
-    /// In a workspace, logs who wrote the last message of a conversation.
-    async fn signed(&self, report: InquiryReport) -> InquiryReport {
-        let (inquiry, last) =
-            (report.row.number, report.letters.iter().rposition(|one| one.own && one.kind == "wrote"));
-        let topics = Vec::from_iter(last.map(|index| crate::workspace::Topic::Letter { inquiry, index }));
-        self.client
-            .workspace()
-            .record("wrote", Some(crate::workspace::Subject::Conversation(inquiry)), topics)
-            .await;
-        report
+        self.client.call(order).await
     }
 
     /// Ends a conversation.

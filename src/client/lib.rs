@@ -81,7 +81,7 @@ pub struct Client {
     /// Servers that were given only a node have none.
     home: Option<Home>,
     connection: Connection,
-    /// The account of a workspace whose changes these are.
+    /// The account of a workspace that acts. Operations check its roles, and log its changes.
     actor: Option<u64>,
     /// Set for a workspace that runs in its hub's process.
     tenancy: Option<std::sync::Arc<workspace::Tenancy>>,
@@ -267,7 +267,7 @@ impl Client {
 
     #[doc(hidden)]
     pub async fn call<M: Method>(&self, params: M) -> Result<M::Output, Error> {
-        self.connection.call(Call::of(params)).await?.take()
+        self.connection.call(Call::of(params).by(self.actor)).await?.take()
     }
 
     /// Asks another node, through the running node of this home.

@@ -13,7 +13,7 @@ use syn::{ImplItem, ItemFn, ItemImpl, parse_macro_input};
 /// most one such block, and its feature's `api.rs` lists the module in `operations!`.
 ///
 /// ```text
-/// #[operation(Computer)]
+/// #[operation(Computer, role = Recruiter, logs = "turned-down", job = number)]
 /// fn turn_down(&mut self, number: u64, people: &[String]) -> Result<Vec<u64>, Error>
 /// ```
 ///
@@ -32,7 +32,10 @@ use syn::{ImplItem, ItemFn, ItemImpl, parse_macro_input};
 /// | `Computer`, `Internal`, … | a variant of `api::method::Flag` |
 /// | `name = ListJobs` | the type's name, if it is not that of the method |
 /// | `tuple` | the type is a newtype, or a unit struct if the method has no argument |
-/// | `role = …`, `logs = "…"` | `Method::ROLE` and `Method::LOGS` |
+/// | `role = Recruiter` | the `Access` that an account of a workspace needs |
+/// | `logs = "noted"` | its entry in a workspace's activity log, which is written in its transaction |
+/// | `job = number`, `conversation = number` | the field that names the entry's subject. A reviewer needs access to that job |
+/// | `schema = "Rejection"` | it is an HTTP body, of this name in OpenAPI. The arguments' doc comments describe the fields |
 /// | `socket = "…"` | the name on the socket, if it is not that of the type |
 #[proc_macro_attribute]
 pub fn operations(_: TokenStream, item: TokenStream) -> TokenStream {

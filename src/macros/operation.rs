@@ -3,7 +3,7 @@
 use proc_macro2::TokenStream;
 use quote::{ToTokens, format_ident, quote};
 use syn::{
-    Attribute, Error, Expr, FnArg, GenericArgument, Ident, ImplItem, ImplItemFn, ItemImpl, LitStr, Meta, Pat,
+    Attribute, Error, FnArg, GenericArgument, Ident, ImplItem, ImplItemFn, ItemImpl, LitStr, Meta, Pat,
     PathArguments, Result, ReturnType, Type, parse_quote,
 };
 
@@ -22,8 +22,11 @@ struct Options {
     socket: Option<LitStr>,
     is_tuple: bool,
     flags: Vec<Ident>,
-    role: Option<Expr>,
-    logs: Option<Expr>,
+    role: Option<Ident>,
+    logs: Option<LitStr>,
+    /// What it is about: a variant of `Subject`, and the field with its number.
+    subject: Option<(Ident, Ident)>,
+    schema: Option<LitStr>,
 }
 
 /// An argument of an operation, as a field of its type.
@@ -58,6 +61,11 @@ pub(crate) fn expand(mut block: ItemImpl) -> Result<TokenStream> {
         {
             let options = Options::parse(&method.attrs.remove(at))?;
             operations.push(operation(receiver, method, options)?);
+            for input in &mut method.sig.inputs {
+                if let FnArg::Typed(typed) = input {
+                    typed.attrs.retain(|attribute| !is_doc(attribute));
+                }
+            }
         }
     }
     let names = operations.iter().filter_map(|operation| operation.declared.as_ref());
@@ -91,6 +99,11 @@ impl Options {
                 "socket" => options.socket = Some(meta.value()?.parse()?),
                 "role" => options.role = Some(meta.value()?.parse()?),
                 "logs" => options.logs = Some(meta.value()?.parse()?),
+                "job" => options.subject = Some((format_ident!("Job"), meta.value()?.parse()?)),
+                "conversation" => {
+                    options.subject = Some((format_ident!("Conversation"), meta.value()?.parse()?))
+                }
+                "schema" => options.schema = Some(meta.value()?.parse()?),
                 "tuple" => options.is_tuple = true,
                 _ => options.flags.push(key.clone()),
             }
@@ -122,6 +135,10 @@ fn operation(receiver: Receiver, method: &ImplItemFn, options: Options) -> Resul
     let output = sent.or(fallible).unwrap_or(&returned);
 
     let is_whole = matches!(arguments[..], [only] if last_name(&only.ty).is_some_and(|kind| name == kind));
+    let field_docs: Vec<Vec<_>> = arguments
+        .iter()
+        .map(|one| one.attrs.iter().filter(|attribute| is_doc(attribute)).collect())
+        .collect();
     let mut fields = Vec::new();
     for argument in arguments {
         fields.push(match &*argument.pat {
@@ -135,13 +152,23 @@ fn operation(receiver: Receiver, method: &ImplItemFn, options: Options) -> Resul
         _ if is_whole => (None, quote!(value)),
         true if fields.is_empty() => (Some(quote!(;)), quote!(#name)),
         true => (Some(quote!((#(pub #kinds),*);)), quote!(#name(#(#names),*))),
-        false => (Some(quote!({ #(pub #names: #kinds),* })), quote!(#name { #(#names),* })),
+        false => (Some(quote!({ #(#(#field_docs)* pub #names: #kinds),* })), quote!(#name { #(#names),* })),
     };
-    let docs = method.attrs.iter().filter(|attribute| attribute.path().is_ident("doc"));
+    let docs = method.attrs.iter().filter(|attribute| is_doc(attribute));
+    let default = fields.is_empty().then(|| quote!(#[derive(Default)]));
+    let schema = options.schema.map(|name| {
+        quote! {
+            #[derive(::schemars::JsonSchema)]
+            #[schemars(rename = #name)]
+            #[serde(deny_unknown_fields)]
+        }
+    });
     let declaration = shape.map(|shape| {
         quote! {
             #(#docs)*
             #[derive(Clone, ::serde::Serialize, ::serde::Deserialize)]
+            #default
+            #schema
             pub struct #name #shape
         }
     });
@@ -151,7 +178,20 @@ fn operation(receiver: Receiver, method: &ImplItemFn, options: Options) -> Resul
     flags.extend((receiver == Receiver::Postings).then(|| format_ident!("WithoutIndex")));
     let socket = options.socket.map_or_else(|| snake_case(&name.to_string()), |socket| socket.value());
     let (role, logs) = (options.role.iter(), options.logs.iter());
-    let api = quote!(crate::api::method);
+    if options.logs.is_some() && (sent.is_some() || receiver == Receiver::Postings) {
+        return Err(Error::new_spanned(
+            function,
+            "only an operation with a transaction has an entry in the log",
+        ));
+    }
+    let (api, workspace) = (quote!(crate::api::method), quote!(crate::api::workspace));
+    let subject = options.subject.map(|(kind, number)| {
+        quote! {
+            fn subject(&self) -> Option<#workspace::Subject> {
+                Some(#workspace::Subject::#kind(self.#number))
+            }
+        }
+    });
     let items = quote! {
         #declaration
 
@@ -159,9 +199,10 @@ fn operation(receiver: Receiver, method: &ImplItemFn, options: Options) -> Resul
         impl #api::Method for #name {
             const NAME: &'static str = #socket;
             const FLAGS: &'static [#api::Flag] = &[#(#api::Flag::#flags),*];
-            #(const ROLE: Option<#api::Role> = Some(#role);)*
+            #(const ROLE: Option<#workspace::Access> = Some(#workspace::Access::#role);)*
             #(const LOGS: Option<&'static str> = Some(#logs);)*
             type Output = #output;
+            #subject
         }
     };
 
@@ -207,6 +248,10 @@ fn operation(receiver: Receiver, method: &ImplItemFn, options: Options) -> Resul
         }
     };
     Ok(Operation { declared: (!is_whole).then_some(name), items, registration })
+}
+
+fn is_doc(attribute: &Attribute) -> bool {
+    attribute.path().is_ident("doc")
 }
 
 /// A field owns what its argument borrows.

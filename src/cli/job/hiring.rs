@@ -493,7 +493,8 @@ impl TurnDown {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let (client, number) = (client(home), self.number.job);
         let people = pseudonyms(&client, number, &Stage::ALL[1..], self.people).await?;
-        print_ended(&client.hiring().turn_down(number, people, self.message.as_deref()).await?, screen);
+        let order = crate::api::hiring::methods::TurnDown { number, people, message: self.message };
+        print_ended(&client.call(order).await?.ended, screen);
         Ok(ExitCode::SUCCESS)
     }
 }

@@ -15,18 +15,15 @@ use crate::{
         Error,
         hiring::{
             applicants::CvReading,
-            methods::{GetCvReading, ListUnreadCvs, MoveCandidates, PutCvReading, ReopenJob, TurnDown},
+            methods::{GetCvReading, ListUnreadCvs, MoveCandidates, PutCvReading, ReopenJob},
         },
         inquiry::details::GetCv,
     },
     clock::today,
     files::{self, document, picture},
-    inquiry::normalised,
     system, taxonomies,
     wallet::claims,
 };
-
-const REJECTION: &str = "Hello {name}, thank you for your time. We have decided to go on with other candidates for this job: {job}.";
 
 #[knackmesh_macros::boxed]
 impl Hiring<'_> {
@@ -35,26 +32,7 @@ impl Hiring<'_> {
     /// # Errors
     /// When somebody has not said yes, or their conversation has ended.
     pub async fn move_to(&self, number: u64, people: Vec<String>, to: Step) -> Result<(), Error> {
-        self.client.call(MoveCandidates { number, people, to }).await?;
-        self.sign("shortlisted", number, Vec::new()).await;
-        Ok(())
-    }
-
-    /// Tells people that they were not selected, and returns the numbers of the conversations that this ended. In the
-    /// message, `{name}` stands for each one's name and `{job}` for the job title.
-    ///
-    /// # Errors
-    /// When somebody has no conversation about the job, or the message is too long. Nobody is told then.
-    pub async fn turn_down(
-        &self,
-        number: u64,
-        people: Vec<String>,
-        message: Option<&str>,
-    ) -> Result<Vec<u64>, Error> {
-        let message = normalised(message.unwrap_or(REJECTION));
-        let ended = self.client.call(TurnDown { number, people, message }).await?;
-        self.sign("turned-down", number, Vec::new()).await;
-        Ok(ended)
+        self.client.call(MoveCandidates { number, people, to }).await
     }
 
     /// Opens a filled job again with its applications and notes, and searches for it. It is not posted.
@@ -63,7 +41,7 @@ impl Hiring<'_> {
     /// When there is no such job.
     pub async fn reopen(&self, number: u64) -> Result<SavedJob, Error> {
         self.client.call(ReopenJob { number }).await?;
-        self.sign("job-reopened", number, Vec::new()).await;
+
         self.search(number).await
     }
 

@@ -7,7 +7,7 @@ use knackmesh_protocol::{
 
 use super::{Hiring, SavedJob};
 use crate::{
-    api::{Error, jobs::ConditionDecision},
+    api::{Error, hiring::methods::ReplaceJob, jobs::ConditionDecision},
     jobs::inputs,
     taxonomies,
 };
@@ -47,7 +47,7 @@ impl Hiring<'_> {
         draft.advert.settle(text, decision, need)?;
         // A new posting would refuse the applications that are under way.
         if draft.advert.required == required {
-            self.store(number, draft).await
+            self.client.call(ReplaceJob { number, draft }).await
         } else {
             self.replace(number, draft).await
         }

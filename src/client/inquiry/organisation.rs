@@ -54,10 +54,6 @@ impl Inquiries<'_> {
     /// When the name or the contact is empty, or a field is out of bounds.
     pub async fn set_organisation(&self, profile: OrganisationProfile) -> Result<OrganisationProfile, Error> {
         let profile = self.client.call(SetOrganisation { profile }).await?;
-        self.client
-            .workspace()
-            .record("organisation", None, vec![crate::workspace::Topic::Organisation])
-            .await;
         self.client.associations().introduce_everywhere().await;
         Ok(profile)
     }

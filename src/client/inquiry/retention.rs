@@ -41,7 +41,7 @@ impl Inquiries<'_> {
         number: u64,
         until: Option<Availability>,
     ) -> Result<InquiryReport, Error> {
-        Ok(self.signed(self.client.call(RequestExtension { number, until }).await?).await)
+        self.client.call(RequestExtension { number, until }).await
     }
 
     /// Has the owner's hubs keep her mailbox for as long as an employer may write, or as her vault.

@@ -86,7 +86,7 @@ impl Client {
         Hosting { client: self }
     }
 
-    /// The same client, whose changes are logged as those of a workspace's account.
+    /// The same client, with the roles of a workspace's account, whose changes are logged as that account's.
     pub fn acting_as(&self, account: u64) -> Client {
         Client { actor: Some(account), ..self.clone() }
     }
@@ -177,7 +177,8 @@ impl Workspace<'_> {
         .await
     }
 
-    /// Logs what the actor has done, and makes it the author of `topics`. Without an actor it does nothing.
+    /// Logs a workflow or a read of the actor, and makes it the author of `topics`. Without an actor it does nothing. A single
+    /// operation declares its own entry.
     pub async fn record(&self, action: &str, subject: Option<Subject>, topics: Vec<Topic>) {
         let Some(account) = self.client.actor.filter(|_| !crate::system::is_browser()) else { return };
         let activity = Activity { at: now(), account, action: action.to_owned(), subject };

@@ -35,7 +35,10 @@ impl Workspace<'_> {
             && removed.iter().any(|one| one.email.eq_ignore_ascii_case(&profile.contact))
         {
             profile.contact = owner;
-            self.client.inquiry().set_organisation(profile).await?;
+            // An owner who has removed herself has no role left.
+            let actor = self.client.actor.filter(|actor| team.owners().any(|one| one.number == *actor));
+            let client = Client { actor, ..self.client.clone() };
+            client.inquiry().set_organisation(profile).await?;
         }
         Ok(())
     }

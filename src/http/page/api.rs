@@ -48,14 +48,22 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 pub(super) use self::workspace::workspace_router;
-use self::{input::Received, operation::Operation};
+use self::{
+    input::Received,
+    operation::{Operation, fetch, pass_on},
+};
 use super::{
     guard,
     site::Site,
     tokens::{self, Permission},
 };
 use crate::{
-    api::{Code, Error, Exit},
+    api::{
+        Code, Error, Exit,
+        admin::ListPeers,
+        hiring::methods::{ListExports, TurnDown},
+        publication::consent::ListDeletions,
+    },
     batch::TableFault,
     client::Client,
 };
@@ -76,7 +84,7 @@ operations! {
     GET "/status", Read, Local => home::status, "The state of the node, as `knack status`";
     GET "/statistics", Read, Owner => statistics::months, "A hub's totals by month, as `knack hub statistics`";
     GET "/events", Read, Staff => events::poll, "At most 256 events after a cursor, oldest first";
-    GET "/peers", Read, Local => home::peers, "Connected nodes, as `knack node peers`";
+    GET "/peers", Read, Local => fetch::<ListPeers>, "Connected nodes, as `knack node peers`";
     GET "/profile", Read, Local => home::profile, "The self-asserted profile, as `knack profile`";
     GET "/profile/words", Read, Local => wallet::own_words, "The own job titles and keywords, as in `knack profile`";
     GET "/profile/introduction", Read, Local => wallet::introduction, "The introduction and the career stage, as in `knack profile`";
@@ -95,8 +103,8 @@ operations! {
     POST "/credentials/refresh", Profile, Local => wallet::refresh,
         "Fetch each credential's status from its issuer, as `knack credential list --fetch`";
     POST "/verify", Verify, Staff [Fetches] => trust::verify, "Verify a file, as `knack verify --offline` unless `fetch` is set";
-    POST "/trust", Trust, Recruiter [Logs("trust")] => trust::add, "Recognise or distrust an issuer, as `knack trust add`";
-    POST "/trust/remove", Trust, Recruiter [Logs("trust")] => trust::remove, "Remove an issuer's entry, as `knack trust remove`";
+    POST "/trust", Trust, Recruiter => trust::add, "Recognise or distrust an issuer, as `knack trust add`";
+    POST "/trust/remove", Trust, Recruiter => trust::remove, "Remove an issuer's entry, as `knack trust remove`";
 
     POST "/issue", Issue, Issuer [Logs("issued")] => issuing::issue, "Issue a badge to a DID, as `knack issue`";
     POST "/issue/batch", Issue, Issuer [Logs("issued")] => issuing::batch, "Issue badges to everybody in a table, as `knack issue batch`";
@@ -129,14 +137,14 @@ operations! {
     GET "/consent", Read, Local => publication::consent,
         "At most 256 consent records, as `knack consent list`";
     GET "/seen-by", Read, Local => publication::seen_by, "The recipients of credentials, as `knack consent recipients`";
-    GET "/deletions", Read, Local => publication::deletions, "The state of erasure requests, as `knack withdraw status`";
+    GET "/deletions", Read, Local => fetch::<ListDeletions>, "The state of erasure requests, as `knack withdraw status`";
     POST "/publish", Publish, Local => publication::publish, "Publish what the preview shows, as `knack publish`";
     POST "/withdraw", Publish, Local => publication::withdraw, "End the publication, as `knack withdraw`";
 
     GET "/shortlist", Read, Recruiter => search::shortlist, "The shortlist, as `knack shortlist list`";
     POST "/shortlist/export", Export, Recruiter [Logs("exported")] => hiring::export, "Export the shortlist and record that, as `knack shortlist export`";
-    GET "/shortlist/exports", Read, Recruiter => hiring::exports, "The exports that are not reported as deleted, as `knack shortlist exports`";
-    POST "/shortlist/exports/{number}/deleted", Export, Recruiter [Ending, Logs("export-deleted")] => hiring::forget_export, "Report an export as deleted";
+    GET "/shortlist/exports", Read, Recruiter => fetch::<ListExports>, "The exports that are not reported as deleted, as `knack shortlist exports`";
+    POST "/shortlist/exports/{number}/deleted", Export, Recruiter [Ending] => hiring::forget_export, "Report an export as deleted";
     GET "/board/feeds", Board, Owner => feeds::list, "The job feeds of this hub, as `knack hub feed`";
     POST "/board/feeds", Board, Owner [Fetches, NotInSample] => feeds::add, "Add a job feed, as `knack hub feed --add`";
     POST "/board/feeds/read", Board, Owner [Fetches, NotInSample] => feeds::read, "Read a job feed now, as `knack hub feed --read`";
@@ -206,12 +214,12 @@ operations! {
     POST "/saved-jobs/{number}/rate", Inquire, Recruiter => hiring::rate, "Mark candidates as a good fit or not a fit, as `knack job rate`";
     POST "/saved-jobs/{number}/note", Inquire, Recruiter [Exclusive] => hiring::note, "Replace the note on a candidate, as `knack job rate --note`";
     POST "/saved-jobs/{number}/move", Inquire, Recruiter [Exclusive] => hiring::move_to, "Move applicants, as `knack job move`";
-    POST "/saved-jobs/{number}/turn-down", Inquire, Recruiter [Exclusive, Ending] => hiring::turn_down, "Turn down applicants, as `knack job turn-down`";
+    POST "/saved-jobs/{number}/turn-down", Inquire, Recruiter [Exclusive, Ending] => pass_on::<TurnDown>, "Turn down applicants, as `knack job turn-down`";
     POST "/saved-jobs/{number}/reopen", Query, Recruiter [Exclusive] => hiring::reopen, "Open a filled job again, as `knack job saved reopen`";
     POST "/saved-jobs/{number}/copy", Query, Recruiter => hiring::copy, "Save a new job with the same advert, as `knack job saved copy`";
     POST "/saved-jobs/{number}/posting", Publish, Recruiter [Logs("job-posted")] => hiring::posting, "Post a saved job, as `knack job saved post`";
-    POST "/saved-jobs/{number}/fill", Inquire, Recruiter [Ending, Logs("job-filled")] => hiring::fill, "Mark the position as filled, as `knack job fill`";
-    POST "/saved-jobs/{number}/delete", Publish, Recruiter [Ending, Logs("job-deleted")] => hiring::delete, "Delete a saved job, as `knack job saved delete`";
+    POST "/saved-jobs/{number}/fill", Inquire, Recruiter [Ending] => hiring::fill, "Mark the position as filled, as `knack job fill`";
+    POST "/saved-jobs/{number}/delete", Publish, Recruiter [Ending] => hiring::delete, "Delete a saved job, as `knack job saved delete`";
 
     GET "/exposure", Profiles, Local => privacy::exposure, "What could tell an employer who is behind the draft, as in `knack preview`";
     POST "/exposure", Profiles, Local => privacy::set_discreet, "Leave out what a staff file holds, as `knack profile --discreet`";
@@ -233,12 +241,12 @@ operations! {
     GET "/inbox/{number}", Read, Local => inquiring::show,
         "A received inquiry, as `knack inquiry show N`; it is not marked as read";
     GET "/conversations", Read, Recruiter => conversations::list, "Conversations with their last message, stage and delivery, the latest first";
-    POST "/conversations/{number}/interview", Inquire, Recruiter [Logs("interview")] => conversations::propose, "Propose an interview, as `knack inquiry interview --at`";
-    POST "/conversations/{number}/interview/answer", Inquire, Recruiter [Logs("interview")] => conversations::answer, "Accept or call off an interview";
+    POST "/conversations/{number}/interview", Inquire, Recruiter => conversations::propose, "Propose an interview, as `knack inquiry interview --at`";
+    POST "/conversations/{number}/interview/answer", Inquire, Recruiter => conversations::answer, "Accept or call off an interview";
     POST "/conversations/{number}/interview/calendar", Inquire, Recruiter [Logs("exported")] => conversations::calendar,
         "The interview as an iCalendar file; an employer's is recorded as an export";
     GET "/templates", Read, Recruiter => conversations::templates, "Templates for messages, as `knack inquiry template`";
-    POST "/templates", Inquire, Recruiter [Logs("templates")] => conversations::change_template, "Add, replace or delete a template";
+    POST "/templates", Inquire, Recruiter => conversations::change_template, "Add, replace or delete a template";
     GET "/rules", Read, Local => inquiring::rules, "The rules for incoming inquiries, as `knack inquiry rules`";
     POST "/inquire", Inquire, Recruiter [Exclusive, Logs("contacted")] => inquiring::inquire, "Send inquiries to results of the last query, as `knack inquiry send`";
     POST "/message", Inquire, Recruiter => inquiring::message, "Send a message in an accepted inquiry, as `knack inquiry message`";

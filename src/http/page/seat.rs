@@ -12,8 +12,9 @@ use super::{
     site::Site,
     words::{Language, Translate},
 };
+pub(crate) use crate::api::workspace::not_allowed;
 use crate::{
-    api::{Code, Error, Exit, workspace::GetAuthors},
+    api::{Error, workspace::GetAuthors},
     client::{
         Client,
         workspace::{Account, Team, Topic},
@@ -96,11 +97,6 @@ impl Seat {
             form method="post" action="/sign-out" { button.as-link { (language.say("signin-out")) } }
         }
     }
-}
-
-pub(crate) fn not_allowed() -> Error {
-    Error::new(Exit::Refused, "your role does not allow this", "ask an owner of the workspace")
-        .with_code(Code::NOT_ALLOWED)
 }
 
 impl Site {

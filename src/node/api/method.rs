@@ -12,22 +12,27 @@ use serde_json::Value;
 use tokio::sync::oneshot;
 
 use super::{Error, Exit};
-use crate::api::Code;
+use crate::api::{
+    Code,
+    workspace::{Access, Subject},
+};
 
 /// The parameters of an operation, tied to the type of its result.
 pub trait Method: Any + Send + Serialize + DeserializeOwned {
     /// Its name on the socket.
     const NAME: &'static str;
     const FLAGS: &'static [Flag];
-    /// The least role that may ask for it in a workspace.
-    const ROLE: Option<Role> = None;
+    /// Which accounts of a workspace may ask for it. Without one, any may.
+    const ROLE: Option<Access> = None;
     /// What the activity log calls it.
     const LOGS: Option<&'static str> = None;
     type Output: Any + Send + Serialize + DeserializeOwned;
-}
 
-/// A role in a workspace.
-pub type Role = &'static str;
+    /// The job or the conversation that it is about.
+    fn subject(&self) -> Option<Subject> {
+        None
+    }
+}
 
 /// What sets a method apart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -153,11 +158,30 @@ pub struct Call {
     pub(crate) method: TypeId,
     flags: &'static [Flag],
     pub(crate) params: Erased,
+    /// The account of a workspace that asks. A token acts as its maker. Commands and duties have none, and may do everything.
+    pub(crate) actor: Option<u64>,
+    pub(crate) role: Option<Access>,
+    pub(crate) logs: Option<&'static str>,
+    pub(crate) subject: Option<Subject>,
 }
 
 impl Call {
     pub fn of<M: Method>(params: M) -> Call {
-        Call { name: M::NAME, method: TypeId::of::<M>(), flags: M::FLAGS, params: Erased::of(params) }
+        Call {
+            name: M::NAME,
+            method: TypeId::of::<M>(),
+            flags: M::FLAGS,
+            actor: None,
+            role: M::ROLE,
+            logs: M::LOGS,
+            subject: params.subject(),
+            params: Erased::of(params),
+        }
+    }
+
+    /// The same call, made by an account of a workspace.
+    pub fn by(self, actor: Option<u64>) -> Call {
+        Call { actor, ..self }
     }
 
     /// Fails where the phone app would. In virtual time a phone has every handler.

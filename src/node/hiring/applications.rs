@@ -14,20 +14,23 @@ use crate::{
         Code, Error, Exit, InviteOrder,
         hiring::{
             CandidateState, Stage,
-            applicants::{CvReading, Milestone, Step},
+            applicants::{CvReading, EndedInquiries, Milestone, Step},
         },
-        inquiry::inbox::Template,
+        inquiry::{details::normalised, inbox::Template},
+        workspace::Topic,
     },
     clock::{now, today},
     service::OpenHome,
 };
+
+const REJECTION: &str = "Hello {name}, thank you for your time. We have decided to go on with other candidates for this job: {job}.";
 
 #[knackmesh_macros::operations]
 impl OpenHome {
     /// Returns the numbers of the inquiries.
     ///
     /// Sends a request to each of `invite.people`, or to nobody.
-    #[operation(Computer)]
+    #[operation(Computer, role = Recruiter, logs = "contacted", job = number)]
     pub(crate) fn contact_matches(
         &mut self,
         number: u64,
@@ -61,7 +64,7 @@ impl OpenHome {
     }
 
     /// Shortlists a person with a note, or removes them without one.
-    #[operation(Computer)]
+    #[operation(Computer, role = Recruiter, logs = "shortlisted", job = number)]
     pub(crate) fn set_shortlisted(
         &self,
         number: u64,
@@ -74,12 +77,15 @@ impl OpenHome {
         let inquiry = candidate.inquiry.ok_or_else(not_an_applicant)?;
         let Some(note) = note else { return self.unlist(number, &view) };
         check_note(&note)?;
+        if !note.is_empty() && candidate.note.as_ref() != Some(&note) {
+            self.note_author(&Topic::Note { view: view.clone(), job: Some(number) })?;
+        }
         let is_listed = candidate.state == CandidateState::Shortlisted;
         self.list_accepted(inquiry, Some(note).filter(|note| is_listed || !note.is_empty()))
     }
 
     /// Moves all of them, or nobody. Of somebody whose conversation is over, only the hire can be taken back.
-    #[operation(Computer)]
+    #[operation(Computer, role = Recruiter, logs = "shortlisted", job = number)]
     pub(crate) fn move_candidates(
         &mut self,
         number: u64,
@@ -112,29 +118,31 @@ impl OpenHome {
         Ok(())
     }
 
-    /// Returns the numbers of the inquiries that were ended.
-    ///
-    /// Somebody who is closed already is passed over, so that a repeated request tells nobody twice.
-    #[operation(Computer)]
-    pub(crate) fn turn_down(
+    /// Tells people that they were not selected: all of them, or nobody. Somebody who is closed already is not told again.
+    #[operation(Computer, role = Recruiter, logs = "turned-down", job = number, schema = "Rejection")]
+    fn turn_down(
         &mut self,
+        /// The number of the saved job.
         number: u64,
+        /// Their pseudonyms.
         people: Vec<String>,
-        message: String,
-    ) -> Result<Vec<u64>, Error> {
+        /// `{name}` stands for each one's name, and `{job}` for the job title.
+        message: Option<String>,
+    ) -> Result<EndedInquiries, Error> {
+        let message = normalised(message.as_deref().unwrap_or(REJECTION));
         let (pipeline, mut ended) = (self.pipeline(number, None)?, Vec::new());
         let title = self.job_record(number)?.draft.advert.title;
         for view in BTreeSet::from_iter(people) {
             pipeline.entry(&view)?.candidate.inquiry.ok_or_else(not_an_applicant)?;
             ended.extend(self.end_application(number, &pipeline, &view, (&message, &title))?);
         }
-        Ok(ended)
+        Ok(EndedInquiries { ended })
     }
 
     /// Returns the numbers of the inquiries that were ended.
     ///
     /// Ends every open conversation but those with the people hired, now or before a reopening, and deletes the matches.
-    #[operation(Computer)]
+    #[operation(Computer, role = Recruiter, logs = "job-filled", job = number)]
     pub(crate) fn fill_position(
         &mut self,
         number: u64,
@@ -188,7 +196,7 @@ impl OpenHome {
     }
 
     /// Applications stay as they are, and no retention period changes.
-    #[operation(Computer)]
+    #[operation(Computer, role = Recruiter, logs = "job-reopened", job = number)]
     pub(crate) fn reopen_job(&self, number: u64) -> Result<(), Error> {
         let mut record = self.job_record(number)?;
         record.filled = None;

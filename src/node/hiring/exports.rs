@@ -151,16 +151,18 @@ impl OpenHome {
         Ok(self.stored_exports()?.files.into_iter().rev().map(row).collect())
     }
 
-    #[operation(Computer)]
-    pub(crate) fn forget_export(&self, number: u64) -> Result<(), Error> {
+    #[operation(Computer, role = Recruiter, logs = "export-deleted")]
+    pub(crate) fn forget_exports(&self, numbers: BTreeSet<u64>) -> Result<(), Error> {
         let mut exports = self.stored_exports()?;
-        if exports.files.extract_if(.., |(record, _)| record.number == number).count() == 0 {
-            let error = Error::new(
-                Exit::Usage,
-                format!("there is no export {number}"),
-                "see `knack shortlist exports`",
-            );
-            return Err(error.with_code(Code::EXPORT_NOT_FOUND));
+        for number in numbers {
+            if exports.files.extract_if(.., |(record, _)| record.number == number).count() == 0 {
+                let error = Error::new(
+                    Exit::Usage,
+                    format!("there is no export {number}"),
+                    "see `knack shortlist exports`",
+                );
+                return Err(error.with_code(Code::EXPORT_NOT_FOUND));
+            }
         }
         Ok(self.store.put(SETTING, &exports)?)
     }

@@ -7,6 +7,7 @@ use crate::{
         Code, Error, Exit,
         hiring::{Candidate, CandidateState},
         search::feedback::Thumb,
+        workspace::Topic,
     },
     clock::now,
     service::OpenHome,
@@ -15,7 +16,7 @@ use crate::{
 
 #[knackmesh_macros::operations]
 impl OpenHome {
-    #[operation(Computer)]
+    #[operation(Computer, role = Reviewer, logs = "rated", job = number)]
     pub(crate) fn rate_candidates(
         &self,
         number: u64,
@@ -26,14 +27,16 @@ impl OpenHome {
         let (pipeline, is_good_fit) = (self.pipeline(number, None)?, fit.map(|thumb| thumb == Thumb::Up));
         for view in &people {
             self.mark(number, pipeline.markable(view)?, |one| one.is_good_fit = is_good_fit)?;
+            self.note_author(&Topic::Verdict { view: view.clone(), job: number })?;
         }
         self.rerank(number)
     }
 
-    #[operation(Computer)]
+    #[operation(Computer, role = Reviewer, logs = "noted", job = number)]
     pub(crate) fn set_note(&self, number: u64, view: String, note: String) -> Result<(), Error> {
         check_note(&note)?;
         self.job_record(number)?;
+        self.note_author(&Topic::Note { view: view.clone(), job: Some(number) })?;
         match self.pipeline_of(number, Some(&view), None)?.markable(&view)? {
             Candidate { state: CandidateState::Shortlisted, inquiry: Some(inquiry), .. } => {
                 self.list_accepted(*inquiry, Some(note))

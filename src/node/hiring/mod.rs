@@ -31,6 +31,7 @@ use crate::{
         Code, Error, Exit,
         hiring::{JobDraft, MATCHED_EVENT, SavedJob, StageCounts},
         inquiry::delivery::Event,
+        workspace::{Subject, Topic},
     },
     clock::now,
     service::OpenHome,
@@ -55,9 +56,21 @@ struct Record {
 
 #[knackmesh_macros::operations]
 impl OpenHome {
-    /// Saves a new job, or replaces one.
-    #[operation(Computer)]
-    pub(crate) fn save_job(&self, number: Option<u64>, draft: JobDraft) -> Result<SavedJob, Error> {
+    #[operation(Computer, role = Recruiter, logs = "job-saved")]
+    fn save_job(&mut self, draft: JobDraft) -> Result<SavedJob, Error> {
+        let job = self.put_job(None, draft)?;
+        if let Some(activity) = &mut self.activity {
+            activity.subject = Some(Subject::Job(job.number));
+        }
+        Ok(job)
+    }
+
+    #[operation(Computer, role = Recruiter, logs = "job-edited", job = number)]
+    fn replace_job(&self, number: u64, draft: JobDraft) -> Result<SavedJob, Error> {
+        self.put_job(Some(number), draft)
+    }
+
+    fn put_job(&self, number: Option<u64>, draft: JobDraft) -> Result<SavedJob, Error> {
         check(&draft)?;
         let number = match number {
             Some(number) => {
@@ -84,6 +97,7 @@ impl OpenHome {
                 self.store.saved_jobs().add(&encoded(&record)?)?
             }
         };
+        self.note_author(&Topic::Job(number))?;
         Ok(self.saved_job(number)?.0)
     }
 
@@ -101,7 +115,7 @@ impl OpenHome {
     }
 
     /// Its conversations remain. Applicants who wait for a decision are told that it has closed.
-    #[operation(Computer)]
+    #[operation(Computer, role = Recruiter, logs = "job-deleted", job = number)]
     pub(crate) fn delete_job(&mut self, number: u64) -> Result<(), Error> {
         self.job_record(number)?;
         self.close_applications(number)?;

@@ -268,7 +268,7 @@ impl OpenHome {
     }
 
     /// `project` names one of the home's contracts. `text` may be empty.
-    #[operation]
+    #[operation(role = Recruiter, logs = "wrote", conversation = number)]
     pub(crate) fn invite_to_project(
         &mut self,
         number: u64,
@@ -276,7 +276,9 @@ impl OpenHome {
         text: &str,
     ) -> Result<InquiryReport, Error> {
         let matter = Matter::Project(self.project_invitation(project)?);
-        self.write(number, Tidings::stating(matter, crate::api::inquiry::details::normalised(text.trim())))
+        let text = crate::api::inquiry::details::normalised(text.trim());
+        let report = self.write(number, Tidings::stating(matter, text))?;
+        self.note_writer(report)
     }
 
     /// Sends a letter, and stores the conversation.
@@ -370,9 +372,16 @@ impl OpenHome {
         Ok(RulesReport { from: rules.from, a_day: rules.a_day, blocked, hidden_from })
     }
 
-    #[operation]
+    #[operation(role = Recruiter, logs = "wrote", conversation = number)]
     fn write_message(&mut self, number: u64, text: String) -> Result<InquiryReport, Error> {
-        self.write(number, knackmesh_protocol::letter::Tidings::message(text))
+        let report = self.write(number, knackmesh_protocol::letter::Tidings::message(text))?;
+        self.note_writer(report)
+    }
+
+    /// In a workspace, notes who wrote the last message of a conversation.
+    pub(crate) fn note_writer(&self, report: InquiryReport) -> Result<InquiryReport, Error> {
+        report.last_written().iter().try_for_each(|topic| self.note_author(topic))?;
+        Ok(report)
     }
 
     #[operation]

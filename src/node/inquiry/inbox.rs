@@ -128,7 +128,7 @@ impl OpenHome {
     }
 
     /// Adds or replaces a template; without a text it is deleted.
-    #[operation(Computer)]
+    #[operation(Computer, role = Recruiter, logs = "templates")]
     pub(crate) fn set_template(&self, name: String, text: Option<String>) -> Result<Vec<Template>, Error> {
         let (mut all, name) = (self.templates()?, shown(&name));
         let existed = all.extract_if(.., |one| one.name == name).count() > 0;

@@ -80,7 +80,7 @@ impl OpenHome {
         Ok(self.tracking(number, thread, &self.outgoing()?)?.details.interview)
     }
 
-    #[operation]
+    #[operation(role = Recruiter, logs = "interview", conversation = number)]
     pub(crate) fn propose_interview(
         &mut self,
         number: u64,
@@ -101,7 +101,7 @@ impl OpenHome {
     }
 
     /// Accepts the proposal with this number, or else calls it off.
-    #[operation]
+    #[operation(role = Recruiter, logs = "interview", conversation = number)]
     pub(crate) fn answer_interview(
         &mut self,
         number: u64,

@@ -10,6 +10,7 @@ use crate::{
     api::{
         Code, Error, Exit,
         inquiry::details::{Attachment, Directory, OrganisationProfile, WebsiteCheck, origin_of},
+        workspace::Topic,
     },
     service::OpenHome,
     store::records::{self, Key},
@@ -31,7 +32,7 @@ impl OpenHome {
         Ok(self.store.get(PROFILE)?.map(|profile| OrganisationProfile { logo, ..profile }))
     }
 
-    #[operation(Computer)]
+    #[operation(Computer, role = Staff, logs = "organisation")]
     pub(crate) fn set_organisation(
         &self,
         profile: OrganisationProfile,
@@ -44,6 +45,7 @@ impl OpenHome {
             let line = Some(shown(text)).filter(|line| !line.is_empty() && text.trim().len() <= most);
             line.ok_or_else(|| invalid(format!("the organisation's {field} must have 1 to {most} bytes")))
         };
+        self.note_author(&Topic::Organisation)?;
         let OrganisationProfile { name, website, contact, logo } = profile;
         if logo.as_ref().is_some_and(|logo| logo.image_type().is_none() || logo.bytes.len() > LOGO_BYTES_MAX)
         {

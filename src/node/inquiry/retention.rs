@@ -63,7 +63,7 @@ impl OpenHome {
         self.set_posting_end(posting, closes)
     }
 
-    #[operation(Computer)]
+    #[operation(Computer, role = Recruiter, logs = "wrote", conversation = number)]
     pub(crate) fn request_extension(
         &mut self,
         number: u64,
@@ -84,7 +84,7 @@ impl OpenHome {
             );
         }
         self.write(number, Tidings::stating(Matter::ExtensionRequested(until), ""))?;
-        Ok(self.inquiry(number)?.0)
+        self.note_writer(self.inquiry(number)?.0)
     }
 
     /// An employer asks for an extension with an interview whose day the conversation would not outlast.

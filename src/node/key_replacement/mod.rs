@@ -133,7 +133,7 @@ impl OpenHome {
         self.store.put(REPLACEMENT, &Replacement { is_announced: true, ..self.replacement()? })
     }
 
-    #[operation(Computer)]
+    #[operation(Computer, role = Owner, logs = "key-reviewed")]
     pub(crate) fn confirm_review(&self) -> Result<(), Error> {
         let state = self.replacement()?;
         if state.generation == 0 {

@@ -62,6 +62,8 @@ pub(crate) struct OpenHome {
     pub rumours: Rumours,
     /// Whether something was written that is to be delivered.
     pub has_posted: bool,
+    /// The entry of the activity log that the running operation commits with its changes.
+    pub activity: Option<crate::api::workspace::Activity>,
     /// The same for single inquiries, whose queued messages or routes have changed.
     pub touched: BTreeSet<Id>,
     /// The end of the last publication that this process had while it was connected.
@@ -128,6 +130,7 @@ impl OpenHome {
             digests: Default::default(),
             rumours: Rumours::default(),
             has_posted: false,
+            activity: None,
             touched: BTreeSet::new(),
             shared_until: None,
             untold: BTreeSet::new(),

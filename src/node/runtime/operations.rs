@@ -92,8 +92,9 @@ impl OpenHome {
             return Err(needs_computer());
         };
         self.enforce_retention();
+        self.admit(&call)?;
         let result = handle(self, call.params).await;
-        self.commit(result)
+        self.commit_logged(result)
     }
 }
 
@@ -101,15 +102,22 @@ pub(crate) async fn invoke(node: &mut Node, call: Call, sender: ErasedSender) ->
     if !call.has(Flag::Internal) {
         node.note_clock();
     }
+    let handler = TABLE.handlers.get(&call.method).copied();
+    if !matches!(handler, Some(Handler::Home(_)))
+        && let Err(error) = node.own.admit(&call)
+    {
+        let _ = sender.send(Err(error));
+        return Ok(());
+    }
     let affects_capacity = call.has(Flag::Capacity);
     let unchanged = call.has(Flag::Internal).then(|| node.own.store.changes());
-    let result = match TABLE.handlers.get(&call.method).copied() {
+    let result = match handler {
         Some(Handler::Postings(query)) => {
             query(PostingSource::Node(&node.own, node.posting_index.of(&node.notices)), &call.params)
         }
         Some(Handler::Node(handle)) => {
             let output = handle(node, call.params).await;
-            node.own.commit(output)
+            node.own.commit_logged(output)
         }
         Some(Handler::Later(handle)) => return handle(node, call.params, sender).await,
         Some(Handler::Home(_)) | None => node.own.invoke(call).await,

@@ -77,6 +77,8 @@ impl<T> Versioned<T> {
 struct NamedCall {
     method: String,
     params: Value,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    actor: Option<u64>,
 }
 
 /// How a method's parameters and output are written on the socket.
@@ -256,9 +258,9 @@ pub async fn serve(stream: Incoming, node: Handle) -> io::Result<()> {
     }
 }
 
-async fn answer(NamedCall { method, params }: NamedCall, node: &Handle) -> Result<Value, Error> {
+async fn answer(NamedCall { method, params, actor }: NamedCall, node: &Handle) -> Result<Value, Error> {
     let codec = Codec::named(&method)?;
-    let output = node.send((codec.decode_call)(params)?).await?;
+    let output = node.send((codec.decode_call)(params)?.by(actor)).await?;
     (codec.encode_output)(&output)
 }
 
@@ -285,7 +287,7 @@ pub async fn call(socket: &Path, call: Call) -> Result<Result<Erased, Error>, Ca
     }
     let encoded = Codec::named(call.name).and_then(|codec| Ok((codec, (codec.encode_params)(&call.params)?)));
     let (codec, named) = match encoded {
-        Ok((codec, params)) => (codec, NamedCall { method: call.name.to_owned(), params }),
+        Ok((codec, params)) => (codec, NamedCall { method: call.name.to_owned(), params, actor: call.actor }),
         Err(error) => return Ok(Err(error)),
     };
     let answer = match call.is::<Stop>() {
@@ -328,7 +330,11 @@ async fn silent(socket: &Path, silence: Duration) {
 
 /// The line that calls a method without parameters.
 fn question(method: &str) -> Versioned<NamedCall> {
-    Versioned::of(NamedCall { method: method.to_owned(), params: Value::Object(Default::default()) })
+    Versioned::of(NamedCall {
+        method: method.to_owned(),
+        params: Value::Object(Default::default()),
+        actor: None,
+    })
 }
 
 fn response(result: Result<impl Serialize, Error>) -> serde_json::Result<Vec<u8>> {

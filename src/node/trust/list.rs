@@ -90,7 +90,7 @@ impl OpenHome {
     }
 
     /// Adds an own entry, or changes it. An absent name and empty skills stay as they were.
-    #[operation]
+    #[operation(role = Recruiter, logs = "trust")]
     pub(crate) fn add_trusted(
         &mut self,
         issuer: Did,
@@ -115,7 +115,7 @@ impl OpenHome {
         Ok(self.trust_report())
     }
 
-    #[operation]
+    #[operation(role = Recruiter, logs = "trust")]
     pub(crate) fn remove_trusted(&mut self, issuer: &Did) -> Result<TrustReport, Error> {
         let mut trusted = self.trust.from.clone();
         trusted.retract(issuer).ok_or_else(|| not_own(&trusted, issuer))?;

@@ -71,6 +71,41 @@ impl Roles {
     }
 }
 
+/// Who may use a route or an operation in a workspace.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Access {
+    /// It is a professional's, or touches the machine: its disk, its programs, or a typed host. No workspace serves it.
+    Local,
+    Owner,
+    Recruiter,
+    Issuer,
+    /// Recruiters and issuers.
+    Staff,
+    /// Recruiters, and the reviewers of the job that it names. Without one, the screen filters for them.
+    Reviewer,
+    /// Anybody who is signed in.
+    Anyone,
+}
+
+impl Access {
+    pub fn admits(self, roles: &Roles) -> bool {
+        match self {
+            Access::Local => false,
+            Access::Owner => roles.owner,
+            Access::Recruiter => roles.recruits(),
+            Access::Issuer => roles.issues(),
+            Access::Staff => roles.recruits() || roles.issues(),
+            Access::Reviewer => roles.recruits() || roles.reviewer,
+            Access::Anyone => true,
+        }
+    }
+}
+
+pub fn not_allowed() -> Error {
+    Error::new(Exit::Refused, "your role does not allow this", "ask an owner of the workspace")
+        .with_code(Code::NOT_ALLOWED)
+}
+
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum AccountState {

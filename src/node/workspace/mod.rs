@@ -1,5 +1,6 @@
 //! A workspace's team, activity log and sessions, and its checks after a restore from a backup.
 
+mod acting;
 pub mod api;
 pub(crate) mod closing;
 pub(crate) mod erased_members;
@@ -99,13 +100,18 @@ impl OpenHome {
             self.store.expedite();
         }
         self.store.draw_on_reserve();
+        self.put_activity(activity)?;
+        Ok(topics.iter().try_for_each(|topic| self.store.put(&author_row(topic), &activity.account))?)
+    }
+
+    fn put_activity(&self, activity: &Activity) -> Result<(), Error> {
         let oldest = self.trusted_time()?.get().minus_ms(WORKSPACE_ACTIVITY_TTL_MS);
         self.store.remove_between(ACTIVITY, "", &activity_row(oldest))?;
         self.store.put(
             &ACTIVITY.at(format!("{}-{:08x}", activity_row(activity.at), self.store.changes())),
             activity,
         )?;
-        Ok(topics.iter().try_for_each(|topic| self.store.put(&author_row(topic), &activity.account))?)
+        Ok(())
     }
 
     /// The latest first, each with the position that continues after it.
@@ -223,7 +229,7 @@ impl OpenHome {
     }
 
     /// An owner has repeated what came after the backup.
-    #[operation(Computer, Internal)]
+    #[operation(Computer, Internal, role = Owner, logs = "restored")]
     pub(crate) fn confirm_restore(&self) -> Result<(), Error> {
         // An own server reads its lists back from where they are published.
         for page in self.store.issued.outdated()?.into_iter().filter(|_| self.home.host().is_some()) {

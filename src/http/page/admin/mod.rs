@@ -13,7 +13,7 @@ use super::{dates, form, inquiry::answering, labels, parts, site, words};
 
 screens! { v:
     post "/backup" Local => backup::save(&v.site, form::Form::of(v.language, v.sent)).await,
-    post "/recognise" Recruiter [Logs("trust")] => recognising::change(&v.site, form::Form::of(v.language, v.sent)).await,
+    post "/recognise" Recruiter => recognising::change(&v.site, form::Form::of(v.language, v.sent)).await,
     get "/settings" Recruiter => settings::show(&v.site, form::Form::new(v.language)).await,
     post "/settings/hubs" Local [NotInSample] => hubs::add(&v.site, form::Form::of(v.language, v.sent)).await,
     post "/settings/hubs/confirm" Local => hubs::confirm(&v.site, form::Form::of(v.language, v.sent)).await,

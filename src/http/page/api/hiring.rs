@@ -2,13 +2,16 @@
 
 use knackmesh_protocol::summary::CareerStage;
 use schemars::JsonSchema;
-use serde::{Deserialize, Serialize};
+use serde::Deserialize;
 
 use super::input::{Body, Page, Path, query_parameters, vocabulary};
 use crate::{
     api::{
         Error, InquiryRow,
-        hiring::methods::{ForgetExport, ListExports},
+        hiring::{
+            applicants::EndedInquiries,
+            methods::{ForgetExports, ListExports},
+        },
         place, schemas,
     },
     client::{
@@ -168,21 +171,6 @@ pub(super) struct ApplicantMove {
     to: Step,
 }
 
-#[derive(Deserialize, JsonSchema)]
-#[serde(deny_unknown_fields)]
-pub(super) struct Rejection {
-    /// Their pseudonyms.
-    people: Vec<String>,
-    /// `{name}` stands for each one's name, and `{job}` for the job title.
-    message: Option<String>,
-}
-
-#[derive(Serialize, JsonSchema)]
-pub(super) struct EndedInquiries {
-    /// The numbers of the inquiries that were ended.
-    ended: Vec<u64>,
-}
-
 impl JobAdvert {
     fn draft(self, client: &Client) -> Result<JobDraft, Error> {
         let input = Input::new("advert.txt", self.advert.as_bytes())?;
@@ -305,16 +293,6 @@ pub(super) async fn move_to(
     client.hiring().job(at.number).await
 }
 
-pub(super) async fn turn_down(
-    client: Client,
-    Path(at): Path<JobNumber>,
-    Body(asked): Body<Rejection>,
-) -> Result<EndedInquiries, Error> {
-    Ok(EndedInquiries {
-        ended: client.hiring().turn_down(at.number, asked.people, asked.message.as_deref()).await?,
-    })
-}
-
 pub(super) async fn reopen(client: Client, Path(at): Path<JobNumber>) -> Result<SavedJob, Error> {
     client.hiring().reopen(at.number).await
 }
@@ -329,15 +307,11 @@ pub(super) async fn export(client: Client, Body(asked): Body<ShortlistExport>) -
     client.hiring().export(Export { format, job, language, file }).await
 }
 
-pub(super) async fn exports(client: Client) -> Result<Vec<ExportRecord>, Error> {
-    client.call(ListExports {}).await
-}
-
 pub(super) async fn forget_export(
     client: Client,
     Path(at): Path<ExportNumber>,
 ) -> Result<Vec<ExportRecord>, Error> {
-    client.call(ForgetExport { number: at.number }).await?;
+    client.call(ForgetExports { numbers: [at.number].into() }).await?;
     client.call(ListExports {}).await
 }
 

@@ -3,8 +3,7 @@
 use super::input::{Page, query_parameters};
 use crate::{
     api::{
-        CredentialRow, DisclosedRow, Error, IssuedPage, PeerRow, ProfileOrder, ProfileReport, TrustRow,
-        admin::ListPeers,
+        CredentialRow, DisclosedRow, Error, IssuedPage, ProfileOrder, ProfileReport, TrustRow,
         issuer::ListIssued,
         publication::state::FullStatus,
         wallet::{ListCredentials, ListDisclosures},
@@ -22,10 +21,6 @@ query_parameters! {
 pub(super) async fn status(client: Client) -> Result<FullStatus, Error> {
     let (node, publication) = client.admin().full_status().await?;
     Ok(FullStatus { node, publication, hubs: client.hub().list().await?.hubs })
-}
-
-pub(super) async fn peers(client: Client) -> Result<Vec<PeerRow>, Error> {
-    client.call(ListPeers {}).await
 }
 
 pub(super) async fn profile(client: Client) -> Result<ProfileReport, Error> {

@@ -1,7 +1,7 @@
 //! The arguments that a handler can take after the client: [`Path`], [`Body`], [`Notes`], and structs of
 //! [`query_parameters`]; and the fields that bodies share.
 
-use std::{fmt::Display, str::FromStr};
+use std::{collections::BTreeMap, fmt::Display, str::FromStr};
 
 pub(super) use axum::extract::Path;
 use axum::{
@@ -97,6 +97,26 @@ impl<T: DeserializeOwned + JsonSchema + Send> Input for Body<T> {
 
     fn describe(signature: &mut Signature<'_>) {
         signature.body::<T>();
+    }
+}
+
+/// A struct whose fields are the numbers in the path, and the members of a JSON body.
+pub(super) struct Fields<T>(pub T);
+
+impl<T: DeserializeOwned + JsonSchema + Send> Input for Fields<T> {
+    async fn read(received: &mut Received) -> Result<Self, Failure> {
+        let Path(numbers) = <Path<BTreeMap<String, u64>> as Input>::read(received).await?;
+        let mut fields: serde_json::Map<String, serde_json::Value> = json(&received.body)?;
+        for (name, number) in numbers {
+            if fields.insert(name.clone(), number.into()).is_some() {
+                return Err(invalid(&name, "the path states it").into());
+            }
+        }
+        Ok(Fields(serde_json::from_value(fields.into()).map_err(|e| invalid_body(&e))?))
+    }
+
+    fn describe(signature: &mut Signature<'_>) {
+        signature.fields::<T>();
     }
 }
 

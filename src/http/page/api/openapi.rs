@@ -52,7 +52,7 @@ fn describe(operation: &Operation, schemas: &mut Schemas) -> Value {
         "summary": summary,
         "security": [{ "token": [operation.needs] }],
     });
-    (operation.describe)(&mut Signature { entry: &mut entry, schemas });
+    (operation.describe)(&mut Signature { path: operation.path, entry: &mut entry, schemas });
     entry["responses"]["default"] = json!({
         "description": "Not done, and what to try",
         "content": content(schemas.responses.subschema_for::<Failure>().into()),
@@ -62,6 +62,7 @@ fn describe(operation: &Operation, schemas: &mut Schemas) -> Value {
 
 /// Collects the types of one handler into its entry in the document.
 pub(super) struct Signature<'a> {
+    path: &'static str,
     entry: &'a mut Value,
     schemas: &'a mut Schemas,
 }
@@ -76,6 +77,24 @@ impl Signature<'_> {
     pub fn body<T: JsonSchema>(&mut self) {
         let schema = self.schemas.requests.subschema_for::<T>();
         self.add_body(&T::schema_name(), schema.into());
+    }
+
+    /// Adds the fields of `T` that the path names as its parameters, and the others as the body.
+    pub fn fields<T: JsonSchema>(&mut self) {
+        let mut body: Value = self.schemas.requests.subschema_for::<T>().into();
+        let mut named = json!({ "properties": {} });
+        for name in self.path.split('/').filter_map(|part| part.strip_prefix('{')?.strip_suffix('}')) {
+            let field = body["properties"].as_object_mut().and_then(|all| all.shift_remove(name));
+            named["properties"][name] = field.expect("a field for each parameter of the path");
+            if let Some(required) = body.get_mut("required").and_then(Value::as_array_mut) {
+                required.retain(|one| one != name);
+            }
+        }
+        if let Some(body) = body.as_object_mut().filter(|body| body.get("required") == Some(&json!([]))) {
+            body.shift_remove("required");
+        }
+        self.add_parameters(named, "path");
+        self.add_body(&T::schema_name(), body);
     }
 
     pub fn response<T: JsonSchema>(&mut self) {

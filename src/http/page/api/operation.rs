@@ -9,11 +9,12 @@ use serde::Serialize;
 
 use super::{
     Failure,
-    input::{Input, Received},
+    input::{Fields, Input, Received},
     json_response,
     openapi::Signature,
 };
 use crate::{
+    api::{Error, method},
     client::Client,
     page::{
         access::{Access, Mark},
@@ -47,6 +48,19 @@ impl Operation {
         let call = Arc::new(move |client, received| handler.call(client, received));
         Operation { method, path, needs, access, marks, summary, describe: H::describe, call }
     }
+}
+
+/// The handler of a route that adds nothing to an operation with `schema = "…"`.
+pub(super) async fn pass_on<M: method::Method>(
+    client: Client,
+    Fields(operation): Fields<M>,
+) -> Result<M::Output, Error> {
+    client.call(operation).await
+}
+
+/// The same for an operation without arguments.
+pub(super) async fn fetch<M: method::Method + Default>(client: Client) -> Result<M::Output, Error> {
+    client.call(M::default()).await
 }
 
 /// An `async fn(Client, inputs…) -> Result<T, Error>` with up to three [`Input`]s. Its error may also be a [`Failure`].

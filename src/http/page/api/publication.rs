@@ -7,10 +7,9 @@ use serde::Deserialize;
 use super::input::{Body, Page, query_parameters};
 use crate::{
     api::{
-        ConsentRow, DeletionsReport, Error,
+        ConsentRow, Error,
         publication::{
             certified::{ChooseLevel, GetLevelChoices, LevelChoice},
-            consent::ListDeletions,
             proofs::OfferedPreview,
             report::{PublishReport, WithdrawReport},
         },
@@ -82,8 +81,4 @@ pub(super) async fn consent(client: Client, page: Page) -> Result<Vec<ConsentRow
 
 pub(super) async fn seen_by(client: Client, page: Page) -> Result<Vec<ConsentRow>, Error> {
     Ok(page.of(client.publication().consents(page.end(), true).await?))
-}
-
-pub(super) async fn deletions(client: Client) -> Result<DeletionsReport, Error> {
-    client.call(ListDeletions {}).await
 }

@@ -56,11 +56,11 @@ screens! { v:
     post "/hire/{job}/post" Recruiter [Exclusive, Logs("job-posted")] => editing::post(&v.site, v.number(1), form::Form::of(v.language, v.sent)).await,
     post "/hire/{job}/withdraw" Recruiter [Ending, Logs("withdrew")] => closing::withdraw(&v.site, v.number(1)).await,
     get "/hire/{job}/fill" Recruiter => closing::show_fill(&v.site, v.language, v.number(1)).await,
-    post "/hire/{job}/fill" Recruiter [Ending, Logs("job-filled")] => closing::fill(&v.site, v.number(1), form::Form::of(v.language, v.sent)).await,
+    post "/hire/{job}/fill" Recruiter [Ending] => closing::fill(&v.site, v.number(1), form::Form::of(v.language, v.sent)).await,
     post "/hire/{job}/reopen" Recruiter [Exclusive] => closing::reopen(&v.site, v.number(1)).await,
     post "/hire/{job}/copy" Recruiter => closing::copy(&v.site, v.number(1)).await,
     get "/hire/{job}/delete" Recruiter => closing::show_delete(&v.site, v.language, v.number(1)).await,
-    post "/hire/{job}/delete" Recruiter [Ending, Logs("job-deleted")] => closing::delete(&v.site, v.number(1)).await,
+    post "/hire/{job}/delete" Recruiter [Ending] => closing::delete(&v.site, v.number(1)).await,
 
     get "/find" Recruiter => finding::show(&v.site, &form::Form::of(v.language, v.sent), None),
     post "/find" Recruiter => finding::begin(&v.site, form::Form::of(v.language, v.sent)).await,

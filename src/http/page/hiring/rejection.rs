@@ -13,6 +13,7 @@ use super::{
     words::Translate,
 };
 use crate::{
+    api::hiring::methods::TurnDown,
     client::hiring::Stage,
     page::inquiry::{conversation::limit, templates},
 };
@@ -58,7 +59,7 @@ pub(super) async fn send(site: &Site, number: u64, mut form: Form) -> Outcome {
     limit(&mut form, "message", LETTER_TEXT_BYTES_MAX);
     if !form.has_faults() {
         let count = people.len().to_string();
-        match site.client().hiring().turn_down(number, people, Some(&message)).await {
+        match site.client().call(TurnDown { number, people, message: Some(message) }).await {
             Ok(_) => {
                 return Ok(Answer::Go(
                     View { number, sent: &form.sent }.address(&["page"], &[("told", &count)]),

@@ -13,7 +13,7 @@ use super::{
 use crate::{
     api::{
         Error, Exit, ListedRow,
-        hiring::methods::{ForgetExport, JobOfInquiry, ListExports, ShortlistViews},
+        hiring::methods::{ForgetExports, JobOfInquiry, ListExports, ShortlistViews},
     },
     client::{
         hiring::{Export, ExportFormat, ExportRecord},
@@ -175,10 +175,8 @@ pub(super) async fn change(site: &Site, language: Language, mut sent: Sent) -> O
     let (sent, log) = (&sent, site.client().workspace());
     let number = |name| sent.get(name).parse::<u64>().ok();
     if number("deleted").is_some() {
-        for export in sent.all("deleted").flat_map(str::parse) {
-            site.client().call(ForgetExport { number: export }).await?;
-        }
-        log.record("export-deleted", None, Vec::new()).await;
+        let numbers = sent.all("deleted").flat_map(str::parse::<u64>).collect();
+        site.client().call(ForgetExports { numbers }).await?;
         return Ok(Answer::Go("/shortlist#exports".to_owned()));
     }
     if let Some(job) = number("noted") {

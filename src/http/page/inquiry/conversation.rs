@@ -359,9 +359,8 @@ pub(super) async fn act(site: &Site, language: Language, sent: Sent) -> Outcome 
         _ => return Err(incomplete()),
     };
     let Err(error) = result else {
-        if !action.starts_with("write") && action != "extend" {
-            let done = if action == "end" { "ended" } else { "interview" };
-            site.client().workspace().record(done, Some(Subject::Conversation(number)), Vec::new()).await;
+        if action == "end" {
+            site.client().workspace().record("ended", Some(Subject::Conversation(number)), Vec::new()).await;
         }
         return Ok(Answer::Go(to));
     };

@@ -28,7 +28,7 @@ screens! { v:
     post "/ask" Recruiter [Exclusive] => asking::send(&v.site, v.language, v.sent).await,
     get "/inbox/{inquiry}/cv" Reviewer [Logs("cv")] => conversation::cv(&v.site, v.number(1)).await,
     get "/templates" Recruiter => templates::show(&v.site, form::Form::of(v.language, v.sent)).await,
-    post "/templates" Recruiter [Logs("templates")] => templates::change(&v.site, form::Form::of(v.language, v.sent)).await,
+    post "/templates" Recruiter => templates::change(&v.site, form::Form::of(v.language, v.sent)).await,
     post "/recheck" Recruiter [Fetches] => asking::check_again(&v.site, &v.sent).await,
     get "/our-organisation" Staff => organisation::show(&v.site, v.language, &v.sent).await,
     post "/our-organisation" Staff [Exclusive] => organisation::save(&v.site, v.language, v.sent).await,

@@ -50,11 +50,11 @@ screens! { v:
     post "/workspace/backup" Owner [Basic, Recent, Logs("backup")] => settings::back_up(seat(&v.site)?, Form::of(v.language, v.sent)).await,
     get "/workspace/key" Owner [Basic, Recent] => key::show(seat(&v.site)?, Form::new(v.language)).await,
     post "/workspace/key" Owner [Basic, Recent, Logs("key-requested")] => key::request(seat(&v.site)?, Form::of(v.language, v.sent)).await,
-    post "/workspace/key/reviewed" Owner [Basic, Recent, Logs("key-reviewed")] => key::confirm_review(seat(&v.site)?, Form::new(v.language)).await,
+    post "/workspace/key/reviewed" Owner [Basic, Recent] => key::confirm_review(seat(&v.site)?, Form::new(v.language)).await,
     post "/workspace/stay" Owner [Basic, Recent] => settings::set_leaving(seat(&v.site)?, false).await,
     post "/workspace/move" Owner [Basic, Recent] => settings::set_leaving(seat(&v.site)?, true).await,
     post "/workspace/close" Owner [Basic, Recent] => settings::close(seat(&v.site)?, Form::of(v.language, v.sent)).await,
-    post "/workspace/restored" Owner [Basic, Recent, Logs("restored")] => settings::confirm_restore(seat(&v.site)?).await,
+    post "/workspace/restored" Owner [Basic, Recent] => settings::confirm_restore(seat(&v.site)?).await,
 }
 
 fn seat(site: &Site) -> Result<&Seat, Error> {

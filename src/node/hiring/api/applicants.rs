@@ -78,3 +78,10 @@ pub struct CvReading {
     /// Occupations and skills, each with the words that state it.
     pub skills: Vec<(SkillId, String)>,
 }
+
+/// What turning people down, or filling a position, has ended.
+#[derive(Clone, Debug, Serialize, Deserialize, schemars::JsonSchema)]
+pub struct EndedInquiries {
+    /// The numbers of the inquiries that were ended.
+    pub ended: Vec<u64>,
+}

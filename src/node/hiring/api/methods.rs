@@ -12,13 +12,13 @@ pub struct ListCandidates {
 
 pub use crate::hiring::{
     AcknowledgeMatchEvent, DeleteJob, GetJob, JobOfInquiry, LinkPosting, ListJobs, ListMatchEvents, MarkSeen,
-    SaveJob, ShortlistViews,
+    ReplaceJob, SaveJob, ShortlistViews,
     applications::{
         ContactMatches, FillPosition, GetCvReading, MoveCandidates, PutCvReading, ReopenJob, SetShortlisted,
         TurnDown,
     },
     candidates::ListUnreadCvs,
-    exports::{ForgetExport, GetBackgrounds, ListExports, RecordCopy, RecordExport},
+    exports::{ForgetExports, GetBackgrounds, ListExports, RecordCopy, RecordExport},
     marks::{RateCandidates, SetNote},
     node::{CountLeads, SearchJob, TendJobs},
 };
