@@ -28,7 +28,6 @@ use crate::{
         search::candidate::{Candidate, SearchReport},
     },
     clock::now,
-    former,
     service::{OpenHome, hiring::fit::Criteria, publication::consent::kept_until},
     store::{StoreError, records},
 };
@@ -187,7 +186,7 @@ impl OpenHome {
     /// The query that an earlier release stored, if it is the last one.
     fn earlier_query(&self) -> Result<Option<(SearchReport, Vec<Row>)>, StoreError> {
         let Some(text) = self.store.get(records::EARLIER_REPORT)? else { return Ok(None) };
-        let Some(report) = former::last_query(&text) else { return Ok(None) };
+        let Some(report) = crate::former::last_query(&text) else { return Ok(None) };
         let found: Vec<Envelope> = self.store.get(records::EARLIER_SUMMARIES)?.unwrap_or_default();
         let row = |envelope: &Envelope| {
             Signed::decode(&envelope.0).map(|summary| Row::of(&summary)).unwrap_or_default()

@@ -57,7 +57,10 @@ pub(super) async fn send(site: &Site, number: u64, mut form: Form) -> Outcome {
 
 /// The job, with the town as the sender reads it.
 fn details(language: Language, advert: &Advert) -> Job {
-    Job { place: advert.town.map(|town| places::town(language, town)).unwrap_or_default(), ..advert.job() }
+    Job {
+        place: advert.town.map(|town| places::town(language, town)).unwrap_or_default(),
+        ..advert.stated_job()
+    }
 }
 
 /// The facts of a job as candidates read them.

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
     growth::Need,
-    inquiry::{Job, OrText},
+    inquiry::{self, OrText},
     place::{Hours, Town},
     posting::{Details, end_of},
     query::Job,
@@ -176,13 +176,13 @@ impl Advert {
 
     /// What a request about this job states. The town is named in English.
     #[doc(hidden)]
-    pub fn job(&self) -> Job {
-        Job {
+    pub fn stated_job(&self) -> inquiry::Job {
+        inquiry::Job {
             place: self.town.map(|town| town.name(false).to_owned()).unwrap_or_default(),
             remote: self.modes.contains(&WorkMode::Remote),
             hours: self.hours.map(OrText::Value),
             pay: self.pay.clone().map(OrText::Value).or_else(|| self.pay_wording.clone().map(OrText::Text)),
-            ..Job::default()
+            ..inquiry::Job::default()
         }
     }
 
