@@ -12,6 +12,7 @@ pub mod notice;
 pub mod query;
 pub(crate) mod request;
 pub mod summary;
+pub(crate) mod team_result;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 

@@ -232,7 +232,9 @@ impl Database {
             Part::Join(_) => EventKind::ProjectJoined,
             Part::Agree(_) => EventKind::ProjectAgreed,
             Part::Finish(_) => EventKind::ProjectFinished,
-            Part::Contract(_) | Part::Roster(_) | Part::Outcome(_) => EventKind::ProjectUpdated,
+            Part::Contract(_) | Part::Roster(_) | Part::Result(_) | Part::Outcome(_) => {
+                EventKind::ProjectUpdated
+            }
             Part::Presentation(_) | Part::StatusList(_) => return Ok(()),
         };
         self.record_event(kind, EventData { project: Some(contract.short()), ..EventData::default() })

@@ -2,7 +2,10 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::statements::{About, Agree, Contract, Finish, Join, Roster};
+use super::{
+    result::TeamResult,
+    statements::{About, Agree, Contract, Finish, Join, Roster},
+};
 use crate::{
     id::{Id, NodeId},
     key::SecretKey,
@@ -27,13 +30,15 @@ pub enum Part {
     Roster(Signed<Roster>),
     /// It is done.
     Finish(Signed<Finish>),
+    /// It is done, and this is how it went.
+    Result(Signed<TeamResult>),
     /// A member says so, too.
     Agree(Signed<Agree>),
     /// What somebody shows for a seat, made for this contract.
     Presentation(String),
     /// What an issuer says of credentials that were shown or awarded.
     StatusList(String),
-    /// What a member was awarded, or a [result](super::TeamResult).
+    /// What a member was awarded.
     Outcome(String),
 }
 
@@ -45,6 +50,7 @@ impl Part {
             Part::Join(signed) => signed.id(),
             Part::Roster(signed) => signed.id(),
             Part::Finish(signed) => signed.id(),
+            Part::Result(signed) => signed.id(),
             Part::Agree(signed) => signed.id(),
             Part::Presentation(text) | Part::StatusList(text) | Part::Outcome(text) => {
                 Id::of(text.as_bytes())
@@ -59,6 +65,7 @@ impl Part {
             Part::Join(signed) => Some(signed.body().contract()),
             Part::Roster(signed) => Some(signed.body().contract()),
             Part::Finish(signed) => Some(signed.body().contract()),
+            Part::Result(signed) => Some(signed.body().finish().contract),
             Part::Agree(signed) => Some(signed.body().contract()),
             Part::Presentation(_) | Part::StatusList(_) | Part::Outcome(_) => None,
         }
@@ -70,7 +77,7 @@ impl Part {
             Part::Contract(_) => 0,
             Part::Join(_) | Part::Presentation(_) => 1,
             Part::Roster(_) => 2,
-            Part::Finish(_) => 3,
+            Part::Finish(_) | Part::Result(_) => 3,
             Part::Agree(_) => 4,
             Part::Outcome(_) => 5,
             Part::StatusList(_) => 6,

@@ -14,6 +14,7 @@ use crate::{
         presentation,
         status::{Purpose, StatusList},
     },
+    former::team_result::result_in,
     id::Id,
     key::{Did, PublicKey},
     limits::{TEAM_JOINS_MAX, TEAM_LISTS_MAX, TEAM_ROSTERS_MAX},
@@ -142,7 +143,7 @@ impl Held {
 
     /// Whether another result, and then a finish without one, would leave room for every member's agreement.
     pub fn has_room_for_result(&self) -> bool {
-        (2 * (self.results.len() + 1) + 1) * self.contract.body().seats().len() <= TEAM_JOINS_MAX
+        (self.results.len() + 2) * self.contract.body().seats().len() <= TEAM_JOINS_MAX
     }
 
     /// Who agreed to a finish or a result.
@@ -179,7 +180,7 @@ impl Held {
             Part::Agree(_) => (self.agreements.len(), TEAM_JOINS_MAX),
             Part::Presentation(_) => (self.presentations, TEAM_JOINS_MAX),
             Part::StatusList(_) => (self.lists.len(), TEAM_LISTS_MAX),
-            Part::Outcome(_) => (self.outcomes.len() + self.results.len(), TEAM_JOINS_MAX),
+            Part::Result(_) | Part::Outcome(_) => (self.outcomes.len() + self.results.len(), TEAM_JOINS_MAX),
         };
         if count >= most {
             return Err(NotAdmitted::Full);
@@ -213,6 +214,7 @@ impl Held {
                 of_sponsor(finish.body().sponsor)?;
                 self.finishes.insert(finish.id(), finish.clone());
             }
+            Part::Result(result) => self.take_result(result.body().clone())?,
             Part::Agree(agree) => drop(self.agreements.insert(agree.id(), agree.clone())),
             Part::Presentation(text) => self.take_presentation(text, verifier)?,
             Part::StatusList(text) => {
@@ -231,19 +233,21 @@ impl Held {
                 if credential.verify(verifier).untampered != Check::Pass {
                     return Err(NotAdmitted::Unverified);
                 }
-                match TeamResult::read(&credential) {
+                match result_in(&credential) {
                     None => drop(self.outcomes.insert(part.id(), credential)),
-                    Some(result) => {
-                        let result = result.map_err(|_| NotAdmitted::Unverified)?;
-                        of_sponsor(result.finish().sponsor)?;
-                        if result.finish().contract != self.contract.id() {
-                            return Err(NotAdmitted::Foreign);
-                        }
-                        self.results.insert(result.id(), result);
-                    }
+                    Some(result) => self.take_result(result.map_err(|_| NotAdmitted::Unverified)?)?,
                 }
             }
         }
+        Ok(())
+    }
+
+    fn take_result(&mut self, result: TeamResult) -> Result<(), NotAdmitted> {
+        let Finish { contract, sponsor, .. } = *result.finish();
+        if (contract, sponsor) != (self.contract.id(), self.contract.body().sponsor()) {
+            return Err(NotAdmitted::Foreign);
+        }
+        self.results.insert(result.id(), result);
         Ok(())
     }
 

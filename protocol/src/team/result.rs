@@ -1,27 +1,19 @@
 //! How it went, by the sponsor's word.
-//!
-//! [`Part`] is released and cannot grow, so a result travels as a credential of the sponsor about itself. Nodes that know no
-//! results store and forward it, and see no finish to agree to.
 
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
-use serde_json::{Map, json};
 
-use super::{exchange::Part, statements::Finish};
+use super::statements::Finish;
 use crate::{
-    credential::{CONTEXT_V2, Credential, Format, IssuanceError, Signer, issuing},
     id::Id,
-    key::SecretKey,
-    limits::{SHOWN_TEXT_BYTES_MAX, TEAM_SEATS_MAX},
+    key::PublicKey,
+    limits::{SHOWN_TEXT_BYTES_MAX, TEAM_SEATS_MAX, TEAM_STATEMENT_BYTES_MAX},
+    signed::Statement,
     skill::Level,
     text::shown,
     wire,
 };
-
-const CONTEXT_UNDEFINED_TERMS: &str = "https://www.w3.org/ns/credentials/undefined-terms/v2";
-/// The property of the credential's subject that holds a result.
-const PROPERTY: &str = "teamResult";
 
 /// A finish that also says how it went. Members agree to its [id](TeamResult::id).
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -86,12 +78,12 @@ impl TeamResult {
         ResultDraft { finish, text, levels: levels.iter().map(level).collect() }.try_into()
     }
 
-    /// blake3 of its canonical bytes. That of its credential's text would change with the white space.
+    /// The id that it has when it is signed.
     pub fn id(&self) -> Id {
         Id::of(&wire::encode(self))
     }
 
-    /// The finish that the sponsor signs once the members have agreed, for nodes that know no results.
+    /// The finish that the sponsor signs with the awards. It settles which result counts if members agreed to several.
     pub fn finish(&self) -> &Finish {
         &self.finish
     }
@@ -110,25 +102,13 @@ impl TeamResult {
     pub fn level(&self, seat: usize) -> Option<Level> {
         self.levels.iter().find(|one| usize::try_from(one.seat) == Ok(seat)).map(|one| one.level)
     }
+}
 
-    /// The part in which it travels.
-    ///
-    /// # Errors
-    /// [`IssuanceError`] when the key is not the sponsor's.
-    pub fn sign(&self, sponsor: &SecretKey) -> Result<Part, IssuanceError> {
-        let did = self.finish.sponsor.did();
-        let mut document = Map::new();
-        document.insert("@context".into(), json!([CONTEXT_V2, CONTEXT_UNDEFINED_TERMS]));
-        document.insert("type".into(), json!(["VerifiableCredential"]));
-        document.insert("issuer".into(), json!(did));
-        document.insert("credentialSubject".into(), json!({"id": did, PROPERTY: self}));
-        let signed = issuing::sign(document, Format::Jcs, &Signer::from(sponsor), self.finish.at)?;
-        Ok(Part::Outcome(signed.text().to_owned()))
-    }
+impl Statement for TeamResult {
+    const DOMAIN: &'static str = "result";
+    const BYTES_MAX: usize = TEAM_STATEMENT_BYTES_MAX;
 
-    /// The result that a credential states; `None` for an award.
-    pub(super) fn read(credential: &Credential) -> Option<serde_json::Result<Self>> {
-        let stated = credential.statements().get("credentialSubject")?.get(PROPERTY)?;
-        Some(serde_json::from_value(stated.clone()))
+    fn signer(&self) -> PublicKey {
+        self.finish.sponsor
     }
 }

@@ -15,7 +15,7 @@ use super::{
     cbor::Cbor,
     fixtures::*,
     message, proofs, signed,
-    team::{agree_of, contract_of_two, finish_of, join_of, roster_of},
+    team::{agree_of, contract_of_two, finish_of, join_of, roster_of, signed_result},
     workforce::{signed_map, survey},
 };
 
@@ -77,7 +77,7 @@ fn every_wire_type_is_as_the_schema_says() {
     let (contract, join) = (contract_of_two(), join_of(11, 0, 1));
     let roster = roster_of(1, &[&join]);
     let finish = finish_of(&roster);
-    let agree = agree_of(11, &finish);
+    let (agree, result) = (agree_of(11, &finish), signed_result(&roster));
     for (envelope, body, root) in [
         (consent().encode(), consent().bytes().to_vec(), "consent"),
         (summary().encode(), summary().bytes().to_vec(), "summary"),
@@ -92,6 +92,7 @@ fn every_wire_type_is_as_the_schema_says() {
         (join.encode(), join.bytes().to_vec(), "join"),
         (roster.encode(), roster.bytes().to_vec(), "roster"),
         (finish.encode(), finish.bytes().to_vec(), "finish"),
+        (result.encode(), result.bytes().to_vec(), "team-result"),
         (agree.encode(), agree.bytes().to_vec(), "agree"),
         (survey().encode(), survey().bytes().to_vec(), "survey"),
         (survey().encode(), wire::encode(&serde_json::from_value::<Map>(signed_map(10)).unwrap()), "map"),

@@ -1,9 +1,9 @@
-//! How contracts stand: 25 situations, each the same in whatever order its parts come.
+//! How contracts stand: 26 situations, each the same in whatever order its parts come.
 
 use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
-    credential::{TrustList, Verifier, status::Purpose},
+    credential::{CONTEXT_V2, Format, Signer, TrustList, Verifier, issuing, status::Purpose},
     growth::{Gain, Need},
     id::Id,
     inquiry::Nonce,
@@ -54,6 +54,7 @@ fn part(stated: &Value) -> Part {
         "join" => Part::Join(Signed::decode(&bytes).unwrap()),
         "roster" => Part::Roster(Signed::decode(&bytes).unwrap()),
         "finish" => Part::Finish(Signed::decode(&bytes).unwrap()),
+        "result" => Part::Result(Signed::decode(&bytes).unwrap()),
         "agree" => Part::Agree(Signed::decode(&bytes).unwrap()),
         "outcome" => Part::Outcome(String::from_utf8(bytes).unwrap()),
         other => panic!("no statement {other}"),
@@ -169,20 +170,42 @@ pub fn agree_of(who: u8, finish: &Signed<Finish>) -> Signed<Agree> {
     Signed::sign(agree, &key(who))
 }
 
+pub fn signed_result(roster: &Signed<Roster>) -> Signed<TeamResult> {
+    Signed::sign(result_of(roster, 59, "Early"), &key(SPONSOR))
+}
+
 fn result_of(roster: &Signed<Roster>, at_day: u64, text: &str) -> TeamResult {
     let finish = Finish { at: day(at_day), ..finish_of(roster).body().clone() };
     TeamResult::new(finish, text.to_owned(), &BTreeMap::from([(1, level(5))])).unwrap()
 }
 
-/// A result, and both agreements of each of these members.
+/// A result, and the agreements of these members.
 fn stated(result: &TeamResult, agreed: &[u8]) -> Vec<(&'static str, Vec<u8>)> {
-    let Ok(Part::Outcome(text)) = result.sign(&key(SPONSOR)) else { panic!("not signed") };
-    let agree = |who: u8, finish| {
-        let agree = Agree { contract: contract_of_two().id(), member: key(who).public(), finish };
-        ("agree", Signed::sign(agree, &key(who)).encode())
+    [agreed_to(result, agreed), vec![("result", Signed::sign(result.clone(), &key(SPONSOR)).encode())]]
+        .concat()
+}
+
+fn agreed_to(result: &TeamResult, members: &[u8]) -> Vec<(&'static str, Vec<u8>)> {
+    let agree = |who: &u8| {
+        let agree =
+            Agree { contract: contract_of_two().id(), member: key(*who).public(), finish: result.id() };
+        ("agree", Signed::sign(agree, &key(*who)).encode())
     };
-    let agreed = agreed.iter().flat_map(|who| [result.id(), result.finish_id()].map(|id| agree(*who, id)));
-    agreed.chain([("outcome", text.into_bytes())]).collect()
+    members.iter().map(agree).collect()
+}
+
+/// A result as format 1 carried it.
+fn in_credential(result: &TeamResult) -> Vec<u8> {
+    let (sponsor, did) = (key(SPONSOR), key(SPONSOR).did());
+    let document = json!({
+        "@context": [CONTEXT_V2, "https://www.w3.org/ns/credentials/undefined-terms/v2"],
+        "type": ["VerifiableCredential"],
+        "issuer": did,
+        "credentialSubject": { "id": did, "teamResult": result },
+    });
+    let document = document.as_object().unwrap().clone();
+    let signed = issuing::sign(document, Format::Jcs, &Signer::from(&sponsor), result.finish().at).unwrap();
+    signed.text().as_bytes().to_vec()
 }
 
 /// What a status list of the school says, and when it was signed.
@@ -212,6 +235,8 @@ pub fn cases() -> Vec<Case> {
     };
     let good: List = (0, &[]);
     let (late, early) = (result_of(&both, 58, "Late"), result_of(&both, 59, "Two weeks early"));
+    let finish_by_mo = Finish { sponsor: key(MO).public(), ..early.finish().clone() };
+    let by_mo = TeamResult::new(finish_by_mo, "Flawless".to_owned(), &BTreeMap::new()).unwrap();
     let signed =
         |result: &TeamResult| vec![("finish", Signed::sign(result.finish().clone(), &key(SPONSOR)).encode())];
     let ending = |name, description: &str, parts: &[Vec<(&'static str, Vec<u8>)>]| {
@@ -235,9 +260,17 @@ pub fn cases() -> Vec<Case> {
             &[stated(&late, &[LEE, MO]), stated(&early, &[LEE, MO]), signed(&late)],
         ),
         ending(
-            "result-unknown-here",
-            "a node that knows no results sees the end by the finish",
-            &[stated(&early, &[LEE, MO])[..4].to_vec(), signed(&early)],
+            "result-of-format-1",
+            "a result in a credential counts, with the same id",
+            &[agreed_to(&early, &[LEE, MO]), vec![("outcome", in_credential(&early))]],
+        ),
+        ending(
+            "result-by-a-member",
+            "only the sponsor states a result",
+            &[
+                agreed_to(&by_mo, &[LEE, MO]),
+                vec![("result", Signed::sign(by_mo.clone(), &key(MO)).encode())],
+            ],
         ),
         ending(
             "result-after-the-end",
@@ -405,7 +438,7 @@ fn each_state_is_reached_by_a_case() {
         assert!(reached.contains(&json!(state)), "{state:?}");
     }
     assert_eq!(serde_json::to_value(Why::SponsorContradicts).unwrap(), "sponsor-contradicts");
-    assert_eq!(reached.len(), 25);
+    assert_eq!(reached.len(), 26);
 }
 
 #[test]
@@ -420,7 +453,8 @@ fn a_result_counts_only_as_it_was_agreed_to() {
         ("result-restated", "active", Some("Two weeks early")),
         ("result-withdrawn", "active", None),
         ("result-whose-finish-is-signed", "complete", Some("Late")),
-        ("result-unknown-here", "complete", None),
+        ("result-of-format-1", "complete", Some("Two weeks early")),
+        ("result-by-a-member", "active", None),
         ("result-after-the-end", "active", Some("Late")),
     ] {
         assert_eq!(seen(name), (json!(state), json!(text)), "{name}");

@@ -169,7 +169,7 @@ impl OpenHome {
                 presentation::credentials(text).is_ok_and(|all| all.iter().all(is_shown))
             }
             Part::Agree(agree) => joins.iter().any(|join| join.body().member() == agree.body().member),
-            Part::Finish(_) | Part::Outcome(_) => is_member,
+            Part::Finish(_) | Part::Result(_) | Part::Outcome(_) => is_member,
             Part::StatusList(_) => true,
         };
         Ok((parts.iter().filter(is_shared).map(Part::id).collect(), Vec::new()))

@@ -12,7 +12,7 @@ use knackmesh_protocol::{
 use crate::{
     api::{Code, ContractReport, Error, Exit, team::ResultOrder},
     clock::now,
-    service::{OpenHome, issuer::issuance::refusal},
+    service::OpenHome,
 };
 
 fn refused(message: impl Into<String>, hint: &str) -> Error {
@@ -79,7 +79,7 @@ impl OpenHome {
         }
         let result = TeamResult::new(finish, text, &levels)
             .map_err(|e| Error::new(Exit::Usage, e.to_string(), "shorten it, or type it again"))?;
-        self.say(contract, &[result.sign(&self.identity.root).map_err(refusal)?])
+        self.say(contract, &[Part::Result(Signed::sign(result, &self.identity.root))])
     }
 
     #[operation]
@@ -96,16 +96,11 @@ impl OpenHome {
     pub(super) async fn agree(&mut self, name: &str, read: Option<Id>) -> Result<Id, Error> {
         let (contract, held) = self.having(name).await?;
         let own = self.identity.root.public();
-        let statements = match (held.result(), held.finish()) {
-            // The second lets nodes that know no results see the end.
-            (Some(result), _) => vec![result.id(), result.finish_id()],
-            (None, Some(finish)) => vec![finish.id()],
-            (None, None) => {
-                let hint = "wait until the sponsor runs `knack team finish`";
-                return Err(refused("the sponsor has not declared it finished", hint));
-            }
+        let Some(finish) = held.result().map(TeamResult::id).or(held.finish().map(Signed::id)) else {
+            let hint = "wait until the sponsor runs `knack team finish`";
+            return Err(refused("the sponsor has not declared it finished", hint));
         };
-        if statements.iter().all(|id| held.agreed(*id).contains(&own)) {
+        if held.agreed(finish).contains(&own) {
             return Ok(contract);
         }
         self.check_active(&held)?;
@@ -121,10 +116,8 @@ impl OpenHome {
             };
             return Err(refused(message, "`knack team agree ID` shows it, and asks you"));
         }
-        let agree =
-            |finish| Part::Agree(Signed::sign(Agree { contract, member: own, finish }, &self.identity.root));
-        let parts: Vec<Part> = statements.into_iter().map(agree).collect();
-        self.say(contract, &parts)?;
+        let agree = Signed::sign(Agree { contract, member: own, finish }, &self.identity.root);
+        self.say(contract, &[Part::Agree(agree)])?;
         Ok(contract)
     }
 
