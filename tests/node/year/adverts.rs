@@ -36,6 +36,23 @@ fn a_settled_requirement_reaches_the_posting_which_keeps_the_words_of_its_advert
 
 #[test]
 #[virtual_time]
+fn a_long_link_costs_a_posting_nothing_and_its_fragment_means_nothing() {
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.open_workspace(&mut console, "Sample Books", RECRUITER, false);
+    let link = format!("https://books.example/{:a<1954}#knack=1&o=Other&s=a+pie", "");
+    assert_eq!(link.len(), 2000);
+    desk.go(&format!("{WORK}/hire/new")).fill("Job advert", ADVERT).press("Read the advert");
+    desk.press("Save and find matches").follow("Post this job").fill("Application page", &link).proceed();
+    settle();
+
+    let mut board = Browser::open("https://localhost:8443/jobs");
+    board.follow("Accountant").sees("Sample Books").sees("Leeds").sees("from £40,000 a year");
+    assert_eq!(board.target("Apply"), link);
+    assert!(!board.text().contains("a pie"), "{}", board.text());
+}
+
+#[test]
+#[virtual_time]
 fn people_of_every_meaning_of_a_title_match_until_one_is_chosen() {
     let _app = phone::install_app();
     let (guild, mut console) = Association::found();

@@ -134,9 +134,12 @@ fn what_waits_at_a_hub_arrives_and_absent_members_and_postings_stay() {
     let chamber = running(HOMES, "chamber");
     // Nobody returns for longer than a lease or a posting is signed for.
     world::advance(9);
-    let mut board = Browser::open("http://127.0.0.1:18770/jobs");
-    board.sees("Sample Foods").follow("Baker").sees("Sample Bakery").sees("Leeds").sees("£28,000");
-    board.sees("Part time").sees("17 February 2027").sees("This is a sample advert.");
+    let assert_baker_is_whole = || {
+        let mut board = Browser::open("http://127.0.0.1:18770/jobs");
+        board.sees("Sample Foods").follow("Baker").sees("Sample Bakery").sees("Leeds").sees("£28,000");
+        board.sees("Part time").sees("17 February 2027").sees("This is a sample advert.");
+    };
+    assert_baker_is_whole();
     assert_eq!(chamber.finds("baker").len(), 2);
     for (query, is_found) in [
         ("baker Leeds + 20 km hours:part-time", true),
@@ -160,4 +163,15 @@ fn what_waits_at_a_hub_arrives_and_absent_members_and_postings_stay() {
         (bakery.run(&["inquiry", "cv", "5", "--out", &bakery.file("cv")]).code == Some(0)).then_some(())
     });
     assert_eq!(fs::read_to_string(bakery.file("cv")).expect("saved"), "Sample CV\n");
+
+    // The bakery renews its posting in format 2. The hub's approval and every detail stay.
+    let own = || text(&bakery.json(&["job", "list", "--own"])[0]["id"]);
+    until("the hub has the new lease", || {
+        chamber.json(&["job", "list"]).to_string().contains(&own()).then_some(())
+    });
+    world::sleep(Duration::from_secs(60));
+    assert!(!own().starts_with("747e122c"));
+    drop((bakery, jon));
+    world::advance(9);
+    assert_baker_is_whole();
 }

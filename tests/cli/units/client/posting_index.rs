@@ -11,7 +11,11 @@ use knackmesh_client::{
 };
 use knackmesh_node::{
     api::{
-        jobs::selection::{SelectPostings, Selection, Words},
+        Code,
+        jobs::{
+            PostingOptions,
+            selection::{SelectPostings, Selection, Words},
+        },
         place::Place,
     },
     clock::now,
@@ -162,7 +166,7 @@ async fn the_index_agrees_with_scoring_every_posting() {
 
     // First the index of a node, after its postings changed; then the one that is built from the store.
     let jobs = client.jobs();
-    let own = jobs.post((0..6).map(|_| sample.job()).collect(), HOUR_MS).await.unwrap().notices;
+    let own = jobs.post((0..6).map(|_| sample.job().content).collect(), HOUR_MS).await.unwrap().notices;
     jobs.board_of_courses().await.unwrap();
     jobs.withdraw(vec![own[5].id.to_string()], None).await.unwrap();
     let mut all = Market {
@@ -185,6 +189,32 @@ async fn the_index_agrees_with_scoring_every_posting() {
         assert!(fitting > PEOPLE, "too few jobs fit to tell orders apart");
         client.release().await;
     }
+}
+
+#[tokio::test]
+async fn a_course_with_a_long_link_takes_enrolments() {
+    let dir = tempfile::tempdir().unwrap();
+    let client = Client::init(dir.path().join("home")).unwrap();
+    let school = json!({ "name": "Sample School", "contact": "office@school.example" });
+    client.inquiry().set_organisation(serde_json::from_value(school).unwrap()).await.unwrap();
+    let post = async |bytes: usize| {
+        let link = format!("{:a<bytes$}", "https://school.example/#knack=1&o=");
+        let (gains, cost) =
+            (json!([{ "skill": "urn:a", "level": 3 }]), json!({ "amount": 0, "currency": "EUR" }));
+        let offer = json!({ "offer": { "title": "Bread", "gains": gains, "cost": cost, "days": 5, "register": link } });
+        let options = PostingOptions { takes_enrolments: true, ..PostingOptions::default() };
+        client.jobs().post_with(vec![serde_json::from_value(offer).unwrap()], options).await.map(|_| link)
+    };
+    let link = post(2000).await.unwrap();
+    assert_eq!(post(2049).await.unwrap_err().code, Code::POSTING_URL_INVALID);
+
+    let board = client.jobs().board_of_courses().await.unwrap();
+    let (course, details) = (&board.notices[0], board.details(&board.notices[0]));
+    assert_eq!(
+        (course.page(), details.organisation.as_deref()),
+        (Some(link.as_str()), Some("Sample School"))
+    );
+    assert!(details.takes_enrolments && details.node.is_some());
 }
 
 async fn compare_lookups(jobs: Jobs<'_>, all: &Board) {
