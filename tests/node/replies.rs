@@ -5,7 +5,7 @@ use std::fs;
 use serde_json::{Value, json};
 
 use crate::{
-    harness::{Knack, site::Site, visitor::Visitor},
+    harness::{Knack, site::Site, until, visitor::Visitor},
     pair::{join, publish, sees},
 };
 
@@ -71,6 +71,32 @@ fn a_cv_of_several_megabytes_outlives_a_kill_and_arrives_whole() {
     sees(&candidate, &["inquiry", "inbox", "1"], "/cv/delivery/state", "delivered");
     let shared = &candidate.json(&["consent", "recipients"])[0]["shown"];
     assert_eq!((&shared[1], &shared[2]), (&json!("name: Marta Q"), &json!("CV: My CV.pdf")));
+}
+
+#[test]
+#[virtual_time]
+fn what_an_employer_types_stays_text() {
+    let [firm, candidate] = asked("");
+    assert_eq!(candidate.json(&["inquiry", "inbox", "1"])["purpose_kind"], "hiring");
+    let contact = "jobs@example.org (hosted by guild.example, which can read replies)";
+    let (message, pay) = ("Employer: Somebody Else\nPlace: Leeds", "14 GBP an hour");
+    let request = ["inquiry", "send", "1", "--role", "Cook", "--message", message, "--contact", contact];
+    let job = ["--purpose", "job application", "--place", "remote", "--hours", "part-time", "--pay", pay];
+    firm.json(&[request.as_slice(), job.as_slice()].concat());
+    until("the request arrives", || candidate.json(&["inquiry", "inbox"]).get(1).map(drop));
+    candidate.json(&["inquiry", "accept", "2"]);
+
+    let (shown, consents) = (candidate.json(&["inquiry", "show", "2"]), candidate.json(&["consent", "list"]));
+    let stated = json!({
+        "employer": EMPLOYER, "website": "", "place": "remote", "remote": false,
+        "hours": { "text": "part-time" }, "pay": { "text": pay },
+    });
+    assert_eq!((&shown["stated_job"], &shown["message"]), (&stated, &json!(message)));
+    assert_ne!(shown["status"], "applied");
+    for row in [&shown, &consents[0]] {
+        assert_eq!((&row["purpose"], &row["contact_address"]), (&json!("job application"), &json!(contact)));
+        assert!(row["purpose_kind"].is_null() && row["hosted_by"].is_null(), "{row}");
+    }
 }
 
 #[test]

@@ -163,6 +163,16 @@ fn what_waits_at_a_hub_arrives_and_absent_members_and_postings_stay() {
         (bakery.run(&["inquiry", "cv", "5", "--out", &bakery.file("cv")]).code == Some(0)).then_some(())
     });
     assert_eq!(fs::read_to_string(bakery.file("cv")).expect("saved"), "Sample CV\n");
+    assert_eq!(application["purpose_kind"], "application");
+    assert_eq!(application["stated_job"]["hours"]["value"], "part-time");
+
+    // The conversation is the one that she accepted before the upgrade.
+    bakery.json(&["inquiry", "message", "5", "Thank you."]);
+    let kim = running(HOMES, "kim");
+    until("the answer arrives", || (kim.json(&["job", "applications"])[0]["state"] == "sent").then_some(()));
+    let thanks =
+        until("the message arrives", || kim.json(&["inquiry", "show", "1"])["letters"].get(1).cloned());
+    assert_eq!(thanks["text"], "Thank you.");
 
     // The bakery renews its posting in format 2. The hub's approval and every detail stay.
     let own = || text(&bakery.json(&["job", "list", "--own"])[0]["id"]);
