@@ -10,7 +10,7 @@ use quote::ToTokens;
 use syn::{ImplItem, ItemFn, ItemImpl, parse_macro_input};
 
 /// Makes an operation of each method with `#[operation]` in an `impl` of `OpenHome`, `Node` or `PostingSource`. A module has at
-/// most one such block, and its feature's `api.rs` lists the module in `operations!`.
+/// most one such block, and its feature's `api.rs` lists the module in `operations!`. It stands before `#[boxed]`.
 ///
 /// ```text
 /// #[operation(Computer, role = Recruiter, logs = "turned-down", job = number)]

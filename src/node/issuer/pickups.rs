@@ -47,7 +47,7 @@ impl OpenHome {
         &mut self,
         certificates: Vec<Certificate>,
         award_revoked: bool,
-    ) -> Result<<CheckPickups as crate::api::method::Method>::Output, Error> {
+    ) -> Result<Vec<Result<(Prepared, bool), Error>>, Error> {
         check_count(&certificates)?;
         let check = |certificate| {
             let (verdict, record, is_known) = self.judge_pickup(certificate, award_revoked)?;

@@ -56,8 +56,8 @@ fn invitation_in(code: &str) -> Result<(Invitation, String), Error> {
     })
 }
 
-#[knackmesh_macros::boxed]
 #[knackmesh_macros::operations]
+#[knackmesh_macros::boxed]
 impl OpenHome {
     #[operation]
     pub(crate) fn has_staff_consents(&self) -> Result<bool, Error> {

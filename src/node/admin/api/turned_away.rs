@@ -37,5 +37,3 @@ impl TurnedAway {
         }
     }
 }
-
-pub use crate::runtime::capacity::GetTurnedAway;
