@@ -165,9 +165,12 @@ fn last_message(thread: &Thread, is_application: bool) -> (LastMessage, Timestam
     let is_application = is_application || (!thread.sent && asked.undertaking().is_application());
     let Some(letter) = thread.letters.last().map(|letter| letter.body()) else {
         let text = asked.invitation().map_or("", |invitation| invitation.text.as_str());
+        let project = asked.invitation().and_then(|one| one.project.clone()).filter(|_| text.is_empty());
+        let matter = project.map(Matter::Project);
+        let text = shown(&matter.as_ref().map_or_else(|| text.to_owned(), |matter| matter.to_text("")));
         let kind = if is_application { MessageKind::Applied } else { MessageKind::Request };
         let is_own = thread.sent && !is_application;
-        return (LastMessage { is_own, kind, text: shown(text), matter: None }, thread.at);
+        return (LastMessage { is_own, kind, text, matter: matter.as_ref().map(Into::into) }, thread.at);
     };
     let is_interview = |one: &Letter| matches!(one.matter(asked), Some(Matter::Interview { .. }));
     let is_last_message = |before: &&Letter| {
