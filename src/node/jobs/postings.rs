@@ -188,6 +188,7 @@ fn quotation(need: &Need, options: &PostingOptions) -> Option<Range<usize>> {
     (words.len() <= WORDING_BYTES_MAX).then_some(start..start + words.len())
 }
 
+#[knackmesh_macros::operations]
 impl OpenHome {
     /// A job or course with its details. A job of an organisation with a contact takes applications.
     pub(crate) fn with_details(
