@@ -67,6 +67,7 @@ impl OpenHome {
         Ok(HubSettings::of_host(&self.home)?.as_ref().and_then(HubSettings::domain).map(str::to_owned))
     }
 
+    #[operation(name = GetTeam, Computer)]
     pub(crate) fn workspace_team(&self) -> Result<Team, Error> {
         Ok(self.store.get(TEAM)?.unwrap_or_default())
     }

@@ -12,8 +12,8 @@ use serde::{Deserialize, Serialize};
 
 use super::postings::Listing;
 
-/// The most postings in one answer.
-pub const PAGE: usize = 1000;
+/// The most postings in one answer. So many of the largest fit into `CONTROL_BYTES_MAX`.
+pub const PAGE: usize = 500;
 
 /// Which postings, and in what order. The default order is by key.
 #[derive(Clone, Debug, Serialize, Deserialize)]
