@@ -31,9 +31,15 @@ impl Content {
         wire::encode(self).len() + OVERHEAD_BYTES <= SUMMARY_BYTES_MAX
     }
 
-    /// The same, without its headline if it is too large with it. The labels only repeat the claims.
+    /// The same without its headline, whose labels only repeat the claims.
+    #[must_use]
+    pub fn without_labels(self) -> Content {
+        Content { headline: String::new(), ..self }
+    }
+
+    /// The same, without its headline if it is too large with it.
     pub(crate) fn fitted(self) -> Content {
-        if self.fits() { self } else { Content { headline: String::new(), ..self } }
+        if self.fits() { self } else { self.without_labels() }
     }
 
     /// The same without these claims and their proofs. Own words, the introduction, the place and the terms stay.

@@ -527,14 +527,14 @@ impl Node {
     }
 }
 
-/// Each lease binds its proofs anew.
+/// Each lease binds its proofs anew, and a renewal may have room for more labels.
 fn is_same_but_for_bindings(one: &Content, other: &Content) -> bool {
     let parts = |content: &Content| {
         let unbound = content
             .proofs()
             .iter()
             .map(|proof| proof.rsplit_once('~').map(|(unbound, _)| unbound.to_owned()));
-        (content.clone().with_proofs(Vec::new()).ok(), unbound.collect::<Vec<_>>())
+        (content.clone().without_labels().with_proofs(Vec::new()).ok(), unbound.collect::<Vec<_>>())
     };
     parts(one) == parts(other)
 }
