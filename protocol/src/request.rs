@@ -337,7 +337,7 @@ pub trait TypedRequest: Serialize + DeserializeOwned {
     fn read_response(bytes: &[u8]) -> Result<Self::Response, Refusal> {
         match bytes.strip_prefix(ANSWER).or_else(|| former::request::answer(bytes)) {
             Some(body) => wire::decode(body, MESSAGE_BYTES_MAX).map_err(|_| Refusal::Malformed),
-            None => Err(wire::decode(bytes, MESSAGE_BYTES_MAX)
+            None => Err(wire::decode(bytes, Refused::BYTES_MAX)
                 .map_or(Refusal::Malformed, |Refused::Refused(refusal)| refusal)),
         }
     }
@@ -357,6 +357,11 @@ pub fn has_id(request: &[u8], id: Id) -> bool {
 #[serde(rename_all = "snake_case")]
 enum Refused {
     Refused(Refusal),
+}
+
+impl Refused {
+    /// Longer bytes are some other response, and are not read.
+    const BYTES_MAX: usize = 32;
 }
 
 /// A request to store before anything of it is verified.
