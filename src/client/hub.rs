@@ -6,6 +6,7 @@ mod backups;
 pub(crate) mod contacts;
 pub(crate) mod diagnosis;
 pub(crate) mod employer;
+pub(crate) mod errand;
 pub(crate) mod exchange;
 pub(crate) mod gateway;
 pub(crate) mod health;

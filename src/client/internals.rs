@@ -1,11 +1,15 @@
 //! What the unit tests in `tests/cli/units/` reach. A test program of its own would compile this crate a second time.
 
+use tokio::sync::mpsc::UnboundedReceiver;
+
 use crate::{
+    Client, Connection,
     api::{
         Error,
         jobs::selection::{SelectPostings, Selected},
     },
     jobs::Jobs,
+    node::Running,
 };
 pub use crate::{
     console::{
@@ -57,6 +61,12 @@ pub use crate::{
 
 pub async fn select_postings(jobs: Jobs<'_>, asked: &SelectPostings) -> Result<Option<Selected>, Error> {
     jobs.client.call(asked.clone()).await
+}
+
+/// The same client of a node in this process, and the names of its calls to that node.
+pub fn observed(client: &Client, node: &Running) -> (Client, UnboundedReceiver<&'static str>) {
+    let (handle, names) = node.handle.observed();
+    (Client { connection: Connection::Node(handle), ..client.clone() }, names)
 }
 
 /// A function, or the tests would compile every duty again.

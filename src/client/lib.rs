@@ -86,6 +86,8 @@ pub struct Client {
     /// Set for a workspace that runs in its hub's process.
     tenancy: Option<std::sync::Arc<workspace::Tenancy>>,
     contacts: hub::contacts::Contacts,
+    /// Set while a workflow sends what it has prepared.
+    errand: Option<std::sync::Arc<hub::errand::Errand>>,
 }
 
 #[knackmesh_macros::boxed]
@@ -120,7 +122,7 @@ impl Client {
     #[doc(hidden)]
     pub fn connected(home: Option<&Home>, connection: Connection) -> Client {
         let contacts = hub::contacts::Contacts::of(home);
-        Client { home: home.cloned(), connection, actor: None, tenancy: None, contacts }
+        Client { home: home.cloned(), connection, actor: None, tenancy: None, contacts, errand: None }
     }
 
     /// Runs the home's node and its [upkeep](Client::upkeep) in this process, as `knack up` does, until it is stopped.

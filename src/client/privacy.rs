@@ -183,7 +183,11 @@ impl Privacy<'_> {
     /// # Errors
     /// When a profile cannot be read.
     pub async fn caution(&self, employer: &str) -> Result<Caution, Error> {
-        let discreet = self.is_discreet().await?;
+        self.caution_as(self.is_discreet().await?, employer).await
+    }
+
+    /// The same, where it is known whether the profile is discreet.
+    pub(super) async fn caution_as(&self, discreet: bool, employer: &str) -> Result<Caution, Error> {
         let known = self.recipients_of_others().await?.into_iter().filter(|one| one.to == employer);
         let known_from: BTreeSet<String> = known.map(|one| one.profile).collect();
         Ok(Caution { discreet, known_from: known_from.into_iter().collect() })
@@ -199,21 +203,7 @@ impl Privacy<'_> {
 
     /// Refuses to show an employer the credentials that were asked for without being told to.
     pub(super) async fn require_choice(&self, employer: &str) -> Result<(), Error> {
-        let message = match self.caution(employer).await? {
-            Caution { discreet: true, .. } => {
-                "your profile is discreet, and a credential shows your DID and its issuer".to_owned()
-            }
-            Caution { known_from, .. } if known_from.is_empty() => return Ok(()),
-            Caution { known_from, .. } => {
-                format!(
-                    "this employer knows your profile {}, and a credential can link the two",
-                    known_from.join(", ")
-                )
-            }
-        };
-        let hint =
-            "nothing was sent: name the skills to prove with --share, or show no credential with --bare";
-        Err(Error::new(Exit::Usage, message, hint).with_code(Code::CHOOSE_CREDENTIALS))
+        require_no_caution(self.caution(employer).await?)
     }
 
     /// What other profiles would lose by [`request_erasure`](super::publication::Publication::request_erasure) with this `from`.
@@ -234,4 +224,22 @@ impl Privacy<'_> {
         });
         Ok(along)
     }
+}
+
+/// Fails if the holder must choose herself which credentials to show.
+pub(super) fn require_no_caution(caution: Caution) -> Result<(), Error> {
+    let message = match caution {
+        Caution { discreet: true, .. } => {
+            "your profile is discreet, and a credential shows your DID and its issuer".to_owned()
+        }
+        Caution { known_from, .. } if known_from.is_empty() => return Ok(()),
+        Caution { known_from, .. } => {
+            format!(
+                "this employer knows your profile {}, and a credential can link the two",
+                known_from.join(", ")
+            )
+        }
+    };
+    let hint = "nothing was sent: name the skills to prove with --share, or show no credential with --bare";
+    Err(Error::new(Exit::Usage, message, hint).with_code(Code::CHOOSE_CREDENTIALS))
 }

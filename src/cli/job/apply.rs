@@ -2,7 +2,7 @@
 
 use std::{path::PathBuf, process::ExitCode};
 
-use knackmesh_protocol::{key::PublicKey, text::shown, vocabulary::Vocabulary};
+use knackmesh_protocol::{key::PublicKey, text::shown};
 use serde::Serialize;
 
 use super::applications;
@@ -123,7 +123,7 @@ impl Args {
         if self.send {
             let gone = || Error::new(Exit::Failed, "the posting has ended", "see `knack job matches`");
             let key = board.key(job.notice).ok_or_else(gone)?;
-            return self.send(key, home, &vocabulary, screen).await;
+            return self.send(key, home, screen).await;
         }
         let holdings = Having::default().holdings(home, &vocabulary, screen).await?;
         let application = client(home).jobs().application(job, &holdings, &vocabulary)?;
@@ -150,13 +150,7 @@ impl Args {
         Ok(ExitCode::SUCCESS)
     }
 
-    async fn send(
-        self,
-        posting: PublicKey,
-        home: &Home,
-        vocabulary: &Vocabulary,
-        screen: &Screen,
-    ) -> Outcome {
+    async fn send(self, posting: PublicKey, home: &Home, screen: &Screen) -> Outcome {
         let cv = self.cv.as_deref().map(announced::input).transpose()?.map(|input| {
             Attachment::new(
                 input.name.file_name().unwrap_or_default().to_string_lossy().into_owned(),
@@ -173,7 +167,7 @@ impl Args {
             checked_name: self.checked_name,
         };
         confirm_address(home, posting, !reply.contact.trim().is_empty(), screen).await?;
-        let row = client(home).jobs().send_application(posting, reply, None, vocabulary).await?;
+        let row = client(home).jobs().send_application(posting, reply, None).await?;
         let line = format!("{}: {}", shown(&row.title), applications::state(&row));
         let code = match row.state {
             ApplicationState::Waiting | ApplicationState::Sent => {

@@ -22,9 +22,9 @@ use crate::{
         Code, Error, Exit,
         admin::ListPeers,
         hub::{
+            HubNote, NoteHubs, OwnHubs,
             employer::{AddJoinedHub, Admission, JoinedHub, ListAllJoinedHubs},
-            membership::{ListMemberships, Membership},
-            search::NoteHttpsContact,
+            membership::Membership,
         },
     },
     clock::now,
@@ -43,16 +43,9 @@ pub(crate) struct Gateway {
 }
 
 impl Gateway {
-    /// The key by which the hub knows the owner.
-    pub fn key(&self, keys: Keys) -> SecretKey {
-        if self.is_member { keys.view } else { keys.node }
-    }
-}
-
-impl Hubs<'_> {
     /// The hubs that the home uses, then those that it has joined.
-    pub(crate) async fn gateways(&self) -> Result<Vec<Gateway>, Error> {
-        let used = self.client.call(ListMemberships {}).await?.into_iter().filter(Membership::is_used);
+    pub fn all(own: OwnHubs) -> Vec<Gateway> {
+        let used = own.memberships.into_iter().filter(Membership::is_used);
         let mut hubs: Vec<Gateway> = used
             .map(|one| Gateway {
                 label: one.label(),
@@ -61,13 +54,24 @@ impl Hubs<'_> {
                 hub: one.hub,
             })
             .collect();
-        for joined in self.client.call(ListAllJoinedHubs {}).await? {
+        for joined in own.joined {
             let (label, Admission { hub, is_guest, .. }) = (joined.label(), joined);
             if hubs.iter().all(|own| own.hub.node != hub.node) {
                 hubs.push(Gateway { hub, label, is_member: false, members_only: !is_guest });
             }
         }
-        Ok(hubs)
+        hubs
+    }
+
+    /// The key by which the hub knows the owner.
+    pub fn key(&self, keys: Keys) -> SecretKey {
+        if self.is_member { keys.view } else { keys.node }
+    }
+}
+
+impl Hubs<'_> {
+    pub(crate) async fn gateways(&self) -> Result<Vec<Gateway>, Error> {
+        Ok(Gateway::all(self.stored_hubs().await?))
     }
 
     /// A client that asks the running node alone, and never opens the home.
@@ -174,8 +178,12 @@ impl Hubs<'_> {
     }
 
     pub(super) async fn note_https_contact(&self, hub: &NodeId, is_reached: bool) {
-        let Some(node) = self.running_node() else { return };
-        // Without a running node nobody needs to know.
-        let _ = node.call(NoteHttpsContact { hub: hub.clone(), is_reached }).await;
+        let note = HubNote::Https(is_reached);
+        if self.client.errand.is_some() {
+            self.note_of_hub(hub, Some(note)).await;
+        } else if let Some(node) = self.running_node() {
+            // Without a running node nobody needs to know.
+            let _ = node.call(NoteHubs { notes: vec![(hub.clone(), note)] }).await;
+        }
     }
 }

@@ -23,8 +23,7 @@ use crate::{
         Code, Error,
         carried::{Bytes, Cbor},
         hub::{
-            employer::ListAllJoinedHubs,
-            membership::ListMemberships,
+            OwnHubs,
             requests::{
                 AnswerRequests, GetRequest, ListUnanswered, NoteNodeHub, NoteResponse, Subject, Unanswered,
                 node_and_hub,
@@ -250,8 +249,7 @@ impl Hubs<'_> {
     }
 
     async fn carriers(&self) -> Result<Vec<Carrier>, Error> {
-        let (memberships, joined) =
-            (self.client.call(ListMemberships {}).await?, self.client.call(ListAllJoinedHubs {}).await?);
+        let OwnHubs { memberships, joined } = self.stored_hubs().await?;
         if memberships.is_empty() && joined.is_empty() {
             return Ok(Vec::new());
         }

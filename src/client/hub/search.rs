@@ -11,18 +11,19 @@ use super::{Hubs, gateway::Gateway};
 use crate::api::{
     Code, Error,
     carried::Cbor,
-    hub::search::{GetKnownLeads, HubAnswers, HubOutcome, HubSearch, PrepareHubSearch, Subject},
+    hub::search::{HubAnswers, HubOutcome, HubSearch, PrepareHubSearch, PreparedSearch, Subject},
 };
 
 #[knackmesh_macros::boxed]
 impl Hubs<'_> {
     /// Asks a member's hubs, and the joined hubs to which the node has no connection. `None` where there are none.
     pub(crate) async fn search(self, subject: Subject) -> Result<Option<HubAnswers>, Error> {
-        let mut hubs = self.gateways().await?;
-        if hubs.iter().any(|own| !own.is_member) {
-            let connected = self.connected().await;
-            hubs.retain(|own| own.is_member || !connected.contains(&own.hub.node.to_string()));
-        }
+        let prepared = self.client.call(PrepareHubSearch { subject: subject.clone() }).await?;
+        let Some(PreparedSearch { hubs, connected, search: Cbor(search), known }) = prepared else {
+            return Ok(None);
+        };
+        let (client, mut hubs) = (self.client.on_errand(hubs.clone()), Gateway::all(hubs));
+        hubs.retain(|own| own.is_member || !connected.contains(&own.hub.node.to_string()));
         // A workspace's node reads its hub's index itself.
         if let (Subject::SavedJob(_), Some(tenancy)) = (&subject, &self.client.tenancy)
             && tenancy.holds_everybody().await
@@ -35,18 +36,27 @@ impl Hubs<'_> {
         if matches!(self.client.connection, crate::Connection::Home(_)) {
             self.client.associations().refresh().await;
         }
-        let (wanted, job) = match &subject {
-            Subject::Query(order) => (order.top, None),
-            Subject::SavedJob(number) => (usize::MAX, Some(*number)),
+        let wanted = match &subject {
+            Subject::Query(order) => order.top,
+            Subject::SavedJob(_) => usize::MAX,
         };
-        let Cbor(search) = self.client.call(PrepareHubSearch { subject }).await?;
         let _slot = match &self.client.tenancy {
             Some(tenancy) => tenancy.search_slot().await,
             None => None,
         };
         let (began, mut answers) = (Instant::now(), HubAnswers::default());
-        let results = join_all(hubs.iter().map(|own| self.search_for_news(own, &search, job))).await;
+        let (errand, mut searches) = (client.hub(), Vec::new());
+        for own in &hubs {
+            // For a saved job, the hub does not send again what it sent last time, unless it is too old for that.
+            let mut search = search.clone();
+            if let Some((_, known)) = known.iter().find(|(hub, _)| *hub == own.hub.node) {
+                search.known.clone_from(known);
+            }
+            searches.push(errand.search_at(own, search));
+        }
+        let results = join_all(searches).await;
         answers.waited_ms = u64::try_from(began.elapsed().as_millis()).unwrap_or(u64::MAX);
+        errand.save_notes(errand.take_notes()).await;
         for (Gateway { hub, label, members_only, .. }, result) in hubs.into_iter().zip(results) {
             let matched = result.as_ref().map_or(0, |found| found.matched as usize);
             let outcome = result.as_ref().map_or_else(|outcome| *outcome, |found| outcome_of(found, wanted));
@@ -62,27 +72,13 @@ impl Hubs<'_> {
         Ok(Some(answers))
     }
 
-    /// For a saved job, the hub does not send again what it sent last time, unless it is too old for that.
-    async fn search_for_news(
-        &self,
-        own: &Gateway,
-        search: &Search,
-        job: Option<u64>,
-    ) -> Result<Found, HubOutcome> {
-        let mut repeated = search.clone();
-        if let Some(job) = job {
-            let known = self.client.call(GetKnownLeads { job, hub: own.hub.node.clone() }).await;
-            repeated.known = known.unwrap_or_default();
-        }
-        self.search_at(own, &repeated).await
-    }
-
-    async fn search_at(&self, own: &Gateway, search: &Search) -> Result<Found, HubOutcome> {
+    async fn search_at(&self, own: &Gateway, search: Search) -> Result<Found, HubOutcome> {
+        let deadline = Duration::from_millis(search.deadline_ms);
         let ask = async {
             let key = own.key(self.client.home()?.keys()?);
-            self.order(&own.hub, &key, Action::Search(search.clone())).await
+            self.order(&own.hub, &key, Action::Search(search)).await
         };
-        match timeout(Duration::from_millis(search.deadline_ms), ask).await {
+        match timeout(deadline, ask).await {
             Ok(Ok(Response::Found(found))) => Ok(found),
             Ok(Err(error)) => {
                 debug!(%error, "a hub did not search");

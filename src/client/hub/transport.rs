@@ -24,8 +24,8 @@ use crate::{
     api::{
         Code, Error, Exit,
         hub::{
-            employer::ListAllJoinedHubs,
-            membership::{Change, ChangeMembership, ListMemberships, Membership},
+            HubNote, OwnHubs,
+            membership::{Change, ListMemberships, Membership},
             site::{REQUEST_PATH, WELL_KNOWN_PATH, WellKnown},
         },
     },
@@ -97,17 +97,10 @@ impl Target {
 impl Hubs<'_> {
     /// What a hub says of itself.
     pub(crate) async fn info(&self, hub: &HubAddress) -> Result<Info, Error> {
-        let own = self.membership_at(&hub.node).await?;
-        Ok(self
-            .greet(&Target::new(
-                hub,
-                own.as_ref(),
-                self.gateways().await?,
-                false,
-                self.client.tenancy.is_some(),
-            ))
-            .await?
-            .0)
+        let hubs = self.stored_hubs().await?;
+        let own = self.membership_at(&hubs, &hub.node);
+        let target = Target::new(hub, own.as_ref(), Gateway::all(hubs), false, self.client.tenancy.is_some());
+        Ok(self.greet(&target).await?.0)
     }
 
     /// Greets the owner's hubs, and returns the labels of those that are down and whether any is up. This client then fails
@@ -155,8 +148,10 @@ impl Hubs<'_> {
         key: &SecretKey,
         action: Action,
     ) -> Result<Response, Error> {
-        let own = self.membership_at(&hub.node).await?;
-        let gateways = if self.is_host(&hub.node) { Vec::new() } else { self.gateways().await? };
+        // A workspace is an employer at its hub, and needs no gateway to it.
+        let hubs = if self.is_host(&hub.node) { None } else { Some(self.stored_hubs().await?) };
+        let own = hubs.as_ref().and_then(|hubs| self.membership_at(hubs, &hub.node));
+        let gateways = hubs.map(Gateway::all).unwrap_or_default();
         let target =
             Target::new(hub, own.as_ref(), gateways, action.may_be_proxied(), self.client.tenancy.is_some());
         let is_about_mailbox =
@@ -178,7 +173,7 @@ impl Hubs<'_> {
                 Response::Mailbox(_) if own.is_lost => Some(Change::Lost(false)),
                 _ => is_due.then_some(Change::Contact),
             };
-            self.note_of_hub(&hub.node, change).await;
+            self.note_of_hub(&hub.node, change.map(HubNote::Membership)).await;
         }
         match response {
             Response::Denied(denial) => Err(denial.into()),
@@ -211,15 +206,6 @@ impl Hubs<'_> {
         let [own, hosting] =
             [home, &host].map(|one| one.keys().ok().map(|keys| NodeId::of(&keys.node.public())));
         own.filter(|_| hosting.as_ref() == Some(hub)).map(|own| (crate::Client::of_socket(&host), own))
-    }
-
-    /// A full disk must not fail a withdrawal, so an error is only logged.
-    async fn note_of_hub(&self, hub: &NodeId, change: Option<Change>) {
-        if let Some(change) = change
-            && let Err(error) = self.client.call(ChangeMembership { hub: hub.clone(), change }).await
-        {
-            debug!(%error, "what a hub answered was not saved");
-        }
     }
 
     /// Asks another node: a member through a hub, which hides the member's address; anybody else directly.
@@ -256,12 +242,8 @@ impl Hubs<'_> {
         }
     }
 
-    async fn membership_at(&self, node: &NodeId) -> Result<Option<Membership>, Error> {
-        // A workspace is an employer at its hub.
-        if self.is_host(node) {
-            return Ok(None);
-        }
-        Ok(self.client.call(ListMemberships {}).await?.into_iter().find(|one| one.hub.node == *node))
+    fn membership_at(&self, hubs: &OwnHubs, node: &NodeId) -> Option<Membership> {
+        hubs.memberships.iter().find(|one| one.hub.node == *node && !self.is_host(node)).cloned()
     }
 
     async fn send_order(
@@ -310,9 +292,10 @@ impl Hubs<'_> {
             .ask_hub(target, if is_cut_off { Route::Gateway } else { Route::Https }, &Request::Info)
             .await;
         let version = answer.as_ref().err().and_then(Error::other_version);
-        let own = if answer.is_ok() || version.is_some() { self.membership_at(node).await? } else { None };
+        let hubs = if answer.is_ok() || version.is_some() { Some(self.stored_hubs().await?) } else { None };
+        let own = hubs.as_ref().and_then(|hubs| self.membership_at(hubs, node));
         let is_news = own.as_ref().is_some_and(|own| own.observed.other_version != version);
-        self.note_of_hub(node, is_news.then_some(Change::Version(version))).await;
+        self.note_of_hub(node, is_news.then_some(HubNote::Membership(Change::Version(version)))).await;
         match answer? {
             (Response::Info(info), route) => {
                 let session =
@@ -327,32 +310,15 @@ impl Hubs<'_> {
                 });
                 let change =
                     differs.then(|| Change::Offers { members_only, mail, caveats: info.caveats.clone() });
-                self.note_of_hub(node, change).await;
-                if !is_browser()
-                    && let Err(error) = self.note_offer_of_mail(node, mail).await
-                {
-                    tracing::debug!(%error, "a hub's offer of e-mail was not noted");
-                }
+                self.note_of_hub(node, change.map(HubNote::Membership)).await;
+                let joined = hubs.map(|hubs| hubs.joined).unwrap_or_default();
+                let differs = joined.iter().any(|one| one.hub.node == *node && one.offers_mail != mail);
+                self.note_of_hub(node, (differs && !is_browser()).then_some(HubNote::OffersMail(mail))).await;
                 Ok((info, session))
             }
             (Response::Denied(denial), _) => Err(denial.into()),
             _ => Err(unexpected()),
         }
-    }
-
-    async fn note_offer_of_mail(&self, node: &NodeId, offers_mail: bool) -> Result<(), Error> {
-        if self
-            .client
-            .call(ListAllJoinedHubs {})
-            .await?
-            .iter()
-            .any(|one| one.hub.node == *node && one.offers_mail != offers_mail)
-        {
-            self.client
-                .call(crate::api::hub::employer::NoteOfferOfMail { node: node.clone(), offers_mail })
-                .await?;
-        }
-        Ok(())
     }
 
     /// Tries the preferred route, then the others. Every action may be repeated.

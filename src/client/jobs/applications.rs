@@ -1,42 +1,43 @@
 //! Sending applications, and listing those that arrived.
 
-use std::time::Duration;
+use std::{
+    sync::{Mutex, PoisonError},
+    time::Duration,
+};
 
 use futures::future::join_all;
 use knackmesh_protocol::{
     application::{Applied, Apply, Complete, is_of_member},
     follow_up::Part,
-    growth::{Coverage, Holding},
-    hub::HubAddress,
-    id::{Id, NodeId},
+    id::Id,
     key::PublicKey,
     limits::ATTACHMENT_PART_BYTES,
     request::TypedRequest,
-    role::Role,
     signed::Signed,
-    skill::{Level, SkillId, Tier},
     vocabulary::Vocabulary,
 };
 use tracing::debug;
 
 use super::{Applicant, ApplicationPreview, ApplicationRow, Jobs, postings::closed};
 use crate::{
+    Client, Connection,
     api::{
         Code, Error, Exit,
-        hub::{
-            membership::ListMemberships,
-            requests::{GetNodeHubs, NoteNodeHub},
-        },
-        inquiry::details::{Acceptance, job_of_posting},
-        jobs::applications::{
-            CancelApplication, GetApplication, GetCompleteApplication, ListApplicants, ListApplications,
-            NoteApplicationAtHub, PreviewApplication, QueueApplication, Sending, SettleApplication, Vacancy,
-            is_in_time,
+        inquiry::details::Acceptance,
+        jobs::{
+            applications::{
+                Advertised, CancelApplication, GetAdvertised, ListApplicants, ListApplications, Outgoing,
+                PrepareApplication, PreviewApplication, ProveAsked, QueueApplication, RecordAttempt, Sending,
+                SettleApplication, Vacancy, is_asked_for, is_in_time,
+            },
+            selection::Selection,
         },
     },
     backoff::Backoff,
     duties::{Pass, Retries},
     hub::outbox::{Dial, NodeRequest},
+    privacy::require_no_caution,
+    system::is_browser,
 };
 
 /// How long the caller waits for the employer's node before the application is left to the retries.
@@ -57,8 +58,12 @@ impl Jobs<'_> {
         posting: PublicKey,
         vocabulary: &Vocabulary,
     ) -> Result<ApplicationPreview, Error> {
-        let (vacancy, role, _) = self.vacancy(posting).await?;
-        self.preview_for(vacancy, &role, vocabulary).await
+        let (vacancy, Advertised { role, .. }) = self.vacancy(posting).await?;
+        let mut preview = self.client.call(PreviewApplication(vacancy)).await?;
+        for row in &mut preview.showable {
+            row.asked = is_asked_for(&row.skill, &role, vocabulary);
+        }
+        Ok(preview)
     }
 
     /// Applies with the profile and a reply, whether or not the profile is published. An empty `reply.share` proves the
@@ -73,39 +78,44 @@ impl Jobs<'_> {
     pub async fn send_application(
         &self,
         posting: PublicKey,
-        mut reply: Acceptance,
+        reply: Acceptance,
         seen: Option<Id>,
-        vocabulary: &Vocabulary,
     ) -> Result<ApplicationRow, Error> {
-        let (vacancy, role, hub) = self.vacancy(posting).await?;
-        if crate::system::is_browser()
-            || !self.client.admin().node_status().await?.is_some_and(|status| status.running)
+        let (vacancy, advertised) = self.vacancy(posting).await?;
+        if let Err(refusal) = require_address(&vacancy, &advertised, !reply.contact.trim().is_empty())
+            && !self.fetches_answers().await?
         {
-            self.require_address_for(&vacancy, !reply.contact.trim().is_empty()).await?;
+            return Err(refusal);
         }
+        let (Advertised { role, hub, is_discreet, .. }, mut proves) = (advertised, None);
         if reply.share.is_empty() && !reply.bare {
-            let showable = self.preview_for(vacancy.clone(), &role, vocabulary).await?.showable;
-            reply.share = showable.iter().filter(|row| row.asked).map(|row| row.skill.to_string()).collect();
-            reply.bare = reply.share.is_empty();
-            if !reply.bare {
-                self.client.privacy().require_choice(&vacancy.by.to_string()).await?;
-            }
+            let caution = self.client.privacy().caution_as(is_discreet, &vacancy.by.to_string()).await?;
+            proves = Some(ProveAsked { role, objection: require_no_caution(caution).err() });
         }
-        if let Some(hub) = hub {
-            self.client.call(NoteNodeHub { node: vacancy.node.clone(), hub }).await?;
-        }
-        let queued = self.client.call(QueueApplication { vacancy, reply, seen }).await?;
-        let mut attempt = Box::pin(self.attempt(posting));
-        while tokio::time::timeout(FIRST_ATTEMPT, &mut attempt).await.is_err() {
+        let (queued, outgoing) =
+            self.client.call(QueueApplication { vacancy, reply, seen, hub, proves }).await?;
+        let Some(outgoing) = outgoing else { return Ok(queued) };
+        let attempt = Attempt::new(self.client, &outgoing);
+        let mut sending = Box::pin(attempt.run(outgoing));
+        while tokio::time::timeout(FIRST_ATTEMPT, &mut sending).await.is_err() {
             // A phone sends nothing in the background, so it finishes the upload of a large CV.
-            let is_unsent = |row: &ApplicationRow| row.posting == posting && !row.at_hub;
-            if !crate::system::is_browser() || !self.applications().await?.iter().any(is_unsent) {
+            if !is_browser() || attempt.recorded().is_some() {
                 debug!("the employer's node has not answered yet");
                 break;
             }
         }
-        drop(attempt);
-        Ok(self.applications().await?.into_iter().find(|row| row.posting == posting).unwrap_or(queued))
+        drop(sending);
+        if attempt.recorded().is_none() {
+            attempt.record(false, None).await;
+        }
+        Ok(attempt.recorded().unwrap_or(queued))
+    }
+
+    /// Whether a node of the home runs in the background.
+    async fn fetches_answers(&self) -> Result<bool, Error> {
+        Ok(!is_browser()
+            && (matches!(self.client.connection, Connection::Node(_))
+                || self.client.admin().node_status().await?.is_some_and(|status| status.running)))
     }
 
     /// Refuses while no e-mail would tell the applicant of the answer, although her hub sends e-mails. A front end asks this
@@ -115,30 +125,8 @@ impl Jobs<'_> {
     /// [`Code::APPLICATION_NEEDS_ADDRESS`], and as for [`Jobs::preview_application`].
     #[doc(hidden)]
     pub async fn require_address(&self, posting: PublicKey, has_contact: bool) -> Result<(), Error> {
-        self.require_address_for(&self.vacancy(posting).await?.0, has_contact).await
-    }
-
-    async fn require_address_for(&self, vacancy: &Vacancy, has_contact: bool) -> Result<(), Error> {
-        let hubs = self.client.hub();
-        let mut used = self.client.call(ListMemberships {}).await?;
-        used.retain(|one| one.is_used());
-        let is_settled = !used.first().is_some_and(|first| first.offers_mail && !first.is_lost)
-            || used.iter().any(|one| one.mail_confirmed || one.mail_stopped);
-        // An address would tell the hub whose a discreet profile is.
-        if is_settled || self.client.privacy().is_discreet().await? {
-            return Ok(());
-        }
-        // An employer that her hub hosts writes to the contact in her application.
-        if let Some(host) = &vacancy.terms.host
-            && has_contact
-            && hubs.uses_domain(host).await?
-        {
-            return Ok(());
-        }
-        let message =
-            "your hub has no confirmed e-mail address of yours, so you would not hear of the answer";
-        let hint = "nothing was sent: run `knack hub use HUB --mail ADDRESS`, then `knack hub confirm CODE`";
-        Err(Error::new(Exit::Refused, message, hint).with_code(Code::APPLICATION_NEEDS_ADDRESS))
+        let (vacancy, advertised) = self.vacancy(posting).await?;
+        require_address(&vacancy, &advertised, has_contact)
     }
 
     /// The home's applications, newest first.
@@ -155,18 +143,15 @@ impl Jobs<'_> {
     /// # Errors
     /// [`Code::APPLICATION_NOT_WAITING`] when there is none, or it was sent.
     pub async fn cancel_application(&self, posting: PublicKey) -> Result<ApplicationRow, Error> {
-        let sending = self.client.call(GetCompleteApplication(posting)).await?;
+        let mut waiting = self.client.call(PrepareApplication(posting)).await?;
         // The employer may have it already.
-        if sending.as_ref().is_some_and(|one| one.at_hub) {
-            self.attempt(posting).await;
+        if let Some(outgoing) = waiting.take_if(|one| one.at_hub && one.sending.is_some()) {
+            Attempt::new(self.client, &outgoing).run(outgoing).await;
+            waiting = self.client.call(PrepareApplication(posting)).await?;
         }
-        let waiting = self.client.call(GetApplication(posting)).await?;
         let mut row = self.client.call(CancelApplication(posting)).await?;
-        let Some((node, apply)) = waiting.filter(|_| row.at_hub) else { return Ok(row) };
-        let requests = match sending {
-            Some(mut sending) => self.sealed_whole(&node, &mut sending).await?,
-            None => vec![self.sealed(&node, Id::of(posting.as_bytes()), apply.to_request()).await?],
-        };
+        let Some(mut outgoing) = waiting.filter(|_| row.at_hub) else { return Ok(row) };
+        let requests = requests_of(self.client, &mut outgoing)?;
         for request in &requests {
             row.at_hub = self.client.hub().retract(request).await.is_err();
             if row.at_hub {
@@ -200,141 +185,166 @@ impl Jobs<'_> {
         Ok(())
     }
 
-    /// Both nodes take a repeated attempt for the same application, so one may be abandoned at any point.
     async fn attempt(&self, posting: PublicKey) {
-        let attempt = async {
-            let Some((node, apply)) = self.client.call(GetApplication(posting)).await? else {
-                return Ok(());
-            };
-            let sent = match self.client.call(GetCompleteApplication(posting)).await? {
-                Some(sending) => self.send_whole(&node, sending).await,
-                None => self.send_stored(&node, &apply).await.map(|answer| (answer, false)),
-            };
-            let (answer, has_cv) = match sent {
-                Ok((None, _)) => return Ok(()),
-                Err(error) if error.code == Code::PEER_UNSUPPORTED => (None, false),
-                sent => sent?,
-            };
-            self.client.call(SettleApplication { posting, summary: apply.summary.id(), answer, has_cv }).await
-        };
-        if let Err(error) = attempt.await {
-            debug!(%error, "an application is not sent yet");
+        match self.client.call(PrepareApplication(posting)).await {
+            Ok(Some(outgoing)) => Attempt::new(self.client, &outgoing).run(outgoing).await,
+            Ok(None) => {}
+            Err(error) => debug!(%error, "an application is not sent yet"),
         }
     }
 
-    /// The pseudonym signs it, which proves that the summary is the sender's.
-    async fn sealed(&self, to: &NodeId, topic: Id, bytes: Vec<u8>) -> Result<NodeRequest, Error> {
-        let (hubs, from) =
-            (self.client.call(GetNodeHubs { node: to.clone() }).await?, self.client.home()?.keys()?.view);
-        Ok(NodeRequest::new(to.clone(), hubs, from, topic, bytes))
-    }
-
-    /// A complete application, then the parts of its CV, which it takes.
-    async fn sealed_whole(&self, to: &NodeId, sending: &mut Sending) -> Result<Vec<NodeRequest>, Error> {
-        let (Sending { complete, cv, .. }, view) = (sending, self.client.home()?.keys()?.view);
-        let topic = Id::of(complete.apply.posting.as_bytes());
-        let mut requests = vec![self.sealed(to, topic, complete.to_request()).await?];
-        let Some(cv) = cv.take() else { return Ok(requests) };
-        let (file, chunks) =
-            (cv.after(&complete.acceptance), cv.bytes.chunks(ATTACHMENT_PART_BYTES).enumerate());
-        for part in chunks.filter_map(|(at, bytes)| file.part(at * ATTACHMENT_PART_BYTES, bytes.to_vec())) {
-            let mut bytes = Signed::sign(part, &view).to_request();
-            bytes.shrink_to_fit();
-            let request = self.sealed(to, Id::of(&bytes), bytes).await?;
-            requests.push(NodeRequest { is_quiet: true, ..request });
+    async fn vacancy(&self, posting: PublicKey) -> Result<(Vacancy, Advertised), Error> {
+        if self.client.is_home_missing() {
+            return Err(closed());
         }
-        Ok(requests)
-    }
-
-    /// The employer's answer, `None` while it waits at a hub; and whether the employer has the CV.
-    async fn send_whole(&self, to: &NodeId, mut sending: Sending) -> Result<(Option<Applied>, bool), Error> {
-        let (hubs, mut requests) = (self.client.hub(), self.sealed_whole(to, &mut sending).await?);
-        let Some((first, parts)) = requests.split_first_mut() else { return Ok((None, false)) };
-        first.dial = dial_for(&sending.complete.apply);
-        // Both are online then, so the node delivers the CV.
-        let directly = async { Ok((hubs.ask_directly::<Complete>(first, Vec::new()).await?, false)) };
-        let (answer, has_cv) =
-            hubs.send(first, self.leave_whole(&sending, first, parts), directly).await?.unzip();
-        Ok((answer, has_cv == Some(true)))
-    }
-
-    async fn leave_whole(
-        &self,
-        sending: &Sending,
-        first: &NodeRequest,
-        parts: &[NodeRequest],
-    ) -> Result<Option<(Applied, bool)>, Error> {
-        let hubs = self.client.hub();
-        let note =
-            async || drop(self.client.call(NoteApplicationAtHub(sending.complete.apply.posting)).await);
-        let mut has_cv = false;
-        if let Some((last, others)) = parts.split_last() {
-            let is_new = hubs.leave_request(first).await?;
-            for part in others.iter().filter(|_| is_new || !sending.at_hub) {
-                hubs.leave_request(part).await?;
-            }
-            hubs.leave_request(last).await?;
-            note().await;
-            has_cv = hubs.await_answer::<Signed<Part>>(last, is_new).await.is_some();
-        }
-        Ok(hubs.ask_node::<Complete>(first, |_| true, note()).await?.map(|answer| (answer, has_cv)))
-    }
-
-    /// Sends an application that is stored without its acceptance, as by 0.6.0. `None` while it waits at a hub.
-    async fn send_stored(&self, to: &NodeId, apply: &Apply) -> Result<Option<Applied>, Error> {
-        let request = self.sealed(to, Id::of(apply.posting.as_bytes()), apply.to_request()).await?;
-        let (hubs, request) = (self.client.hub(), NodeRequest { dial: dial_for(apply), ..request });
-        // An inquiry that expired at the hub cannot be accepted, and the employer makes another.
-        let is_final =
-            |answer: &Applied| !matches!(answer, Applied::Inquiry(asked) if !is_in_time(asked.body()));
-        let note = async { drop(self.client.call(NoteApplicationAtHub(apply.posting)).await) };
-        let directly = hubs.ask_directly::<Apply>(&request, Vec::new());
-        hubs.send(&request, hubs.ask_node::<Apply>(&request, is_final, note), directly).await
-    }
-
-    async fn vacancy(&self, posting: PublicKey) -> Result<(Vacancy, Role, Option<HubAddress>), Error> {
-        let board = self.board_of_key(posting).await?;
-        let job = board.job_by_key(posting).ok_or_else(closed)?;
-        let details = board.details(job.notice);
-        let terms = details.application_terms().filter(|_| job.notice.vouched && !job.notice.own);
-        let (node, terms) = terms.ok_or_else(|| {
+        self.client.hub().fetch_postings_for(&Selection::Key(posting)).await?;
+        let mut advertised = self.client.call(GetAdvertised { posting }).await?.ok_or_else(closed)?;
+        let vacancy = advertised.vacancy.take().ok_or_else(|| {
             let hint = "write the application with --out FILE, and submit it as the posting says";
             Error::new(Exit::Refused, "this posting takes no application from you through the network", hint)
                 .with_code(Code::POSTING_EXTERNAL)
         })?;
-        let (title, by, hub) = (job.role.title().to_owned(), job.notice.by.clone(), details.hub());
-        let offer = job_of_posting(job.role, &details);
-        Ok((
-            Vacancy { posting, title, by, organisation: details.organisation, node, terms, offer },
-            job.role.clone(),
-            hub,
-        ))
+        // A phone learns only now whether its hub's partners have barred the employer.
+        self.client.associations().look_up(vec![vacancy.by.clone()]).await;
+        Ok((vacancy, advertised))
+    }
+}
+
+/// One attempt to send a stored application. Both nodes take a repeated one, so it may be abandoned at any point.
+struct Attempt {
+    client: Client,
+    posting: PublicKey,
+    /// The application after the last outcome that was recorded.
+    recorded: Mutex<Option<ApplicationRow>>,
+}
+
+impl Attempt {
+    fn new(client: &Client, outgoing: &Outgoing) -> Attempt {
+        let client = client.on_errand(outgoing.own_hubs.clone());
+        Attempt { client, posting: outgoing.apply.posting, recorded: Mutex::default() }
     }
 
-    async fn preview_for(
-        &self,
-        vacancy: Vacancy,
-        role: &Role,
-        vocabulary: &Vocabulary,
-    ) -> Result<ApplicationPreview, Error> {
-        let mut preview = self.client.call(PreviewApplication(vacancy)).await?;
-        for row in &mut preview.showable {
-            row.asked = is_asked_for(&row.skill, role, vocabulary);
-        }
-        Ok(preview)
+    fn recorded(&self) -> Option<ApplicationRow> {
+        self.recorded.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
+
+    async fn run(&self, outgoing: Outgoing) {
+        let (posting, summary) = (self.posting, outgoing.apply.summary.id());
+        let (answer, has_cv) = match Box::pin(self.send(outgoing)).await {
+            Ok(Some((answer, has_cv))) => (Some(answer), has_cv),
+            Err(error) if error.code == Code::PEER_UNSUPPORTED => (None, false),
+            unanswered => {
+                if let Err(error) = unanswered {
+                    debug!(%error, "an application is not sent yet");
+                }
+                if self.recorded().is_none() {
+                    self.record(false, None).await;
+                }
+                return;
+            }
+        };
+        self.record(false, Some(SettleApplication { posting, summary, answer, has_cv })).await;
+    }
+
+    /// A failure leaves the application to the next attempt.
+    async fn record(&self, at_hub: bool, answer: Option<SettleApplication>) {
+        let (posting, notes) = (self.posting, self.client.hub().take_notes());
+        match self.client.call(RecordAttempt { posting, at_hub, answer, notes }).await {
+            Ok(row) => *self.recorded.lock().unwrap_or_else(PoisonError::into_inner) = row,
+            Err(error) => debug!(%error, "what came of an application was not saved"),
+        }
+    }
+
+    /// It is recorded before the answer is awaited, so that cancelling takes it back from the hub.
+    async fn note_at_hub(&self) {
+        if self.recorded().is_none() {
+            self.record(true, None).await;
+        }
+    }
+
+    /// The employer's answer, and whether the employer has the CV; `None` while it waits at a hub.
+    async fn send(&self, mut outgoing: Outgoing) -> Result<Option<(Applied, bool)>, Error> {
+        let (hubs, mut requests) = (self.client.hub(), requests_of(&self.client, &mut outgoing)?);
+        let Some((first, parts)) = requests.split_first_mut() else { return Ok(None) };
+        first.dial = dial_for(&outgoing.apply);
+        if outgoing.sending.is_none() {
+            return Ok(Box::pin(self.send_stored(first)).await?.map(|answer| (answer, false)));
+        }
+        // Both are online then, so the node delivers the CV.
+        let directly = async { Ok((hubs.ask_directly::<Complete>(first, Vec::new()).await?, false)) };
+        hubs.send(first, self.leave_whole(first, parts, outgoing.at_hub), directly).await
+    }
+
+    async fn leave_whole(
+        &self,
+        first: &NodeRequest,
+        parts: &[NodeRequest],
+        was_at_hub: bool,
+    ) -> Result<Option<(Applied, bool)>, Error> {
+        let (hubs, mut has_cv) = (self.client.hub(), false);
+        if let Some((last, others)) = parts.split_last() {
+            let is_new = hubs.leave_request(first).await?;
+            for part in others.iter().filter(|_| is_new || !was_at_hub) {
+                hubs.leave_request(part).await?;
+            }
+            hubs.leave_request(last).await?;
+            self.note_at_hub().await;
+            has_cv = hubs.await_answer::<Signed<Part>>(last, is_new).await.is_some();
+        }
+        Ok(hubs
+            .ask_node::<Complete>(first, |_| true, self.note_at_hub())
+            .await?
+            .map(|answer| (answer, has_cv)))
+    }
+
+    /// Sends an application that is stored without its acceptance, as by 0.6.0.
+    async fn send_stored(&self, request: &NodeRequest) -> Result<Option<Applied>, Error> {
+        let hubs = self.client.hub();
+        // An inquiry that expired at the hub cannot be accepted, and the employer makes another.
+        let is_final =
+            |answer: &Applied| !matches!(answer, Applied::Inquiry(asked) if !is_in_time(asked.body()));
+        let directly = hubs.ask_directly::<Apply>(request, Vec::new());
+        hubs.send(request, hubs.ask_node::<Apply>(request, is_final, self.note_at_hub()), directly).await
+    }
+}
+
+/// An application, then the parts of its CV, which this takes. The pseudonym signs them, which proves that the summary is the
+/// sender's.
+fn requests_of(client: &Client, outgoing: &mut Outgoing) -> Result<Vec<NodeRequest>, Error> {
+    let (Outgoing { node, hubs, apply, sending, .. }, view) = (outgoing, client.home()?.keys()?.view);
+    let sealed =
+        |topic: Id, bytes: Vec<u8>| NodeRequest::new(node.clone(), hubs.clone(), view.clone(), topic, bytes);
+    let topic = Id::of(apply.posting.as_bytes());
+    let Some(Sending { complete, cv }) = sending else { return Ok(vec![sealed(topic, apply.to_request())]) };
+    let mut requests = vec![sealed(topic, complete.to_request())];
+    let Some(cv) = cv.take() else { return Ok(requests) };
+    let (file, chunks) = (cv.after(&complete.acceptance), cv.bytes.chunks(ATTACHMENT_PART_BYTES).enumerate());
+    for part in chunks.filter_map(|(at, bytes)| file.part(at * ATTACHMENT_PART_BYTES, bytes.to_vec())) {
+        let mut bytes = Signed::sign(part, &view).to_request();
+        bytes.shrink_to_fit();
+        requests.push(NodeRequest { is_quiet: true, ..sealed(Id::of(&bytes), bytes) });
+    }
+    Ok(requests)
+}
+
+fn require_address(vacancy: &Vacancy, advertised: &Advertised, has_contact: bool) -> Result<(), Error> {
+    let used = Vec::from_iter(advertised.own_hubs.memberships.iter().filter(|one| one.is_used()));
+    let is_settled = !used.first().is_some_and(|first| first.offers_mail && !first.is_lost)
+        || used.iter().any(|one| one.mail_confirmed || one.mail_stopped);
+    // An employer that her hub hosts writes to the contact in her application.
+    let is_hosted_there = vacancy.terms.host.as_deref().is_some_and(|host| {
+        used.iter().any(|one| one.hub.url.as_deref().and_then(crate::hub_settings::domain_of) == Some(host))
+    });
+    // An address would tell the hub whose a discreet profile is.
+    if is_settled || advertised.is_discreet || (has_contact && is_hosted_there) {
+        return Ok(());
+    }
+    let message = "your hub has no confirmed e-mail address of yours, so you would not hear of the answer";
+    let hint = "nothing was sent: run `knack hub use HUB --mail ADDRESS`, then `knack hub confirm CODE`";
+    Err(Error::new(Exit::Refused, message, hint).with_code(Code::APPLICATION_NEEDS_ADDRESS))
 }
 
 /// A member's address stays hidden from the employer.
 fn dial_for(apply: &Apply) -> Dial {
     if is_of_member(apply.summary.body()) { Dial::WithoutHub } else { Dial::Fallback }
-}
-
-fn is_asked_for(skill: &SkillId, role: &Role, vocabulary: &Vocabulary) -> bool {
-    let held = [Holding { skill: skill.clone(), level: Level::MAX, tier: Tier::Issuer }];
-    let coverage = Coverage::new(&held, vocabulary);
-    role.must()
-        .iter()
-        .chain(role.nice())
-        .any(|need| coverage.credits(need.any_of()).any(|one| one.can_meet()))
 }

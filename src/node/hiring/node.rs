@@ -2,10 +2,8 @@
 
 pub(crate) mod job_news;
 
-use std::collections::BTreeSet;
-
 use knackmesh_protocol::{
-    id::{Id, NodeId},
+    id::Id,
     message::Item,
     peer::{Change, Index, KnownLeads, Outcome, ReplicaOutcome, Reply, SearchTrace, Specification},
     ranking,
@@ -259,12 +257,6 @@ impl Node {
     #[operation(Computer)]
     fn list_candidates(&mut self, params: ListCandidates) -> Result<CandidatePage, Error> {
         self.own.candidates(params, |view| self.peer.has_withdrawn(view))
-    }
-
-    /// What a hub named when it last searched for a saved job, and need not send again.
-    #[operation(Computer, WithoutIndex)]
-    fn get_known_leads(&mut self, job: u64, hub: NodeId) -> Result<BTreeSet<Tag>, Error> {
-        self.known_leads(job).map(|mut known| known.remove(&hub).unwrap_or_default())
     }
 }
 

@@ -24,7 +24,8 @@ pub mod statistics;
 mod vault;
 
 crate::api::method::operations! {
-    hub::backups, hub::confirmations, hub::directory, hub::employer, hub::following, hub::membership,
+    hub::backups, hub::confirmations, hub::contacts, hub::directory, hub::employer, hub::following,
+    hub::membership,
     hub::node::alerts, hub::node::audience, hub::node::bars, hub::node::client_mode, hub::node::console,
     hub::node::directory, hub::node::erasure, hub::node::exchange, hub::node::feeds, hub::node::hidden,
     hub::node::inbox, hub::node::mails, hub::node::maintenance, hub::node::mirror, hub::node::operation,
@@ -33,3 +34,5 @@ crate::api::method::operations! {
     hub::node::trends, hub::node::trial, hub::node::validity, hub::node::workspaces, hub::nodes,
     hub::observed,
 }
+
+pub use crate::hub::contacts::{HubNote, OwnHubs};

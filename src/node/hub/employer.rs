@@ -27,7 +27,6 @@ impl OpenHome {
         Ok(self.store.get(SETTING)?.unwrap_or_default())
     }
 
-    #[operation(Computer)]
     pub(crate) fn note_offer_of_mail(&self, node: &NodeId, offers_mail: bool) -> Result<(), Error> {
         let mut hubs = self.all_joined_hubs()?;
         for known in hubs.iter_mut().filter(|known| known.hub.node == *node) {

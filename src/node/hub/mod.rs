@@ -3,6 +3,7 @@
 pub mod api;
 pub(crate) mod backups;
 pub(crate) mod confirmations;
+pub(crate) mod contacts;
 pub(crate) mod directory;
 pub(crate) mod employer;
 pub(crate) mod following;

@@ -2,6 +2,7 @@
 
 use knackmesh_protocol::{
     application::{Applied, Apply, Complete, provisional, sign_summary},
+    hub::HubAddress,
     id::{Id, NodeId},
     inquiry::Inquiry,
     key::PublicKey,
@@ -17,10 +18,11 @@ use serde::{Deserialize, Serialize};
 use crate::{
     api::{
         ClaimsOrder, Code, Error, Exit, ProofsOrder, ShowableRow,
+        hub::HubNote,
         inquiry::details::Acceptance,
         jobs::applications::{
-            ApplicationPreview, ApplicationRow, ApplicationState, Sending, SettleApplication, Vacancy,
-            is_in_time,
+            ApplicationPreview, ApplicationRow, ApplicationState, Outgoing, ProveAsked, Sending,
+            SettleApplication, Vacancy, is_asked_for, is_in_time,
         },
         publication::{certified::title_among, proofs::Issuers},
     },
@@ -81,14 +83,28 @@ impl OpenHome {
         }
     }
 
-    /// Stores an application to be sent.
+    /// Stores an application, and returns it with what is to be sent. `hub` is the employer's.
     #[operation]
     pub(crate) async fn queue_application(
         &mut self,
         vacancy: Vacancy,
         mut reply: Acceptance,
         seen: Option<Id>,
-    ) -> Result<ApplicationRow, Error> {
+        hub: Option<HubAddress>,
+        proves: Option<ProveAsked>,
+    ) -> Result<(ApplicationRow, Option<Outgoing>), Error> {
+        if let Some(ProveAsked { role, objection }) = proves {
+            let mut showable = self.preview_application(vacancy.clone()).await?.showable;
+            showable.retain(|row| is_asked_for(&row.skill, &role, &self.vocabulary));
+            if let Some(objection) = objection.filter(|_| !showable.is_empty()) {
+                return Err(objection);
+            }
+            reply.share = showable.iter().map(|row| row.skill.to_string()).collect();
+            reply.bare = reply.share.is_empty();
+        }
+        if let Some(hub) = hub {
+            self.note_node_hub(vacancy.node.clone(), hub)?;
+        }
         reply.check()?;
         self.require_unbarred(&vacancy.by, vacancy.organisation.as_deref())?;
         self.check_room(&vacancy.posting)?;
@@ -146,7 +162,7 @@ impl OpenHome {
         };
         self.store_cv(posting.as_bytes(), &mut reply.cv)?;
         self.store.add_application(&posting, &row, &Unsent { node, apply, openings, reply, complete })?;
-        Ok(row)
+        Ok((row, self.prepare_application(&posting)?))
     }
 
     fn check_room(&self, posting: &PublicKey) -> Result<(), Error> {
@@ -197,8 +213,8 @@ impl OpenHome {
     }
 
     /// Asks what to send for a waiting application, and where. One that has waited too long is given up.
-    #[operation(name = GetApplication, tuple)]
-    pub(crate) fn application_to_send(&self, posting: &PublicKey) -> Result<Option<(NodeId, Apply)>, Error> {
+    #[operation(tuple)]
+    fn prepare_application(&self, posting: &PublicKey) -> Result<Option<Outgoing>, Error> {
         let Some((row, unsent)) = self.unsent(posting)? else { return Ok(None) };
         // The employer may have a complete one without her knowing, and write for as long as it keeps that.
         let days = if row.complete && row.at_hub { unsent.apply.terms.retention_days } else { 0 };
@@ -210,19 +226,16 @@ impl OpenHome {
         } else if !row.at_hub && self.vouching().bars(row.by.as_str()) {
             ApplicationState::Closed
         } else {
-            return Ok(Some((unsent.node, unsent.apply)));
+            let Unsent { node, apply, mut reply, complete, .. } = unsent;
+            if complete.is_some() {
+                self.load_cv(posting.as_bytes(), &mut reply.cv)?;
+            }
+            let sending = complete.map(|complete| Sending { complete, cv: reply.cv });
+            let (hubs, own_hubs) = (self.hubs_of_node(&node)?, self.own_hubs()?);
+            return Ok(Some(Outgoing { node, hubs, own_hubs, apply, sending, at_hub: row.at_hub }));
         };
         self.store.settle_application(posting, &ApplicationRow { state, at_hub: false, ..row })?;
         Ok(None)
-    }
-
-    #[operation(name = GetCompleteApplication, tuple)]
-    pub(crate) fn complete_application(&self, posting: &PublicKey) -> Result<Option<Sending>, Error> {
-        let Some((row, Unsent { complete: Some(complete), mut reply, .. })) = self.unsent(posting)? else {
-            return Ok(None);
-        };
-        self.load_cv(posting.as_bytes(), &mut reply.cv)?;
-        Ok(Some(Sending { complete, cv: reply.cv, at_hub: row.at_hub }))
     }
 
     /// Whether an employer writes about a complete application whose answer this home has not fetched yet.
@@ -236,18 +249,32 @@ impl OpenHome {
         Ok(false)
     }
 
-    /// Records that a hub has taken a waiting application.
-    #[operation(tuple)]
-    pub(crate) fn note_application_at_hub(&self, posting: &PublicKey) -> Result<(), Error> {
-        if let Some((row, unsent)) = self.unsent(posting)?.filter(|(row, _)| !row.at_hub) {
-            self.store.add_application(posting, &ApplicationRow { at_hub: true, ..row }, &unsent)?;
+    /// Records what came of sending an application: that a hub has taken it, the employer's answer, and what the hubs have
+    /// shown. Returns it as it stands now.
+    #[operation]
+    fn record_attempt(
+        &mut self,
+        posting: PublicKey,
+        at_hub: bool,
+        answer: Option<SettleApplication>,
+        notes: Vec<(NodeId, HubNote)>,
+    ) -> Result<Option<ApplicationRow>, Error> {
+        // By themselves, since an answer that is not accepted undoes what is not saved.
+        let noted = self.note_hubs(notes);
+        if let Err(error) = self.commit(noted) {
+            tracing::debug!(%error, "what a hub answered was not saved");
         }
-        Ok(())
+        if at_hub && let Some((row, unsent)) = self.unsent(&posting)?.filter(|(row, _)| !row.at_hub) {
+            self.store.add_application(&posting, &ApplicationRow { at_hub, ..row }, &unsent)?;
+        }
+        if let Some(answer) = answer {
+            self.settle_application(answer)?;
+        }
+        Ok(self.applications(false)?.into_iter().find(|row| row.posting == posting))
     }
 
     /// Takes the employer's answer. Nothing happens if the application was cancelled or settled meanwhile.
-    #[operation]
-    pub(crate) fn settle_application(&mut self, order: SettleApplication) -> Result<(), Error> {
+    fn settle_application(&mut self, order: SettleApplication) -> Result<(), Error> {
         let found =
             self.unsent(&order.posting)?.filter(|(_, unsent)| unsent.apply.summary.id() == order.summary);
         let Some((mut row, Unsent { node, apply, openings, mut reply, complete })) = found else {

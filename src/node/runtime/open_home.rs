@@ -62,6 +62,8 @@ pub(crate) struct OpenHome {
     pub rumours: Rumours,
     /// Whether something was written that is to be delivered.
     pub has_posted: bool,
+    /// When hubs last answered over HTTPS.
+    pub over_https: BTreeMap<NodeId, tokio::time::Instant>,
     /// The entry of the activity log that the running operation commits with its changes.
     pub activity: Option<crate::api::workspace::Activity>,
     /// The same for single inquiries, whose queued messages or routes have changed.
@@ -130,6 +132,7 @@ impl OpenHome {
             digests: Default::default(),
             rumours: Rumours::default(),
             has_posted: false,
+            over_https: BTreeMap::new(),
             activity: None,
             touched: BTreeSet::new(),
             shared_until: None,

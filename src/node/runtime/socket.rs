@@ -118,6 +118,8 @@ pub struct Handle {
     /// The node's signals, and when they last changed.
     published: watch::Sender<(Signals, Instant)>,
     receipts: Option<Receipts>,
+    /// Is told the name of each call through this handle.
+    observer: Option<mpsc::UnboundedSender<&'static str>>,
 }
 
 /// Requests that may wait for a node.
@@ -128,7 +130,14 @@ impl Handle {
     pub(crate) fn of_node(receipts: Option<Receipts>) -> (Self, mpsc::Receiver<Pending>) {
         let (node, receiver) = mpsc::channel(QUEUE);
         let published = watch::Sender::new((Signals::default(), Instant::now()));
-        (Handle { node, published, receipts }, receiver)
+        (Handle { node, published, receipts, observer: None }, receiver)
+    }
+
+    /// Another handle of the node, and the names of the calls through that one.
+    #[doc(hidden)]
+    pub fn observed(&self) -> (Self, mpsc::UnboundedReceiver<&'static str>) {
+        let (observer, names) = mpsc::unbounded_channel();
+        (Handle { observer: Some(observer), ..self.clone() }, names)
     }
 
     /// Has every duty work out anew what is due, as after a jump of the wall clock.
@@ -172,6 +181,10 @@ impl Handle {
 
     #[doc(hidden)]
     pub async fn send(&self, call: Call) -> Result<Erased, Error> {
+        if let Some(observer) = &self.observer {
+            // One that has hung up has seen enough.
+            let _ = observer.send(call.name);
+        }
         self.replicated(|sender| Pending::Call(call, sender)).await?
     }
 

@@ -127,6 +127,7 @@ macro_rules! arrives {
 
 mod associations;
 mod badges;
+mod calls;
 mod enrolments;
 mod expiries;
 mod hosted_costs;
@@ -368,7 +369,7 @@ async fn everything_arrives(column: Column) -> Result<(), Error> {
         format!("{:?}", person.jobs().postings(0, 9).await?).contains("Sample course")
     );
     arrives!(story, "advert", person.jobs().posted_advert(job).await?.text == ADVERT);
-    person.jobs().send_application(job, reply(&cv), None, &vocabulary).await?;
+    person.jobs().send_application(job, reply(&cv), None).await?;
     until!("the application at the hub", person.jobs().applications().await?[0].at_hub.then_some(()));
     assert!(person.wallet().collect(&pickup.code.expect("a code")).await?.at_hub);
     for text in [&invitation, &survey] {

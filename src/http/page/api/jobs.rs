@@ -111,7 +111,7 @@ pub(super) async fn applications(client: Client) -> Result<Vec<ApplicationRow>, 
 pub(super) async fn apply(client: Client, Body(new): Body<NewApplication>) -> Result<ApplicationRow, Error> {
     let NewApplication { posting, name, contact, message, cv, share, bare, checked_name } = new;
     let reply = Acceptance { name, contact, text: message, cv, share, bare, checked_name };
-    client.jobs().send_application(posting, reply, None, &vocabulary(&client)?).await
+    client.jobs().send_application(posting, reply, None).await
 }
 
 pub(super) async fn cancel(client: Client, Body(key): Body<PostingKey>) -> Result<ApplicationRow, Error> {

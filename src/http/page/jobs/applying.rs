@@ -37,7 +37,7 @@ pub(super) async fn send(site: &Site, language: Language, sent: Sent) -> Outcome
     if !form.has_faults() {
         let (reply, jobs) = (reply::keep(site, reply).await, site.client().jobs());
         let sent = match jobs.require_address(key, !reply.contact.trim().is_empty()).await {
-            Ok(()) => jobs.send_application(key, reply, Some(seen), site.vocabulary()).await,
+            Ok(()) => jobs.send_application(key, reply, Some(seen)).await,
             Err(error) => Err(error),
         };
         match sent {

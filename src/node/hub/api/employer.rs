@@ -101,6 +101,6 @@ impl From<Admission> for JoinedHub {
 }
 
 pub use crate::hub::{
-    employer::{ListAllJoinedHubs, ListJoinedHubs, NoteOfferOfMail, SetSubscription},
+    employer::{ListAllJoinedHubs, ListJoinedHubs, SetSubscription},
     node::audience::{AddJoinedHub, RemoveJoinedHub},
 };

@@ -1,10 +1,16 @@
 //! Searches that hubs run for this home.
 
-use knackmesh_protocol::{hub::request::Found, id::NodeId};
+use std::collections::BTreeSet;
+
+use knackmesh_protocol::{
+    hub::request::{Found, Search},
+    id::NodeId,
+    retrieval::Tag,
+};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{QueryOrder, carried::Cbor};
+use crate::api::{QueryOrder, carried::Cbor, hub::OwnHubs};
 
 /// A hub that was asked to search, and so has seen the query.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -73,7 +79,16 @@ pub enum Subject {
     SavedJob(u64),
 }
 
-pub use crate::{
-    hiring::node::GetKnownLeads,
-    hub::node::{exchange::NoteHttpsContact, searching::PrepareHubSearch},
-};
+/// All that a client needs to have the home's hubs search.
+#[derive(Serialize, Deserialize)]
+pub struct PreparedSearch {
+    pub hubs: OwnHubs,
+    /// The peer ids to which the node has a connection.
+    pub connected: Vec<String>,
+    /// With the names in the query resolved.
+    pub search: Cbor<Search>,
+    /// What each hub has sent for a saved job, and need not send again.
+    pub known: Vec<(NodeId, BTreeSet<Tag>)>,
+}
+
+pub use crate::hub::node::searching::PrepareHubSearch;

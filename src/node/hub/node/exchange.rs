@@ -23,7 +23,7 @@ use knackmesh_protocol::{
 use tokio::time::Instant;
 use tracing::warn;
 
-use crate::api::method::Sender;
+use crate::{api::method::Sender, hub::contacts::HTTPS_CONTACT};
 use crate::{
     api::{
         Code, Error, Exit,
@@ -54,9 +54,6 @@ const LOOK_UPS_AT_ONCE: usize = 16;
 /// The shortest pause between two rounds of lookups.
 const LOOK_UP_PAUSE: Duration = Duration::from_secs(60);
 
-/// For how long a hub that has answered over HTTPS counts as connected. It is greeted twice in that time.
-const HTTPS_CONTACT: Duration = Duration::from_secs(11 * 60);
-
 /// What the node remembers for the exchange with hubs.
 #[derive(Default)]
 pub(crate) struct Exchange {
@@ -81,8 +78,6 @@ pub(crate) struct Exchange {
     found: BTreeMap<PublicKey, Signed<Summary>>,
     followed: Option<Instant>,
     looked_up: BTreeMap<PublicKey, Instant>,
-    /// When hubs last answered over HTTPS.
-    over_https: BTreeMap<NodeId, Instant>,
 }
 
 impl Exchange {
@@ -173,21 +168,12 @@ impl Node {
         }
     }
 
-    /// Tells a running node whether a hub answers over HTTPS.
-    #[operation]
-    pub(crate) fn note_https_contact(&mut self, hub: NodeId, is_reached: bool) -> Result<(), Error> {
-        let contacts = &mut self.post.exchange.over_https;
-        contacts.retain(|other, at| *other != hub && at.elapsed() < HTTPS_CONTACT);
-        contacts.extend(is_reached.then(|| (hub, Instant::now())));
-        Ok(())
-    }
-
     /// The connected nodes, and the hubs that answer over HTTPS alone.
     pub(crate) fn nodes_reached(&self) -> usize {
         if self.is_hosted {
             return 1;
         }
-        let (peers, contacts) = (self.peer.peers(), self.post.exchange.over_https.iter());
+        let (peers, contacts) = (self.peer.peers(), self.own.over_https.iter());
         peers.len()
             + contacts.filter(|(hub, at)| at.elapsed() < HTTPS_CONTACT && !peers.contains(hub)).count()
     }

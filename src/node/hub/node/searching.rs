@@ -14,7 +14,10 @@ use crate::{
     api::{
         Error,
         carried::Cbor,
-        hub::search::{HubAnswers, HubOutcome, HubSearch, Subject},
+        hub::{
+            membership::Membership,
+            search::{HubAnswers, HubOutcome, HubSearch, PreparedSearch, Subject},
+        },
     },
     clock::now,
     node::{
@@ -45,14 +48,23 @@ impl Node {
         }
     }
 
-    /// The `Search` that hubs are asked, with the names in the query resolved.
+    /// `None` for a home without hubs.
     #[operation]
-    pub(crate) fn prepare_hub_search(&self, subject: &Subject) -> Result<Cbor<Search>, Error> {
-        let Specification { query, top, deadline_ms, .. } = match subject {
-            Subject::Query(order) => self.specification(order)?.0,
-            Subject::SavedJob(number) => self.job_specification(*number)?,
+    async fn prepare_hub_search(&mut self, subject: Subject) -> Result<Option<PreparedSearch>, Error> {
+        let hubs = self.own.own_hubs()?;
+        if hubs.joined.is_empty() && !hubs.memberships.iter().any(Membership::is_used) {
+            return Ok(None);
+        }
+        let (Specification { query, top, deadline_ms, .. }, known) = match &subject {
+            Subject::Query(order) => (self.specification(order)?.0, Vec::new()),
+            Subject::SavedJob(number) => {
+                (self.job_specification(*number)?, Vec::from_iter(self.known_leads(*number)?))
+            }
         };
-        Ok(Cbor(Search::new(query, top, deadline_ms - deadline_ms / 4)))
+        let peers = if hubs.joined.is_empty() { Vec::new() } else { self.peers().await? };
+        let connected = peers.into_iter().map(|peer| peer.peer_id).collect();
+        let search = Cbor(Search::new(query, top, deadline_ms - deadline_ms / 4));
+        Ok(Some(PreparedSearch { hubs, connected, search, known }))
     }
 
     /// The summaries that match a query, in the own index and among what hubs found, and whether there may be more.

@@ -1,20 +1,26 @@
 //! Applications to posted jobs, at the applicant and at the employer.
 
 use knackmesh_protocol::{
-    application::{Applied, Complete},
+    application::{Applied, Apply, Complete},
+    growth::{Coverage, Holding},
+    hub::HubAddress,
     id::{Id, NodeId},
     inquiry::{Inquiry, Job, Undertaking},
     key::{Did, PublicKey},
     limits::LATE_REPLY_MS,
+    role::Role,
     signed::Signed,
+    skill::{Level, SkillId, Tier},
     summary::{Content, Summary},
     time::Timestamp,
+    vocabulary::Vocabulary,
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::api::{
-    ShowableRow,
+    Error, ShowableRow,
+    hub::OwnHubs,
     inquiry::{details::Attachment, retention::ApplicationStatus},
     rfc3339, schemas,
 };
@@ -115,12 +121,44 @@ pub struct Vacancy {
     pub offer: Job,
 }
 
+/// What an applicant's client reads before it stores an application.
+#[derive(Serialize, Deserialize)]
+pub struct Advertised {
+    /// `None` if the job takes no application from this home through the network.
+    pub vacancy: Option<Vacancy>,
+    pub role: Role,
+    /// The employer's hub.
+    pub hub: Option<HubAddress>,
+    pub own_hubs: OwnHubs,
+    pub is_discreet: bool,
+}
+
+/// Has an application prove the skills that a job asks for.
+#[derive(Clone, Serialize, Deserialize)]
+pub struct ProveAsked {
+    pub role: Role,
+    /// Why the applicant must choose herself, if there is anything to prove.
+    pub objection: Option<Error>,
+}
+
+/// All that is needed to send a waiting application.
+#[derive(Serialize, Deserialize)]
+pub struct Outgoing {
+    pub node: NodeId,
+    /// The employer's hubs.
+    pub hubs: Vec<HubAddress>,
+    pub own_hubs: OwnHubs,
+    pub apply: Apply,
+    /// `None` for one that is stored without its acceptance.
+    pub sending: Option<Sending>,
+    pub at_hub: bool,
+}
+
 /// What is sent of a complete application.
 #[derive(Serialize, Deserialize)]
 pub struct Sending {
     pub complete: Complete,
     pub cv: Option<Attachment>,
-    pub at_hub: bool,
 }
 
 /// Ends the wait of the application with this summary.
@@ -138,12 +176,23 @@ pub struct SettleApplication {
 pub use crate::jobs::{
     applicants::ListApplicants,
     applications::{
-        CancelApplication, GetApplication, GetCompleteApplication, ListApplications, NoteApplicationAtHub,
-        PreviewApplication, QueueApplication,
+        CancelApplication, ListApplications, PrepareApplication, PreviewApplication, QueueApplication,
+        RecordAttempt,
     },
+    index::stored::GetAdvertised,
 };
 
 /// Whether the inquiry that answers an application is still accepted. Employers listen for twice as long.
 pub fn is_in_time(inquiry: &Inquiry) -> bool {
     crate::clock::now() < inquiry.reply_by().plus_ms(LATE_REPLY_MS / 2)
+}
+
+/// Whether a skill can meet a requirement of a job.
+pub fn is_asked_for(skill: &SkillId, role: &Role, vocabulary: &Vocabulary) -> bool {
+    let held = [Holding { skill: skill.clone(), level: Level::MAX, tier: Tier::Issuer }];
+    let coverage = Coverage::new(&held, vocabulary);
+    role.must()
+        .iter()
+        .chain(role.nice())
+        .any(|need| coverage.credits(need.any_of()).any(|one| one.can_meet()))
 }

@@ -6,7 +6,7 @@ use knackmesh_protocol::{
     growth::Coverage,
     id::Id,
     key::PublicKey,
-    notice::{NoticeItem, Outline},
+    notice::{Announced, NoticeItem, Outline},
     peer::Notices,
     time::Timestamp,
 };
@@ -16,7 +16,12 @@ use super::{PostingIndex, Postings};
 use crate::{
     api::{
         Error,
-        jobs::selection::{DemandCounts, Seeker, SelectPostings, Selected},
+        inquiry::details::job_of_posting,
+        jobs::{
+            applications::{Advertised, Vacancy},
+            postings::Listing,
+            selection::{DemandCounts, Seeker, SelectPostings, Selected, Selection},
+        },
     },
     clock::now,
     service::OpenHome,
@@ -43,6 +48,28 @@ impl<'a> PostingSource<'a> {
     pub fn demand(self, seeker: &Seeker) -> Result<Option<[DemandCounts; 2]>, Error> {
         let (home, postings) = self.open(Some(seeker))?;
         postings.demand(home, seeker)
+    }
+
+    /// `None` if no such job is posted.
+    #[operation]
+    fn get_advertised(self, posting: PublicKey) -> Result<Option<Advertised>, Error> {
+        let (home, postings) = self.open(None)?;
+        let asked = SelectPostings { selection: Selection::Key(posting), skip: 0, most: 1 };
+        let listing = postings.select(home, &asked)?.and_then(|mut page| page.listings.pop());
+        let Some(Listing { row, details, .. }) = listing else { return Ok(None) };
+        let Announced::Role(role) = row.content else { return Ok(None) };
+        let terms = details.application_terms().filter(|_| row.vouched && !row.own);
+        let vacancy = terms.map(|(node, terms)| Vacancy {
+            posting,
+            title: role.title().to_owned(),
+            by: row.by,
+            organisation: details.organisation.clone(),
+            node,
+            terms,
+            offer: job_of_posting(&role, &details),
+        });
+        let (own_hubs, is_discreet) = (home.own_hubs()?, home.is_discreet()?);
+        Ok(Some(Advertised { vacancy, role: *role, hub: details.hub(), own_hubs, is_discreet }))
     }
 
     fn open(self, seeker: Option<&Seeker>) -> Result<(&'a OpenHome, Postings<'a>), StoreError> {

@@ -82,7 +82,7 @@ async fn conversations_follow(is_hosted: bool) -> Result<(), Error> {
     let person = story.begin(PERSON).await;
     let received = until!("the request", about(&person, false, "Engineer").await?);
     until!("the job", person.jobs().list(None, &vocabulary).await?.pop());
-    person.jobs().send_application(job, reply(b"Sample CV."), None, &vocabulary).await?;
+    person.jobs().send_application(job, reply(b"Sample CV."), None).await?;
     story.stay(PERSON, person).await;
 
     story.hubs[1].stop().await;
