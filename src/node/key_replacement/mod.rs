@@ -168,6 +168,6 @@ impl OpenHome {
 
     #[operation(Computer)]
     fn get_conversation_root(&mut self, inquiry: Id) -> Result<PublicKey, Error> {
-        self.conversation_root(inquiry).map(|root| root.public())
+        Ok(self.conversation_root(inquiry)?.public())
     }
 }

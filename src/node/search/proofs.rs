@@ -317,6 +317,6 @@ impl OpenHome {
 
     #[operation(Computer, Internal)]
     fn has_presentations(&mut self) -> Result<bool, Error> {
-        Ok(self.store.inquiries.presented_numbers().map(|all| !all.is_empty())?)
+        Ok(!self.store.inquiries.presented_numbers()?.is_empty())
     }
 }

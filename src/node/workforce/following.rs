@@ -73,6 +73,6 @@ impl OpenHome {
 
     #[operation(Computer, Internal)]
     fn has_joined_surveys(&mut self) -> Result<bool, Error> {
-        Ok(self.store.joined_surveys().map(|all| !all.is_empty())?)
+        Ok(!self.store.joined_surveys()?.is_empty())
     }
 }

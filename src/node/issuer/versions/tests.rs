@@ -76,7 +76,7 @@ fn erasing_a_recipient_deletes_the_reasons_and_the_e_mail_and_keeps_the_status()
         }
         let (record, reason) = (own.pickup_record(1).unwrap(), Some("a sample complaint".to_owned()));
         own.suspend_pickup(&record, Some(&Mark { at: now(), reason: reason.clone() })).unwrap();
-        own.revoke_pickup(crate::api::issuer::pickup::RevokePickup { number: 1, reason }).unwrap();
+        own.revoke_pickup(1, reason).unwrap();
         let problem = Some("550 person@example.org is unknown".to_owned());
         let mail =
             MailRecord { stage: MailStage::Failed, at: now(), language: MailLanguage::of_tag("en"), problem };
