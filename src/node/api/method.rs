@@ -73,63 +73,6 @@ macro_rules! operations {
 }
 pub(crate) use operations;
 
-/// The former way to declare operations, as a table. Write a function with `#[operation]` instead: see `src/macros/lib.rs`. A table
-/// is dispatched once `runtime/operations.rs` calls its `register_table`.
-#[allow(unused_macros, reason = "no table is left")]
-macro_rules! methods {
-    ($(
-        $(#[$meta:meta])* $name:ident $wire:literal $shape:tt -> $output:ty $(where $($flag:ident),*)?
-            => |$on:ident, $params:tt $(, $sender:ident)?| $handler:expr;
-    )*) => {
-        $(
-            $crate::api::method::methods!(@type $(#[$meta])* $name $shape);
-
-            impl $crate::api::method::Method for $name {
-                const NAME: &'static str = $wire;
-                const FLAGS: &'static [$crate::api::method::Flag] =
-                    $crate::api::method::methods!(@flags $on $($($flag)*)?);
-                type Output = $output;
-            }
-        )*
-
-        pub(crate) fn register_table(table: &mut $crate::runtime::operations::Table) {
-            $(table.add::<$name>($crate::api::method::methods!(@handler $on $on $name $params $($sender)? => $handler));)*
-        }
-    };
-    (@handler home $($rest:tt)*) => { $crate::api::method::methods!(@now Home $($rest)*) };
-    (@handler node $on:ident $name:ident $params:tt $sender:ident => $handler:expr) => {
-        $crate::runtime::operations::Handler::Later(|$on, params, sender| Box::pin(async move {
-            let $sender = $crate::api::method::Sender::new(sender);
-            let Ok($params) = params.take::<$name>() else { return Ok(()) };
-            $handler
-        }))
-    };
-    (@handler node $($rest:tt)*) => { $crate::api::method::methods!(@now Node $($rest)*) };
-    (@now $kind:ident $on:ident $name:ident $params:tt => $handler:expr) => {
-        $crate::runtime::operations::Handler::$kind(|$on, params| Box::pin(async move {
-            let $params = params.take::<$name>()?;
-            let output: <$name as $crate::api::method::Method>::Output = $handler?;
-            Ok($crate::api::method::Erased::of(output))
-        }))
-    };
-    (@flags home $($flag:ident)*) => { &[$($crate::api::method::Flag::$flag),*] };
-    (@flags node $($flag:ident)*) => { $crate::api::method::methods!(@flags home Node $($flag)*) };
-    (@flags postings) => { $crate::api::method::methods!(@flags node WithoutIndex) };
-    (@type $(#[$meta:meta])* $name:ident _) => {};
-    (@type $(#[$meta:meta])* $name:ident ($($kind:ty)?)) => {
-        $(#[$meta])*
-        #[derive(Clone, serde::Serialize, serde::Deserialize)]
-        pub struct $name $((pub $kind))?;
-    };
-    (@type $(#[$meta:meta])* $name:ident { $($field:ident: $kind:ty),* }) => {
-        $(#[$meta])*
-        #[derive(Clone, serde::Serialize, serde::Deserialize)]
-        pub struct $name { $(pub $field: $kind),* }
-    };
-}
-#[allow(unused_imports, reason = "no table is left")]
-pub(crate) use methods;
-
 /// A method's parameters or output, without its type.
 pub struct Erased(Box<dyn Any + Send>);
 

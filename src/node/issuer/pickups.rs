@@ -39,15 +39,18 @@ use crate::{
 const ROWS_MAX: u64 = 256;
 const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 
+/// What a certificate would come to, and whether the person has any pickup of this achievement.
+type Checked = Result<(Prepared, bool), Error>;
+
 #[knackmesh_macros::operations]
 impl OpenHome {
-    /// Stores nothing. The flag of each result says whether the person has any pickup of this achievement.
+    /// Stores nothing.
     #[operation(Computer)]
     pub(crate) fn check_pickups(
         &mut self,
         certificates: Vec<Certificate>,
         award_revoked: bool,
-    ) -> Result<Vec<Result<(Prepared, bool), Error>>, Error> {
+    ) -> Result<Vec<Checked>, Error> {
         check_count(&certificates)?;
         let check = |certificate| {
             let (verdict, record, is_known) = self.judge_pickup(certificate, award_revoked)?;
