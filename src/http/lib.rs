@@ -56,9 +56,8 @@ use knackmesh_client as client;
 #[cfg(not(target_os = "wasi"))]
 use knackmesh_lab::{demo, sim};
 use knackmesh_node::{
-    api, app_files, batch, certificates, clock, compat, fetch, files, home, hub_settings, language, mail,
-    markup, network, node, openid, qr, socket, system, taxonomies, verify, wallet_settings,
-    workspace_settings,
+    api, app_files, batch, certificates, clock, fetch, files, home, hub_settings, language, mail, markup,
+    network, node, openid, qr, socket, system, taxonomies, verify, wallet_settings, workspace_settings,
 };
 
 pub use self::keeper::Keeper;

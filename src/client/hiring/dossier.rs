@@ -164,7 +164,7 @@ impl Dossier {
 
     /// Name, title, career stage, introduction, the skills by their support, and the CV's name.
     pub fn profile_cells(&self, language: Language) -> [String; 8] {
-        let introduction = self.content.as_ref().map(Content::introduction).unwrap_or_default();
+        let introduction = self.content.as_ref().map(Content::introduction).cloned().unwrap_or_default();
         let named = |(name, level, _): &(String, Option<Level>, Support)| {
             level.map_or_else(|| name.clone(), |level| format!("{name} ({})", level_name(language, level)))
         };
