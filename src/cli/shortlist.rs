@@ -16,6 +16,7 @@ use crate::{
     api::{
         ListedRow,
         hiring::methods::{ForgetExports, ListExports, RecordCopy},
+        search::shortlist::ShortlistRanks,
     },
     client::{
         hiring::{Export, ExportFormat, ExportRecord},
@@ -116,7 +117,9 @@ impl Args {
             Action::Add { note, inquiry: Some(inquiry), .. } => {
                 client(home).search().shortlist_accepted(inquiry, &note).await?
             }
-            Action::Add { ranks, note, .. } => client(home).search().shortlist_ranks(ranks, &note).await?,
+            Action::Add { ranks, note, .. } => {
+                client(home).call(ShortlistRanks { ranks, note: note.clone() }).await?
+            }
             Action::List => client(home).search().shortlist().await?,
             Action::Remove { number } => client(home).search().remove_from_shortlist(number).await?,
             Action::Export { form, out, job, language } => {

@@ -13,7 +13,7 @@ use super::{
 use crate::{
     api::{
         ContractReport, Error, Exit, Named, Position, Standing,
-        team::{HasContracts, ListContractCredentials},
+        team::{AgreeToResult, HasContracts, ListContractCredentials},
     },
     client::team::{ContractDetails, ResultOrder},
     home::Home,
@@ -268,7 +268,9 @@ impl Args {
                         return Ok(ExitCode::from(Exit::NoConsent as u8));
                     }
                 }
-                team.agree_to(&contract, earlier.unwrap_or(result.id)).await?
+                session
+                    .call(AgreeToResult { contract: contract.clone(), result: earlier.unwrap_or(result.id) })
+                    .await?
             }
         };
         let ContractDetails { report, completion, .. } = show(&session, report, screen).await?;

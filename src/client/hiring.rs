@@ -29,10 +29,9 @@ use crate::{
         Error, InquiryRow, InviteOrder,
         hiring::methods::{
             ContactMatches, DeleteJob, FillPosition, GetJob, LinkPosting, ListCandidates, ListJobs,
-            RateCandidates, ReplaceJob, SaveJob, SearchJob, SetNote, SetShortlisted,
+            ReplaceJob, SaveJob, SearchJob, SetNote, SetShortlisted,
         },
         inquiry::retention::SetKeepDays,
-        search::feedback::Thumb,
     },
     readers::advert::requote,
     service::hiring,
@@ -204,16 +203,6 @@ impl Hiring<'_> {
         Ok(rows)
     }
 
-    /// Marks candidates as a good fit or as not a fit, or takes that back. Nobody is told.
-    ///
-    /// Not a fit moves a match to [`Stage::NotAFit`]. Either verdict reorders the other matches by how much they resemble these.
-    ///
-    /// # Errors
-    /// When somebody is no candidate of the job, or its position is filled.
-    pub async fn rate(&self, number: u64, people: Vec<String>, fit: Option<Thumb>) -> Result<(), Error> {
-        self.client.call(RateCandidates { number, people, fit }).await
-    }
-
     /// Replaces the note on a candidate at any stage.
     ///
     /// # Errors
@@ -228,14 +217,6 @@ impl Hiring<'_> {
     /// When the person has not said yes, or their retention period has ended.
     pub async fn shortlist(&self, number: u64, view: &str, note: &str) -> Result<(), Error> {
         self.client.call(SetShortlisted { number, view: view.to_owned(), note: Some(normalised(note)) }).await
-    }
-
-    /// Takes somebody off a job's shortlist. The note stays with their application.
-    ///
-    /// # Errors
-    /// When the person was not contacted for this job.
-    pub async fn remove_from_shortlist(&self, number: u64, view: &str) -> Result<(), Error> {
-        self.client.call(SetShortlisted { number, view: view.to_owned(), note: None }).await
     }
 
     /// Posts the job until its closing date. Applications appear at [`Stage::Interested`].

@@ -267,7 +267,10 @@ impl Client {
             .ok_or_else(|| Error::new(Exit::Failed, "this server was started without a home", "report this"))
     }
 
-    #[doc(hidden)]
+    /// Has the home carry out one operation of `knackmesh::operations`, in one transaction.
+    ///
+    /// # Errors
+    /// When the operation fails, or the home cannot be reached.
     pub async fn call<M: Method>(&self, params: M) -> Result<M::Output, Error> {
         self.connection.call(Call::of(params).by(self.actor)).await?.take()
     }

@@ -6,7 +6,7 @@ mod upkeep;
 
 use std::time::Duration;
 
-use knackmesh_protocol::{credential::Credential, id::Id, key::Did, vocabulary::Vocabulary};
+use knackmesh_protocol::{credential::Credential, key::Did, vocabulary::Vocabulary};
 use tokio::time::Instant;
 
 use super::{Client, jobs::Input};
@@ -19,9 +19,8 @@ use crate::{
         Code, Error, Exit, NotAnInvitation, Position,
         hub::confirmations::ListBadgeIssuers,
         team::{
-            AgreeToFinish, AgreeToResult, AssignSeats, FinishContract, FollowContract, ForgetContract,
-            GetCompletion, GetContract, JoinContract, ListContractCredentials, ListContracts,
-            ProposeContract, StateResult,
+            AgreeToFinish, AssignSeats, FinishContract, FollowContract, ForgetContract, GetCompletion,
+            GetContract, JoinContract, ListContractCredentials, ListContracts, ProposeContract, StateResult,
         },
     },
     clock::now,
@@ -205,18 +204,10 @@ impl Team<'_> {
         Ok(ContractDetails::new(report, completion))
     }
 
-    /// Confirms, as a member, the result with this id, which [`Team::details`] shows.
-    ///
-    /// # Errors
-    /// When the sponsor has replaced that result, and as for [`Team::agree`].
-    pub async fn agree_to(&self, contract: &str, result: Id) -> Result<ContractReport, Error> {
-        self.client.call(AgreeToResult { contract: contract.to_owned(), result }).await
-    }
-
     /// Confirms, as a member, that the work is done.
     ///
     /// # Errors
-    /// When the sponsor has not finished, or the owner has no seat. A stated result takes [`Team::agree_to`].
+    /// When the sponsor has not finished, or the owner has no seat. A stated result takes `AgreeToResult`.
     pub async fn agree(&self, contract: &str) -> Result<ContractReport, Error> {
         self.client.call(AgreeToFinish { contract: contract.to_owned() }).await?.ok_or_else(pending)
     }

@@ -156,9 +156,4 @@ impl Trust<'_> {
         };
         self.client.call(Witnesses::Set(Some(policy))).await
     }
-
-    /// Removes the witness policy.
-    pub async fn clear_witness_policy(&self) -> Result<Option<WitnessPolicy>, Error> {
-        self.client.call(Witnesses::Set(None)).await
-    }
 }

@@ -4,6 +4,7 @@ pub mod api;
 pub mod client;
 mod components;
 mod lab;
+pub mod operations;
 mod servers;
 
 pub use self::{components::*, lab::*, servers::*};

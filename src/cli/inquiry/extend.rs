@@ -5,7 +5,7 @@ use knackmesh_protocol::terms::Availability;
 use super::answered;
 use crate::{
     Outcome, Screen,
-    api::inquiry::retention::{AgreeToExtension, ListExpiring, ListUnreached, Retention},
+    api::inquiry::retention::{AgreeToExtension, ListExpiring, ListUnreached, RequestExtension, Retention},
     client,
     home::Home,
     screen::instant,
@@ -37,7 +37,7 @@ impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let report = match self.until.filter(|_| self.agree) {
             Some(until) => client(home).call(AgreeToExtension { number: self.number, until }).await?,
-            None => client(home).inquiry().request_extension(self.number, self.until).await?,
+            None => client(home).call(RequestExtension { number: self.number, until: self.until }).await?,
         };
         answered(home, screen, &report).await
     }

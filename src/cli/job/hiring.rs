@@ -10,7 +10,11 @@ use super::review::{self, Corrections};
 use crate::{
     Outcome, Screen,
     announced::input,
-    api::{Error, hiring::methods::MarkSeen, place},
+    api::{
+        Error,
+        hiring::methods::{MarkSeen, MoveCandidates, RateCandidates},
+        place,
+    },
     client,
     client::{
         Client,
@@ -428,7 +432,7 @@ impl Rate {
             .into_iter()
             .find_map(|(is, thumb)| is.then_some(thumb));
         if fit.is_some() || self.clear {
-            client.hiring().rate(number, people.clone(), fit).await?;
+            client.call(RateCandidates { number, people: people.clone(), fit }).await?;
         }
         for (note, person) in self.note.iter().cycle().zip(&people) {
             client.hiring().set_note(number, person, note).await?;
@@ -482,7 +486,7 @@ impl Move {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let (client, number) = (client(home), self.number.job);
         let people = pseudonyms(&client, number, &Stage::ALL[1..], self.people).await?;
-        client.hiring().move_to(number, people.clone(), self.to).await?;
+        client.call(MoveCandidates { number, people: people.clone(), to: self.to }).await?;
         let page = client.hiring().candidates(number, &Selection::people(people)).await?;
         screen.show(&page, || print_page(&page));
         Ok(ExitCode::SUCCESS)

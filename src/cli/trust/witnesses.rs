@@ -2,7 +2,10 @@
 
 use std::{path::PathBuf, process::ExitCode};
 
-use crate::{Outcome, Screen, client, client::wallet::File, home::Home, verify::logged};
+use crate::{
+    Outcome, Screen, api::trust::witnesses::Witnesses, client, client::wallet::File, home::Home,
+    verify::logged,
+};
 use knackmesh_node::verify::Wanted;
 
 /// Store or show the witness policy for issuers' transparency logs
@@ -33,7 +36,7 @@ impl Args {
     pub(super) async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let stored = match &self.file {
             Some(file) => client(home).trust().set_witness_policy(&File::read(file)?, &self.logged).await?,
-            None if self.clear => client(home).trust().clear_witness_policy().await?,
+            None if self.clear => client(home).call(Witnesses::Set(None)).await?,
             None => client(home).trust().witness_policy().await?,
         };
         screen.show(&stored, || {

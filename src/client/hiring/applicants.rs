@@ -9,13 +9,13 @@ use knackmesh_protocol::{
 };
 use tokio::time::Instant;
 
-use super::{Hiring, SavedJob, Stage, Step};
+use super::{Hiring, SavedJob, Stage};
 use crate::{
     api::{
         Error,
         hiring::{
             applicants::CvReading,
-            methods::{GetCvReading, ListUnreadCvs, MoveCandidates, PutCvReading, ReopenJob},
+            methods::{GetCvReading, ListUnreadCvs, PutCvReading, ReopenJob},
         },
         inquiry::details::GetCv,
     },
@@ -27,14 +27,6 @@ use crate::{
 
 #[knackmesh_macros::boxed]
 impl Hiring<'_> {
-    /// Moves people who applied or said yes: all of them, or nobody. They are told only if that takes a hire back.
-    ///
-    /// # Errors
-    /// When somebody has not said yes, or their conversation has ended.
-    pub async fn move_to(&self, number: u64, people: Vec<String>, to: Step) -> Result<(), Error> {
-        self.client.call(MoveCandidates { number, people, to }).await
-    }
-
     /// Opens a filled job again with its applications and notes, and searches for it. It is not posted.
     ///
     /// # Errors

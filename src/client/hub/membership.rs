@@ -249,11 +249,6 @@ impl Hubs<'_> {
         Ok(open)
     }
 
-    /// Has a hub ask its issuers: when the mailbox is closed, or by a duty if her erasure stops before that.
-    pub(crate) async fn owe_erasure(&self, hub: &NodeId) -> Result<(), Error> {
-        self.client.call(ChangeMembership { hub: hub.clone(), change: Change::ErasureDue(true) }).await
-    }
-
     /// Tells the hubs to which an erasure is owed.
     pub(crate) async fn pass_erasures_on(&self) -> Result<(), Error> {
         let due = Vec::from_iter(

@@ -31,8 +31,8 @@ use crate::{
             alerts::TakePostings,
             hosting::{
                 HostedPostingRow, HostingDuty, HostingReceipt, HostingState, ListCursor, ListCursors,
-                ListHostedPostings, ListHostingDuties, NoteHosting, RemoveHostedPosting, SignHostings,
-                SignUnhosting, TakeListed, Version,
+                ListHostedPostings, ListHostingDuties, NoteHosting, SignHostings, SignUnhosting, TakeListed,
+                Version,
             },
             selection::Selection,
         },
@@ -147,14 +147,6 @@ impl Hubs<'_> {
             }
             rows.extend(page);
         }
-    }
-
-    /// Takes a posting off the hub of this home and its job board, for good.
-    ///
-    /// # Errors
-    /// [`Code::POSTING_NOT_FOUND`]; when the home is no hub.
-    pub async fn remove_posting(&self, posting: PublicKey) -> Result<(), Error> {
-        self.client.call(RemoveHostedPosting { posting }).await
     }
 
     /// Whether the home depends on a hub's list for postings, and has not read it to its end at the last attempt.

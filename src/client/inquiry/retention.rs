@@ -2,19 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use knackmesh_protocol::{
-    hub::request::Action, id::NodeId, limits::MAILBOX_IDLE_MS, terms::Availability, time::Timestamp,
-};
+use knackmesh_protocol::{hub::request::Action, id::NodeId, limits::MAILBOX_IDLE_MS, time::Timestamp};
 
 use super::{Inquiries, Retention};
 use crate::{
     api::{
-        Code, Error, InquiryReport,
+        Code, Error,
         hub::membership::ListMemberships,
-        inquiry::{
-            delivery::Track,
-            retention::{GetLastRetention, RequestExtension},
-        },
+        inquiry::{delivery::Track, retention::GetLastRetention},
     },
     clock::now,
     duties::Pass,
@@ -29,19 +24,6 @@ impl Inquiries<'_> {
     pub async fn retention(&self, number: u64) -> Result<Option<Retention>, Error> {
         self.show(number, true).await?;
         Ok(self.client.call(Track(vec![number])).await?.of(number).details.retention)
-    }
-
-    /// Asks a candidate to let this home keep the conversation until the end of a day (UTC); by default 180 days longer.
-    /// Nothing changes unless the candidate agrees.
-    ///
-    /// # Errors
-    /// [`Code::RETENTION_INVALID`], [`Code::CONVERSATION_CLOSED`].
-    pub async fn request_extension(
-        &self,
-        number: u64,
-        until: Option<Availability>,
-    ) -> Result<InquiryReport, Error> {
-        self.client.call(RequestExtension { number, until }).await
     }
 
     /// Has the owner's hubs keep her mailbox for as long as an employer may write, or as her vault.

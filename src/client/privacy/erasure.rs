@@ -14,7 +14,7 @@ use crate::{
     admin::reserve,
     api::{
         Code, Error, Exit,
-        hub::membership::{ListMemberships, Membership},
+        hub::membership::{Change, ChangeMembership, ListMemberships, Membership},
         inquiry::delivery::{Delivery, ListErasuresAtHub},
         jobs::{
             applications::ApplicationState,
@@ -278,7 +278,9 @@ impl ProfileErasure {
     async fn list_custodians(&mut self, has_survivors: bool) -> Result<(), Error> {
         let (mut all, incomplete) = self.client.privacy().all_custodians().await?;
         for one in incomplete.iter().filter(|_| !has_survivors) {
-            self.client.hub().owe_erasure(&one.hub.node).await?;
+            self.client
+                .call(ChangeMembership { hub: one.hub.node.clone(), change: Change::ErasureDue(true) })
+                .await?;
             self.report.incomplete_hubs.push(one.label());
         }
         all.retain(|one| !(has_survivors && one.custody.is_by_did()));

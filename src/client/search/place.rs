@@ -2,12 +2,23 @@
 
 pub use crate::api::place::{AreaAndHours, Place};
 use crate::{
-    api::{Error, place::SetPlace},
+    api::{
+        Error,
+        place::{GetPlace, SetPlace},
+    },
     wallet::Wallet,
 };
 
 #[knackmesh_macros::boxed]
 impl Wallet<'_> {
+    /// The owner's town, travel distance and hours.
+    ///
+    /// # Errors
+    /// When the home cannot be read.
+    pub async fn place(&self) -> Result<Place, Error> {
+        self.client.call(GetPlace).await
+    }
+
     /// Replaces them. Others see the area and the hours after the next publication.
     ///
     /// # Errors

@@ -5,7 +5,7 @@ use crate::api::{
     Error, ListedRow,
     search::{
         listing::RefreshShortlist,
-        shortlist::{ListShortlist, RemoveFromShortlist, ShortlistAccepted, ShortlistRanks},
+        shortlist::{ListShortlist, RemoveFromShortlist, ShortlistAccepted},
     },
 };
 
@@ -18,14 +18,6 @@ impl Search<'_> {
     pub async fn shortlist(&self) -> Result<Vec<ListedRow>, Error> {
         self.client.call(RefreshShortlist {}).await?;
         self.client.call(ListShortlist {}).await
-    }
-
-    /// Adds candidates by their ranks in the last query, and returns the shortlist.
-    ///
-    /// # Errors
-    /// When a rank does not exist, or its candidate has proven nothing.
-    pub async fn shortlist_ranks(&self, ranks: Vec<usize>, note: &str) -> Result<Vec<ListedRow>, Error> {
-        self.client.call(ShortlistRanks { ranks, note: note.to_owned() }).await
     }
 
     /// Adds the candidate who accepted an inquiry, and returns the shortlist.

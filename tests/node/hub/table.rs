@@ -52,7 +52,7 @@ use knackmesh_node::api::{
     inquiry::{
         delivery::Track,
         details::{GetCv, GetStandings},
-        retention::AgreeToExtension,
+        retention::{AgreeToExtension, RequestExtension},
     },
     publication::consent::ListDeletions,
 };
@@ -453,7 +453,7 @@ async fn everything_arrives(column: Column) -> Result<(), Error> {
     organisation.team().assign("", Vec::new()).await?;
     organisation.team().finish("").await?;
     organisation.inquiry().write(sent, "Tuesday?").await?;
-    organisation.inquiry().request_extension(sent, None).await?;
+    organisation.call(RequestExtension { number: sent, until: None }).await?;
     let mut proposal = Proposal::at("2099-01-13 10:00+01:00")?;
     proposal.place = "Sample Street".to_owned();
     organisation.inquiry().propose_interview(sent, proposal).await?;

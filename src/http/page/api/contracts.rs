@@ -10,7 +10,10 @@ use super::{
     wallet::note_problem,
 };
 use crate::{
-    api::{Error, schemas, team::ListContractCredentials},
+    api::{
+        Error, schemas,
+        team::{AgreeToResult, ListContractCredentials},
+    },
     client::{
         Client,
         jobs::Input,
@@ -192,7 +195,7 @@ pub(super) async fn agree(
 ) -> Result<ContractDetails, Error> {
     let team = client.team();
     let report = match parsed("result", body.result)? {
-        Some(result) => team.agree_to(&at.id, result).await?,
+        Some(result) => client.call(AgreeToResult { contract: at.id.clone(), result }).await?,
         None => team.agree(&at.id).await?,
     };
     team.details(report).await

@@ -10,7 +10,7 @@ use crate::{
         Error, InquiryRow,
         hiring::{
             applicants::EndedInquiries,
-            methods::{ForgetExports, ListExports},
+            methods::{ForgetExports, ListExports, MoveCandidates, RateCandidates, SetShortlisted},
         },
         place, schemas,
     },
@@ -260,7 +260,9 @@ pub(super) async fn shortlist(
     Body(change): Body<ShortlistChange>,
 ) -> Result<SavedJob, Error> {
     match change.remove {
-        true => client.hiring().remove_from_shortlist(at.number, &change.person).await?,
+        true => {
+            client.call(SetShortlisted { number: at.number, view: change.person.clone(), note: None }).await?
+        }
         false => client.hiring().shortlist(at.number, &change.person, &change.note).await?,
     }
     client.hiring().job(at.number).await
@@ -271,7 +273,7 @@ pub(super) async fn rate(
     Path(at): Path<JobNumber>,
     Body(rating): Body<CandidateRating>,
 ) -> Result<SavedJob, Error> {
-    client.hiring().rate(at.number, rating.people, rating.fit).await?;
+    client.call(RateCandidates { number: at.number, people: rating.people, fit: rating.fit }).await?;
     client.hiring().job(at.number).await
 }
 
@@ -289,7 +291,7 @@ pub(super) async fn move_to(
     Path(at): Path<JobNumber>,
     Body(asked): Body<ApplicantMove>,
 ) -> Result<SavedJob, Error> {
-    client.hiring().move_to(at.number, asked.people, asked.to).await?;
+    client.call(MoveCandidates { number: at.number, people: asked.people, to: asked.to }).await?;
     client.hiring().job(at.number).await
 }
 

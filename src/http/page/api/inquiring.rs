@@ -12,7 +12,7 @@ use crate::{
             BlockSearcher,
             delivery::{Track, TrackedInquiry},
             details::GetCv,
-            retention::AgreeToExtension,
+            retention::{AgreeToExtension, RequestExtension},
         },
         schemas,
     },
@@ -259,7 +259,7 @@ pub(super) async fn extend(
     Body(asked): Body<RetentionExtension>,
 ) -> Result<Conversation, Error> {
     let until = asked.until.as_deref().map(day).transpose()?;
-    answered(&client, client.inquiry().request_extension(asked.number, until).await?).await
+    answered(&client, client.call(RequestExtension { number: asked.number, until }).await?).await
 }
 
 pub(super) async fn agree(

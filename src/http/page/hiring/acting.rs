@@ -9,7 +9,10 @@ use super::{
     view::View,
 };
 use crate::{
-    api::Error,
+    api::{
+        Error,
+        hiring::methods::{MoveCandidates, RateCandidates, SetShortlisted},
+    },
     client::{
         hiring::{Stage, Step},
         inquiry::normalised,
@@ -56,7 +59,13 @@ async fn carry_out(site: &Site, view: &View<'_>) -> Result<Option<String>, Error
         (!people.is_empty()).then(|| format!("/hire/{number}/{screen}?{query}"))
     };
     let rate = async |people: &[&str], fit| {
-        hiring.rate(number, people.iter().map(|view| (*view).to_owned()).collect(), fit).await
+        site.client()
+            .call(RateCandidates {
+                number,
+                people: people.iter().map(|view| (*view).to_owned()).collect(),
+                fit,
+            })
+            .await
     };
     let (mut open, mut gone) = (sent.get("opened"), Vec::new());
     let focus = match (name, value) {
@@ -71,7 +80,10 @@ async fn carry_out(site: &Site, view: &View<'_>) -> Result<Option<String>, Error
         ("select", _) => return Ok(Some(view.address(&[], &[("select", value), ("focus", "bar")]))),
         ("unlist", _) => {
             open = "";
-            hiring.remove_from_shortlist(number, value).await.map(|()| String::new())?
+            site.client()
+                .call(SetShortlisted { number, view: value.to_owned(), note: None })
+                .await
+                .map(|()| String::new())?
         }
         ("good", _) => rate(&[value], Some(Thumb::Up)).await.map(|()| format!("good:{value}"))?,
         ("clear", _) => rate(&[value], None).await.map(|()| format!("good:{value}"))?,
@@ -85,13 +97,19 @@ async fn carry_out(site: &Site, view: &View<'_>) -> Result<Option<String>, Error
             return Ok(Some(view.address_of("/turn-down", &[], &people)));
         }
         ("do", "move") => {
-            hiring
-                .move_to(number, sent.all("person").map(str::to_owned).collect(), sent.get("to").parse()?)
+            site.client()
+                .call(MoveCandidates {
+                    number,
+                    people: sent.all("person").map(str::to_owned).collect(),
+                    to: sent.get("to").parse()?,
+                })
                 .await?;
             return Ok(Some(view.address(&[], &[("moved", &ticked.len().to_string())])));
         }
         ("unhire", _) => {
-            hiring.move_to(number, vec![value.to_owned()], Step::Interested).await?;
+            site.client()
+                .call(MoveCandidates { number, people: vec![value.to_owned()], to: Step::Interested })
+                .await?;
             return Ok(Some(view.address(&[], &[("unhired", "1")])));
         }
         // A rating hides no applicant.

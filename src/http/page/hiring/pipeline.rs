@@ -24,7 +24,11 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Code, Error, hiring::methods::MarkSeen, jobs::hosting::BoardNeed},
+    api::{
+        Code, Error,
+        hiring::methods::{MarkSeen, SetShortlisted},
+        jobs::hosting::BoardNeed,
+    },
     client::{
         hiring::{Candidate, CandidatePage, JobDraft, Milestone, SavedJob, Selection, Stage},
         jobs::OwnPosting,
@@ -388,7 +392,7 @@ pub(super) async fn shortlist(site: &Site, number: u64, mut form: Form) -> Outco
     let (hiring, view) = (site.client().hiring(), form.sent.get("candidate"));
     let changed = match form.sent.get("remove") {
         "" => hiring.shortlist(number, view, form.sent.get("note")).await,
-        _ => hiring.remove_from_shortlist(number, view).await,
+        _ => site.client().call(SetShortlisted { number, view: view.to_owned(), note: None }).await,
     };
     let Err(error) = changed else { return Ok(Answer::Go(format!("/hire/{number}?tab=shortlist"))) };
     form.error("", &error);

@@ -16,7 +16,8 @@ use crate::{
     api::{
         Code, Error, Exit, MatterRow,
         inquiry::retention::{
-            AgreeToExtension, ApplicantMail, ApplicationStatus, ListExpiring, ListUnreached, Retention,
+            AgreeToExtension, ApplicantMail, ApplicationStatus, ListExpiring, ListUnreached,
+            RequestExtension, Retention,
         },
     },
     client::jobs::PostingOptions,
@@ -115,7 +116,7 @@ pub(super) async fn act(site: &Site, number: u64, agrees: bool, form: &Form) -> 
     })?;
     match agrees {
         true => site.client().call(AgreeToExtension { number, until }).await.map(drop),
-        false => site.client().inquiry().request_extension(number, Some(until)).await.map(drop),
+        false => site.client().call(RequestExtension { number, until: Some(until) }).await.map(drop),
     }
 }
 

@@ -23,7 +23,10 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{ContractReport, ContractRow, Named, Position, team::GetStaffing},
+    api::{
+        ContractReport, ContractRow, Named, Position,
+        team::{AgreeToResult, GetStaffing},
+    },
     page::access::Access,
     system::is_browser,
 };
@@ -289,7 +292,9 @@ pub(super) async fn change(site: &Site, mut form: Form) -> Outcome {
             None => return show(site, &form, &contract).await,
         },
         "agree" => match sent.get("read").parse() {
-            Ok(result) => team.agree_to(&contract, result).await.map(address),
+            Ok(result) => {
+                site.client().call(AgreeToResult { contract: contract.clone(), result }).await.map(address)
+            }
             Err(_) => team.agree(&contract).await.map(address),
         },
         "revoke" => team.revoke_award(&contract, sent.get("award")).await.map(|()| here),

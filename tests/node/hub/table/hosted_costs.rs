@@ -18,6 +18,7 @@ use tokio::time::sleep;
 use tracing_subscriber::util::SubscriberInitExt;
 
 use super::*;
+use knackmesh_node::api::hiring::methods::RateCandidates;
 
 const MINUTE: Duration = Duration::from_secs(60);
 /// The job requires the first, and prefers the others.
@@ -211,8 +212,13 @@ fn an_edit_a_rating_or_a_day_has_everybody_scored_again() {
         draft.advert.preferred.pop();
         hiring.edit(1, draft).await?;
         assert_eq!(work.take("scored"), 3);
-        hiring
-            .rate(1, Vec::from_iter(views([2])), Some(knackmesh_node::api::search::feedback::Thumb::Up))
+        hosted
+            .workspace
+            .call(RateCandidates {
+                number: 1,
+                people: Vec::from_iter(views([2])),
+                fit: Some(knackmesh_node::api::search::feedback::Thumb::Up),
+            })
             .await?;
         hiring.search(1).await?;
         assert_eq!(work.take("scored"), 3);

@@ -11,7 +11,7 @@ use knackmesh::{
 };
 
 use super::*;
-use knackmesh_node::api::publication::state::GetPublication;
+use knackmesh_node::api::{publication::state::GetPublication, team::AgreeToResult};
 
 const ROWS: [&str; 8] = [
     "contract in the first visit",
@@ -112,7 +112,10 @@ async fn results_arrive(column: Column) -> Result<(), Error> {
     assert_eq!((stated.text.as_str(), stated.levels.as_slice()), (RESULT, [Some(level)].as_slice()));
     let unread = person.team().agree("").await.expect_err("she has not read it");
     assert_eq!(unread.code, Code::CONTRACT_STEP_REFUSED);
-    assert_eq!(person.team().agree_to("", stated.id).await?.row.state, State::Complete);
+    assert_eq!(
+        person.call(AgreeToResult { contract: String::new(), result: stated.id }).await?.row.state,
+        State::Complete
+    );
     story.end(PERSON, person).await;
 
     let organisation = story.begin(ORGANISATION).await;
