@@ -196,7 +196,7 @@ fn compute(
             }
         },
         // Somebody who applied with a CV alone lacks nothing for want of a profile.
-        gap: html! { @if !(has_applied && market.holdings.is_empty()) && !job.role.must().is_empty() {
+        gap: html! { @if !(job.role.must().is_empty() || has_applied && market.holdings.is_empty()) {
             div.flow #requirements {
                 (checklist::confirmation(language, asked))
                 @let compared = growing::lacking(labels, &language.say("job-asks"), &requirements, &actions);
