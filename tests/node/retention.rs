@@ -173,6 +173,25 @@ fn a_typed_sentence_is_only_a_message() {
 
 #[test]
 #[virtual_time]
+fn a_message_invites_to_the_project_that_it_names() {
+    let Hiring { firm, welder, .. } = &Hiring::new();
+    let file = firm.file("project.toml");
+    let seat = "[[seats]]\nname = 'lead'\nneeds = ['rust=3']\ngains = ['kubernetes=4']\n";
+    fs::write(&file, format!("title = 'Payroll'\nends = '30days'\nissuers = ['{}']\n{seat}", firm.did()))
+        .expect("written");
+    let contract = firm.json(&["team", "new", &file]);
+    let (id, code) = (text(&contract["id"]), text(&contract["invitation"]));
+    assert!(firm.run(&["inquiry", "message", "1", "--project", "none"]).stderr.contains("no contract"));
+    firm.json(&["inquiry", "message", "1", "Join us.", "--project", &id[..8]]);
+
+    let letter = welder.json(&["inquiry", "show", "1"])["letters"][1].take();
+    let project = serde_json::json!({"contract": id, "title": "Payroll", "invitation": code});
+    assert_eq!((&letter["matter"]["project"], &letter["message"]), (&project, &"Join us.".into()));
+    assert_eq!(letter["text"], format!("Join us.\nWe invite you to our project “Payroll”.\n{code}"));
+}
+
+#[test]
+#[virtual_time]
 fn an_ending_reads_as_not_selected_and_starts_the_period() {
     let hiring = Hiring::new();
     hiring.firm.json(&["inquiry", "end", "1"]);
