@@ -11,7 +11,7 @@ use knackmesh::{
     node::{Node, Running},
 };
 use knackmesh_client::{Client, Connection};
-use knackmesh_node::api::{publication::PublishSummary, wallet::ChangeProfile};
+use knackmesh_node::api::publication::{ChangeProfile, PublishSummary};
 use knackmesh_protocol::{consent::Present, skill::Level};
 use tokio::sync::watch;
 

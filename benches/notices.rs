@@ -15,7 +15,7 @@ use knackmesh::{
 };
 use knackmesh_client::{Client, Connection};
 use knackmesh_node::api::{
-    jobs::{Announce, Unannounce, postings::ListPostings},
+    jobs::{Announce, ListPostings, Unannounce},
     method::Method,
 };
 use knackmesh_protocol::notice::Announced;

@@ -19,7 +19,7 @@ use knackmesh::{
     node::now,
     store::{Items, Published},
 };
-use knackmesh_node::api::wallet::ListHoldings;
+use knackmesh_node::api::jobs::ListHoldings;
 use knackmesh_protocol::{
     growth::Need,
     id::{Id, NodeId},

@@ -7,7 +7,7 @@ use super::{
     screen::{STRONG, WEAK, short, skills, table},
 };
 use crate::{
-    api::search::feedback::GiveFeedback,
+    api::search::GiveFeedback,
     client::search::{Feedback, FeedbackReport, Thumb},
     home::Home,
 };

@@ -35,8 +35,8 @@ use crate::{
     api::{
         Error, Exit, InquiryReport, InquiryRow, MatterRow, RulesReport,
         inquiry::{
-            delivery::{Delivery, Track, Tracked, Tracking},
-            details::GetIssuerNames,
+            GetIssuerNames, Track,
+            delivery::{Delivery, Tracked, Tracking},
         },
     },
     client::inquiry::{Askers, Attachment, Dispatch, Pending, normalised},

@@ -8,7 +8,7 @@ use super::{Client, Screen, client, screen::instant};
 use crate::{
     api::{
         hub::{membership::Membership, series::HubReceipt},
-        publication::state::{GetPublication, PublicationState},
+        publication::{GetPublication, state::PublicationState},
     },
     home::Home,
 };

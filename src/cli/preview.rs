@@ -15,9 +15,7 @@ use super::{
     screen::{STRONG, WEAK, short},
 };
 use crate::{
-    api::{
-        PreviewReport, ProofsOrder, hub::membership::Membership, place, publication::state::GetPublication,
-    },
+    api::{PreviewReport, ProofsOrder, hub::membership::Membership, place, publication::GetPublication},
     client::{
         privacy::{Crowd, Exposure},
         publication::{OfferedPreview, ProofOffer, Publish},

@@ -17,10 +17,10 @@ use crate::{
     api::{
         Error, Exit, ProfileReport,
         place::{self, GetPlace, Place, PlaceReport},
-        publication::{certified::ChooseLevel, state::GetPublication},
+        publication::{GetIntroduction, GetOwnWords, GetPublication, certified::ChooseLevel},
         wallet::{
-            paper::{DeclarePapers, PaperCertificate, PaperRow},
-            words::{GetIntroduction, GetOwnWords},
+            DeclarePapers,
+            paper::{PaperCertificate, PaperRow},
         },
     },
     client::wallet::profile::{LEVEL_HINT, ProfileEdit, Reading},

@@ -14,7 +14,7 @@ use super::{
 };
 use crate::client::privacy::Fact;
 use crate::{
-    api::{ClaimsOrder, ProofsOrder, publication::state::GetPublication},
+    api::{ClaimsOrder, ProofsOrder, publication::GetPublication},
     client::{
         inquiry::Rules,
         publication::{ProofOffer, Publish},

@@ -15,8 +15,8 @@ use super::{
 use crate::{
     api::{
         ListedRow,
-        hiring::methods::{ForgetExports, ListExports, RecordCopy},
-        search::shortlist::ShortlistRanks,
+        hiring::{ForgetExports, ListExports, RecordCopy},
+        search::ShortlistRanks,
     },
     client::{
         hiring::{Export, ExportFormat, ExportRecord},

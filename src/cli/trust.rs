@@ -27,7 +27,7 @@ use super::{
 use crate::{
     api::{
         Change, Error, Exit, FollowReport, TrustReport, TrustRow,
-        hub::{confirmations::ListBadgeIssuers, directory::ListOverrides},
+        hub::{ListBadgeIssuers, ListOverrides},
         trust::{ExportTrusted, UnfollowList},
     },
     client::{

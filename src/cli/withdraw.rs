@@ -12,8 +12,8 @@ use super::{
 use crate::{
     api::{
         DeletionRow, DeletionsReport,
-        inquiry::delivery::{Delivery, ListErasuresAtHub},
-        publication::consent::ListDeletions,
+        inquiry::{ListErasuresAtHub, delivery::Delivery},
+        publication::ListDeletions,
     },
     client::publication::{ErasureReport, WithdrawReport},
     home::Home,

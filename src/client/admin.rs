@@ -22,8 +22,8 @@ use crate::{
     api::{
         CheckRow, Code, DoctorReport, Error, Exit, IndexReport, State, StatusReport,
         admin::{GetCondition, GetStatus, GetTrustedTime, Stop, outcome::InitReport},
-        hub::directory::ListOverrides,
-        publication::state::{GetPublication, PublicationState},
+        hub::ListOverrides,
+        publication::{GetPublication, state::PublicationState},
     },
     clock::now,
     home::Home,

@@ -4,6 +4,7 @@ mod lists;
 
 use std::{collections::BTreeMap, time::Duration};
 
+use knackmesh_node::issuer::collections::find_code;
 use knackmesh_protocol::{
     hub::{
         HubAddress,
@@ -30,15 +31,12 @@ use crate::{
         Code, Error, Exit,
         carried::Bytes,
         hub::{
-            confirmations::ListHeldBadges,
-            directory::{
-                AssociationChange, ChangeAssociation, GetReported, HearAnybody, ListAssociations,
-                TakeDirectories,
-            },
-            employer::ListAllJoinedHubs,
+            ChangeAssociation, GetReported, HearAnybody, ListAllJoinedHubs, ListAssociations,
+            directory::{AssociationChange, TakeDirectories},
             membership::UseHub,
         },
-        publication::{proofs::Issuers, state::GetPublication},
+        publication::{GetPublication, proofs::Issuers},
+        wallet::ListHeldBadges,
     },
     clock::now,
     duties::{Pass, Place, Visit},
@@ -46,7 +44,6 @@ use crate::{
     hub::{gateway::Gateway, transport::unexpected},
     inconsistent,
     partial::Partial,
-    service::issuer::collections::find_code,
 };
 
 /// Between two questions to a hub, unless the owner or the hub gives a reason.

@@ -44,12 +44,9 @@ use crate::{
     api::{
         Code, Error, Exit,
         hub::{
-            console::{
-                AddressInvitation, FindMembers, GetCase, GetDesk, GetDirectoryDue, GetInvitedAddress,
-                GetPassedPosting, ListPassedPostings, NameInvitation, NoteDomain, OpenVisitorCase, Rule,
-                TendDirectory,
-            },
-            site::InvitationLink,
+            AddressInvitation, FindMembers, GetCase, GetDesk, GetDirectoryDue, GetInvitedAddress,
+            GetPassedPosting, ListPassedPostings, NameInvitation, NoteDomain, OpenVisitorCase, Rule,
+            TendDirectory, site::InvitationLink,
         },
         inquiry::details::WebsiteState,
         search::number::person,

@@ -8,8 +8,9 @@ pub mod finding;
 pub(crate) mod upkeep;
 
 pub use crate::api::search::proof::{ClaimProof, Verification};
-use crate::api::search::proof::{HasPresentations, RefreshProofs};
+use crate::api::search::{HasPresentations, RefreshProofs};
 
+use knackmesh_node::hiring;
 use knackmesh_protocol::{key::PublicKey, limits::LETTER_TEXT_BYTES_MAX};
 
 pub use self::export::{Export, Exported};
@@ -27,14 +28,13 @@ pub use crate::api::hiring::{
 use crate::{
     api::{
         Error, InquiryRow, InviteOrder,
-        hiring::methods::{
-            ContactMatches, DeleteJob, FillPosition, GetJob, LinkPosting, ListCandidates, ListJobs,
-            ReplaceJob, SaveJob, SearchJob, SetNote, SetShortlisted,
+        hiring::{
+            ContactMatches, DeleteJob, FillPosition, GetJob, LinkPosting, ListJobs, ReplaceJob, SaveJob,
+            SearchJob, SetNote, SetShortlisted, methods::ListCandidates,
         },
-        inquiry::retention::SetKeepDays,
+        inquiry::SetKeepDays,
     },
     readers::advert::requote,
-    service::hiring,
     taxonomies,
 };
 

@@ -29,11 +29,9 @@ use crate::{
     api::{
         Error, InquiryReport, InquiryRow, RulesReport,
         inquiry::{
-            ChangeRules, DeclineInquiry, EndInquiry, InviteToProject, ListInquiries, ShowInquiry,
-            WriteMessage,
-            details::{CloseInquiries, SendReply, SendRequests},
+            ChangeRules, CloseInquiries, DeclineInquiry, EndInquiry, GetPresented, GetPublishedBeside,
+            InviteToProject, ListInquiries, SendReply, SendRequests, ShowInquiry, WriteMessage,
         },
-        trust::witnesses::{GetPresented, GetPublishedBeside},
     },
     verify::{Asker, Question, recheck},
 };

@@ -37,10 +37,8 @@ use super::Client;
 use crate::api::{
     Error, IssueOrder, Issued, PublishedList, StatusListRow,
     issuer::{
-        IssueCredential, IssueMany, SignStatusLists,
-        batch::{CheckBadges, Rejection},
+        CheckBadges, IssueCredential, IssueMany, ListTokenStatusLists, SignStatusLists, batch::Rejection,
     },
-    openid4vci::ListTokenStatusLists,
 };
 pub use crate::{
     api::issuer::{

@@ -41,7 +41,7 @@ pub use crate::readers::{
 use crate::{
     api::{
         Code, Error, Exit,
-        jobs::{Announce, Unannounce, postings::ListPostings, selection::PAGE},
+        jobs::{Announce, ListPostings, Unannounce, selection::PAGE},
     },
     partial::Partial,
     readers::{advert::Reading, job_file},

@@ -20,12 +20,13 @@ use crate::{
     Client,
     api::{
         Error, Exit,
-        hub::employer::{Admission, ListAllJoinedHubs},
+        hub::{ListAllJoinedHubs, employer::Admission},
+        issuer::SignAgain,
+        jobs::AdoptKeys,
         key_replacement::{
-            AdoptKeys, ConfirmReview, GetConversationRoot, GetReplacement, ListDownloads, NoteAnnounced,
-            RecordDownload, SetKeyRequest, SignAgain,
+            ConfirmReview, GetConversationRoot, GetReplacement, ListDownloads, NoteAnnounced, RecordDownload,
         },
-        workspace::GetTeam,
+        workspace::{GetTeam, SetKeyRequest},
     },
     clock::now,
     duties::Pass,

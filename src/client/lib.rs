@@ -55,8 +55,8 @@ use std::path::PathBuf;
 
 use knackmesh_node::{
     api, app_files, backoff, backup, batch, certificates, clock, fetch, files, home, hub_settings, language,
-    mail, markup, model, network, node, openid, qr, service, settings, socket, storage, store, system,
-    taxonomies, vault, verify, wallet_settings, workspace_settings,
+    mail, markup, model, network, node, openid, qr, settings, socket, storage, store, system, taxonomies,
+    vault, verify, wallet_settings, workspace_settings,
 };
 use knackmesh_protocol::{id::NodeId, message::Refusal, request::TypedRequest};
 

@@ -19,14 +19,13 @@ use crate::{
     api::{
         Code, Error, Exit,
         hub::{
-            confirmations::{Confirmation, ListConfirmations, ListLicenceCases},
-            mirror::ListEndingStatuses,
+            ExtendOperatorJob, ListConfirmations, ListEndingShares, ListEndingStatuses, ListLicenceCases,
+            ListOperatorJobEndings, confirmations::Confirmation,
         },
         issuer::pickup::PickupState,
-        lifetimes::{
-            ExtendOperatorJob, ExtendPosting, ListEndingShares, ListEndings, ListOperatorJobEndings,
-            RenewCheckLinks, RenewPortfolio,
-        },
+        jobs::ExtendPosting,
+        lifetimes::ListEndings,
+        share::{RenewCheckLinks, RenewPortfolio},
     },
     clock::now,
     language::{Language, Translate},

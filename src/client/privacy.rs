@@ -7,6 +7,7 @@ mod export;
 
 use std::collections::BTreeSet;
 
+use knackmesh_node::inquiry::conversation::is_within;
 use knackmesh_protocol::{summary::Content, vocabulary::licence};
 
 pub use self::export::{DataExport, Section};
@@ -14,15 +15,12 @@ use super::{Client, inquiry::Rules, publication::Publish, search::Query};
 pub use crate::api::privacy::{
     Caution, Crowd, Erase, ErasePlan, EraseReport, Exposure, Fact, Recipient, Step, Unconfirmed, Warning,
 };
-use crate::{
-    api::{
-        Code, Error, Exit, ProfileOrder,
-        hub::search::Subject,
-        place::{GetPlace, Place},
-        privacy::{FindSimilar, GetExposure, ListRecipients, SetDiscreet},
-        publication::state::GetPublication,
-    },
-    service::inquiry::conversation::is_within,
+use crate::api::{
+    Code, Error, Exit, ProfileOrder,
+    hub::{FindSimilar, search::Subject},
+    place::{GetPlace, Place},
+    privacy::ListRecipients,
+    publication::{GetExposure, GetPublication, SetDiscreet},
 };
 
 /// From this many common claims on, two profiles are called alike if those are half of the smaller one.

@@ -2,6 +2,7 @@
 
 mod recovery;
 
+use knackmesh_node::profiles::not_found;
 use knackmesh_protocol::{
     limits::{PROFILE_NAME_CHARACTERS_MAX, PROFILES_ACTIVE_MAX, PROFILES_MAX},
     text::shown,
@@ -15,11 +16,10 @@ pub use crate::api::profiles::{CreatedProfile, NewProfile, ProfileRow};
 use crate::{
     api::{
         Code, Error, Exit,
-        privacy::GetExposure,
         profiles::{GetHandover, GetNeededUntil, GetProfileNumbers, NoteProfiles, SeedProfile, TakeHandover},
+        publication::GetExposure,
     },
     home::{Home, ProfileFile},
-    service::profiles::not_found,
     system::control,
 };
 

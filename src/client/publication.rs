@@ -24,12 +24,13 @@ pub use crate::api::{
 use crate::api::{
     Code, Error, Exit, PlacementRow, PreviewReport,
     hub::{
-        membership::{ListMemberships, Membership},
+        ListMemberships,
+        membership::Membership,
         series::{HubReceipt, publishing_hubs},
     },
     publication::{
-        PublishSummary, WithdrawSummary,
-        proofs::{ChooseIssuers, Issuers, PreviewProofs},
+        ChooseIssuers, PreviewProofs, PublishSummary, WithdrawSummary,
+        proofs::Issuers,
         state::{Obstacle, PublicationState},
     },
 };

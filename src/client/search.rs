@@ -19,7 +19,7 @@ pub use crate::api::search::{
     feedback::{Feedback, FeedbackReport, Resorted, Thumb},
 };
 use crate::{
-    api::{Error, QueryOrder, hub::search::Subject, search::candidate::RunSearch},
+    api::{Error, QueryOrder, hub::search::Subject, search::RunSearch},
     node::read_query,
     taxonomies,
 };

@@ -17,7 +17,7 @@ pub use crate::api::team::{
 use crate::{
     api::{
         Code, Error, Exit, NotAnInvitation, Position,
-        hub::confirmations::ListBadgeIssuers,
+        hub::ListBadgeIssuers,
         team::{
             AgreeToFinish, AssignSeats, FinishContract, FollowContract, ForgetContract, GetCompletion,
             GetContract, JoinContract, ListContractCredentials, ListContracts, ProposeContract, StateResult,
@@ -72,7 +72,7 @@ impl Team<'_> {
         let text = input.source(on_note)?;
         let badges = crate::readers::contract::BadgeIssuers {
             accepted: self.client.call(ListBadgeIssuers {}).await?,
-            checkers: self.client.call(crate::api::hub::confirmations::ListCheckers {}).await?,
+            checkers: self.client.call(crate::api::hub::ListCheckers {}).await?,
         };
         self.propose(crate::readers::contract::parse_with(
             &text,

@@ -31,10 +31,8 @@ pub use crate::api::wallet::paper::PaperCertificate;
 use crate::api::{
     Code, CredentialRow, Error, Exit, ImportOrder, ImportedRow, ProfileOrder, ProfileReport, ShowOrder,
     ShownRow,
-    wallet::{
-        ChangeProfile, ImportCredential, ListCredentialTexts, ListCredentials, ShowCredentials,
-        report::GetCredentialText,
-    },
+    publication::ChangeProfile,
+    wallet::{GetCredentialText, ImportCredential, ListCredentialTexts, ListCredentials, ShowCredentials},
 };
 
 /// Credentials that are asked for at once: an answer has room for them, and the node does other things in between.

@@ -16,12 +16,9 @@ use crate::{
     Client, Connection,
     api::{
         events::NextWebhookEvent,
-        hiring::{
-            MATCHED_EVENT,
-            methods::{AcknowledgeMatchEvent, ListMatchEvents},
-        },
+        hiring::{AcknowledgeMatchEvent, ListMatchEvents, MATCHED_EVENT},
         hub::exchange::Signals,
-        inquiry::delivery::{AcknowledgeEvent, Event, ListEvents},
+        inquiry::{AcknowledgeEvent, ListEvents, delivery::Event},
     },
     backoff::Backoff,
     clock::now,

@@ -1,39 +1,28 @@
 //! Single operations, for [`Client::call`](crate::Client::call). Workflows are methods of the client.
 
 pub use knackmesh_node::api::{
-    admin::{ConfirmClock, GetCondition, GetMetrics, ListPeers},
+    admin::{GetCondition, GetMetrics, ListPeers},
     hiring::{
-        applicants::EndedInquiries,
-        methods::{
-            ForgetExports, ListExports, MarkSeen, MoveCandidates, RateCandidates, RecordCopy, SetShortlisted,
-            TurnDown,
-        },
+        ForgetExports, ListExports, MarkSeen, MoveCandidates, RateCandidates, RecordCopy, SetShortlisted,
+        TurnDown, applicants::EndedInquiries,
     },
-    hub::operation::ProveMail,
+    hub::{ConfirmClock, PreviewRenewal, ProveMail, RemoveHostedPosting},
     inquiry::{
-        BlockSearcher,
-        details::{CloseInquiries, GetCv, GetStandings},
-        inbox::ListConversations,
-        retention::{AgreeToExtension, RequestExtension},
+        AgreeToExtension, BlockSearcher, CloseInquiries, GetCv, GetStandings, ListConversations,
+        RequestExtension,
     },
     issuer::{AttestPromise, pickup::SetCollection},
-    jobs::{hosting::RemoveHostedPosting, trends::ForgetImported},
+    jobs::{ForgetImported, ListHoldings},
     openid4vp::ForgetAsk,
     privacy::ListRecipients,
     publication::{
-        certified::GetLevelChoices,
-        consent::ListDeletions,
-        state::{GetPublication, GetRenewal, PreviewRenewal, RenewAtEveryVisit},
+        CreateSingleUseKeys, ExplainRank, GetIntroduction, GetLevelChoices, GetOwnWords, GetPublication,
+        GetRenewal, ListDeletions, RenewAtEveryVisit,
     },
-    search::{ExplainRank, GetScoreFile, LookUpRecord, feedback::GiveFeedback, shortlist::ShortlistRanks},
+    search::{GetScoreFile, GiveFeedback, LookUpRecord, ShortlistRanks},
     share::GetPortfolio,
-    staff_map::{EndStaffConsent, GiveStaffConsent, ListStaffConsents},
     team::{AgreeToResult, ListContractCredentials},
     trust::{ExportTrusted, UnfollowList, witnesses::Witnesses},
-    wallet::{
-        CreateSingleUseKeys, ForgetCredentials, ListDisclosures, ListHoldings,
-        paper::DeclarePapers,
-        words::{GetIntroduction, GetOwnWords},
-    },
-    workforce::JoinSurvey,
+    wallet::{DeclarePapers, ForgetCredentials, ListDisclosures},
+    workforce::{EndStaffConsent, GiveStaffConsent, JoinSurvey, ListStaffConsents},
 };

@@ -29,7 +29,7 @@ use super::public::{ClientAddress, frame::Accepted};
 use crate::{
     api::{
         Code, Error,
-        issuer::{SignStatusList, mailing::GetLinkRecipient},
+        issuer::{GetLinkRecipient, SignStatusList},
         share::{EndShare, GetHostedStatusList},
     },
     client::{Client, share::Validity},

@@ -59,7 +59,6 @@ pub mod profiles;
 pub mod publication;
 pub mod runtime;
 pub mod search;
-pub mod service;
 pub mod share;
 pub mod table;
 pub mod team;

@@ -14,7 +14,10 @@ use std::{
 use serde_json::json;
 
 use crate::harness::{Knack, finish, knack, until};
-use knackmesh_node::api::privacy::{ListCustodians, ListErasureRequests, ListRecipients};
+use knackmesh_node::api::{
+    issuer::ListErasureRequests,
+    privacy::{ListCustodians, ListRecipients},
+};
 
 fn mode(path: &Path) -> u32 {
     fs::metadata(path).unwrap_or_else(|e| panic!("{}: {e}", path.display())).permissions().mode() & 0o777

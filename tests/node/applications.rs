@@ -14,7 +14,7 @@ use crate::{
     notices::titles,
     pair::{join, sees},
 };
-use knackmesh_node::api::inquiry::{details::GetStandings, kept_reply::KeepReply};
+use knackmesh_node::api::inquiry::{GetStandings, KeepReply};
 
 const ADVERT: &str = include_str!("../page/cases/job-nurse.txt");
 const JOB: &str = "Registered Nurse";

@@ -2,7 +2,7 @@
 
 use std::process::ExitCode;
 
-use crate::{Outcome, Screen, api::wallet::CreateSingleUseKeys, client, home::Home};
+use crate::{Outcome, Screen, api::publication::CreateSingleUseKeys, client, home::Home};
 
 /// Generate single-use keys, to which an issuer binds copies of a credential
 ///

@@ -6,7 +6,7 @@ use knackmesh_protocol::text::shown;
 
 use crate::{
     Outcome, Screen,
-    api::{CredentialRow, Error, Label, publication::state::GetPublication, wallet::ListCredentials},
+    api::{CredentialRow, Error, Label, publication::GetPublication, wallet::ListCredentials},
     client,
     home::Home,
     inquiry::names::Names,

@@ -9,12 +9,9 @@ use serde_json::json;
 
 use crate::{
     Outcome, Screen,
-    api::{
-        Code, Error, Exit,
-        hub::{confirmations::ListHeldBadges, directory::ListAssociations},
-    },
-    client,
+    api::{Code, Error, Exit, hub::ListAssociations, wallet::ListHeldBadges},
     client::{
+        self,
         association::{CheckState, Choice, Complaint},
         console::decision_text,
         lifetimes,

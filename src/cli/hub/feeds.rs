@@ -8,9 +8,11 @@ use serde_json::json;
 use super::moderation::BY;
 use crate::{
     Outcome, Screen, announced,
-    api::{Error, Exit, hub::feeds::ListFeeds, place},
-    client,
-    client::console::feeds::{EmployerJob, Feed},
+    api::{Error, Exit, hub::ListFeeds, place},
+    client::{
+        self,
+        console::feeds::{EmployerJob, Feed},
+    },
     home::Home,
     language::{Language, Translate},
     screen::{instant, table},

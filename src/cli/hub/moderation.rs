@@ -15,10 +15,12 @@ use crate::{
     Outcome, Screen,
     api::{
         Error, Exit,
-        hub::console::{GetDesk, GetLog},
+        hub::{GetDesk, GetLog},
     },
-    client,
-    client::console::{CaseKind, CaseRow, Decided, Method, named},
+    client::{
+        self,
+        console::{CaseKind, CaseRow, Decided, Method, named},
+    },
     clock::now,
     home::Home,
     language::Language,

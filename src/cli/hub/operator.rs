@@ -17,11 +17,13 @@ use crate::{
     Outcome, Screen,
     api::{
         Code, Error, Exit,
-        hub::{console::GetDesk, site::InvitationLink},
+        hub::{GetDesk, site::InvitationLink},
         share::EndShare,
     },
-    client,
-    client::console::{Desk, named},
+    client::{
+        self,
+        console::{Desk, named},
+    },
     home::Home,
     hub_settings::HubSettings,
     invite::qr_code,

@@ -6,7 +6,7 @@ use knackmesh_protocol::time::Timestamp;
 
 use crate::{
     Outcome, Screen,
-    api::{Error, Exit, hub::backups::GetReplica},
+    api::{Error, Exit, hub::GetReplica},
     client,
     home::Home,
 };

@@ -7,7 +7,10 @@ use serde_json::json;
 
 use super::moderation::BY;
 use crate::{
-    Outcome, Screen, api::hub::console::GetAppearance, client, client::wallet::File, home::Home,
+    Outcome, Screen,
+    api::hub::GetAppearance,
+    client::{self, wallet::File},
+    home::Home,
     hub_settings::Senders,
 };
 

@@ -14,14 +14,9 @@ use crate::{
     Outcome, Screen,
     api::{
         Code, Error, Exit,
-        hub::{
-            membership::caveat_text,
-            operation::{HubStatus, ProveMail},
-            site::SetUp,
-        },
+        hub::{ProveMail, membership::caveat_text, operation::HubStatus, site::SetUp},
     },
-    client,
-    client::{Client, hub::Hubs},
+    client::{self, Client, hub::Hubs},
     home::Home,
     hub_settings::HubSettings,
     language::Language,

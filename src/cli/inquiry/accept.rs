@@ -9,13 +9,9 @@ use crate::{
     Outcome, Screen,
     api::{
         DisclosedRow, Occasion,
-        wallet::{
-            ListDisclosures,
-            versions::{ListOwnNames, OwnName},
-        },
+        wallet::{ListDisclosures, ListOwnNames, versions::OwnName},
     },
-    client,
-    client::inquiry::Acceptance,
+    client::{self, inquiry::Acceptance},
     home::Home,
 };
 

@@ -5,7 +5,7 @@ use knackmesh_protocol::terms::Availability;
 use super::answered;
 use crate::{
     Outcome, Screen,
-    api::inquiry::retention::{AgreeToExtension, ListExpiring, ListUnreached, RequestExtension, Retention},
+    api::inquiry::{AgreeToExtension, ListExpiring, ListUnreached, RequestExtension, retention::Retention},
     client,
     home::Home,
     screen::instant,

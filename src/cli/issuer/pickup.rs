@@ -13,10 +13,9 @@ use serde::Serialize;
 
 use crate::{
     Outcome, Screen,
-    api::{Error, Exit, Standing, privacy::ListErasureRequests},
-    client,
+    api::{Error, Exit, Standing, issuer::ListErasureRequests},
     client::{
-        Client,
+        self, Client,
         issuer::{MailState, PaperLanguage, Pickup, PickupFilter, PickupRow, PickupState},
         share::LinkState,
     },

@@ -11,9 +11,11 @@ use serde::Serialize;
 
 use crate::{
     Outcome, Screen, announced,
-    api::{Error, Exit, wallet::ListHoldings},
-    client,
-    client::jobs::checklist::{Question, SaveAnswers},
+    api::{Error, Exit, jobs::ListHoldings},
+    client::{
+        self,
+        jobs::checklist::{Question, SaveAnswers},
+    },
     home::Home,
     screen::table,
     taxonomies,

@@ -8,9 +8,8 @@ use knackmesh_protocol::terms::Region;
 
 use crate::{
     Outcome, Screen, announced,
-    api::jobs::trends::{ForgetImported, TrendSource},
-    client,
-    client::jobs::DemandReport,
+    api::jobs::{ForgetImported, trends::TrendSource},
+    client::{self, jobs::DemandReport},
     having::Having,
     home::Home,
     screen::{STRONG, WEAK, counted, table, yes},

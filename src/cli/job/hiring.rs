@@ -12,12 +12,11 @@ use crate::{
     announced::input,
     api::{
         Error,
-        hiring::methods::{MarkSeen, MoveCandidates, RateCandidates},
+        hiring::{MarkSeen, MoveCandidates, RateCandidates},
         place,
     },
-    client,
     client::{
-        Client,
+        self, Client,
         hiring::{
             self, Candidate, CandidatePage, Filter, JobDraft, Milestone, Order, SavedJob, Selection, Stage,
             Step, Support,
@@ -497,7 +496,7 @@ impl TurnDown {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let (client, number) = (client(home), self.number.job);
         let people = pseudonyms(&client, number, &Stage::ALL[1..], self.people).await?;
-        let order = crate::api::hiring::methods::TurnDown { number, people, message: self.message };
+        let order = crate::api::hiring::TurnDown { number, people, message: self.message };
         print_ended(&client.call(order).await?.ended, screen);
         Ok(ExitCode::SUCCESS)
     }

@@ -4,7 +4,7 @@ use std::process::ExitCode;
 
 use serde_json::json;
 
-use crate::{Outcome, Screen, api::admin::ConfirmClock, client, home::Home, screen::instant};
+use crate::{Outcome, Screen, api::hub::ConfirmClock, client, home::Home, screen::instant};
 
 /// Confirm that the clock is right, after it jumped or a hub was off for long
 ///

@@ -2,7 +2,7 @@
 
 use std::process::ExitCode;
 
-use crate::{Outcome, Screen, api::search::ExplainRank, client, home::Home, screen::print_why};
+use crate::{Outcome, Screen, api::publication::ExplainRank, client, home::Home, screen::print_why};
 
 /// Explain a result of the last query
 ///

@@ -8,7 +8,7 @@ use crate::{
     Outcome, Screen,
     api::{
         Error, Exit, TrustReport,
-        hub::confirmations::{BadgeIssuer, ListBadgeIssuers},
+        hub::{ListBadgeIssuers, confirmations::BadgeIssuer},
     },
     client,
     home::Home,

@@ -16,7 +16,7 @@ use crate::{
     api::{
         Error,
         carried::Cbor,
-        hub::directory::{ListMissingExcerpts, TakeExcerpts, TakeLists},
+        hub::{ListMissingExcerpts, TakeLists, directory::TakeExcerpts},
     },
     hub::transport::unexpected,
     partial::Partial,

@@ -25,7 +25,10 @@ use super::{Console, LicenceFile, Method};
 use crate::{
     api::{
         ChecksRow, Code, Error, Exit,
-        hub::confirmations::{BadgeIssuer, ListBadgeIssuers, ListLicenceCases, origin},
+        hub::{
+            ListBadgeIssuers, ListLicenceCases,
+            confirmations::{BadgeIssuer, origin},
+        },
     },
     clock::now,
     duties::Pass,

@@ -21,10 +21,8 @@ use crate::{
         Code, Error, Standing,
         admin::GetTrustedTime,
         hub::{
-            confirmations::{
-                BadgeIssuer, Confirmation, GetRequester, ListBadgeIssuers, ListConfirmations, SetConfirmation,
-            },
-            console::GetCase,
+            GetCase, GetRequester, ListBadgeIssuers, ListConfirmations, SetConfirmation,
+            confirmations::{BadgeIssuer, Confirmation},
         },
         issuer::pickup::{PickupFilter, PickupRow, PickupState},
     },

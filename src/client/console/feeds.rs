@@ -26,10 +26,9 @@ use crate::{
     api::{
         Code, Error, Exit,
         hub::{
-            feeds::{
-                CloseOutsideJob, JobOrigin, ListFeeds, ListOutsideJobs, OutsideDraft, OutsideJob,
-                PutOutsideJob, RenewOutsideJob, RetireSource, SaveFeed, SkipReason,
-            },
+            CloseOutsideJob, ListFeeds, ListOutsideJobs, PutOutsideJob, RenewOutsideJob, RetireSource,
+            SaveFeed,
+            feeds::{JobOrigin, OutsideDraft, OutsideJob, SkipReason},
             site::{JOBS_PATH, job_code},
         },
     },

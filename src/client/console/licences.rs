@@ -24,8 +24,9 @@ use crate::{
     api::{
         Code, Error, Exit,
         carried::Cbor,
-        hub::confirmations::{
-            Confirmation, ListBadgeIssuers, ListConfirmations, Requester, SetConfirmation, origin, unchecked,
+        hub::{
+            ListBadgeIssuers, ListConfirmations, SetConfirmation,
+            confirmations::{Confirmation, Requester, origin, unchecked},
         },
         issuer::pickup::{PickupFilter, PickupRow, PickupState},
     },

@@ -22,7 +22,7 @@ use crate::{
     api::{
         Error,
         carried::Cbor,
-        hub::mirror::{CountStatusChanges, GetMirroredTags, MirrorLists},
+        hub::{CountStatusChanges, GetMirroredTags, mirror::MirrorLists},
     },
     duties::Pass,
     hub::transport::unexpected,

@@ -22,11 +22,8 @@ use crate::{
         Code, Error, Exit,
         carried::Cbor,
         hub::{
-            partners::{
-                BeginGreetings, ChangePartner, GetGreeting, ListKnownHubs, NotePartnerAlarm,
-                NotePartnerVersion, PartnerChange, TakeUpdate,
-            },
-            site::WELL_KNOWN_PATH,
+            BeginGreetings, ChangePartner, GetGreeting, ListKnownHubs, NotePartnerAlarm, NotePartnerVersion,
+            TakeUpdate, partners::PartnerChange, site::WELL_KNOWN_PATH,
         },
         inquiry::details::origin_of,
     },

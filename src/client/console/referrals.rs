@@ -12,7 +12,7 @@ use super::{CaseRow, Console, Decided};
 use crate::{
     api::{
         Code, Error, Exit,
-        hub::referrals::{FindProfiles, ListReferrals, NoteReferral, OtherProfile},
+        hub::{FindProfiles, ListReferrals, NoteReferral, referrals::OtherProfile},
         search::number::person,
     },
     duties::Pass,

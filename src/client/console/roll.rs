@@ -24,9 +24,9 @@ use crate::{
     Client,
     api::{
         Code, Error, Exit,
-        issuer::roll::{
-            AdoptConfirmations, FindInRoll, GetRollSummary, ListLapses, ListRoll, ReconcileRoll, RollEntry,
-            RollTerms, WriteRoll,
+        issuer::{
+            AdoptConfirmations, FindInRoll, GetRollSummary, ListLapses, ListRoll, ReconcileRoll, WriteRoll,
+            roll::{RollEntry, RollTerms},
         },
         table::{TableChoices, TableReading},
     },

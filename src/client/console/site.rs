@@ -11,7 +11,7 @@ use super::{Appearance, Console};
 use crate::{
     api::{
         Code, Error, Exit,
-        hub::console::{GetAppearance, SetAppearance},
+        hub::{GetAppearance, SetAppearance},
         inquiry::details::normalised,
     },
     association::unreadable_picture,

@@ -8,7 +8,8 @@ use crate::{
     Client,
     api::{
         Error,
-        hub::statistics::{GetHiringTotals, GetStatistics, HiringTotals},
+        hiring::GetHiringTotals,
+        hub::{GetStatistics, statistics::HiringTotals},
     },
     files::table::writer,
 };

@@ -13,7 +13,7 @@ use crate::{
     Client, Connection,
     api::{
         Error,
-        hub::exchange::{AwaitSignals, Signals},
+        hub::{AwaitSignals, exchange::Signals},
     },
     hub_settings::HubSettings,
     partial::Partial,

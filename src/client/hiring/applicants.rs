@@ -13,11 +13,8 @@ use super::{Hiring, SavedJob, Stage};
 use crate::{
     api::{
         Error,
-        hiring::{
-            applicants::CvReading,
-            methods::{GetCvReading, ListUnreadCvs, PutCvReading, ReopenJob},
-        },
-        inquiry::details::GetCv,
+        hiring::{GetCvReading, ListUnreadCvs, PutCvReading, ReopenJob, applicants::CvReading},
+        inquiry::GetCv,
     },
     clock::today,
     files::{self, document, picture},

@@ -7,7 +7,7 @@ use knackmesh_protocol::{
 
 use super::{Hiring, SavedJob};
 use crate::{
-    api::{Error, hiring::methods::ReplaceJob, jobs::ConditionDecision},
+    api::{Error, hiring::ReplaceJob, jobs::ConditionDecision},
     jobs::inputs,
     taxonomies,
 };

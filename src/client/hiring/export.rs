@@ -11,8 +11,8 @@ use super::{
 use crate::{
     api::{
         Code, Error, Exit, ListedRow,
-        hiring::methods::{GetBackgrounds, RecordExport},
-        inquiry::details::{Attachment, GetCv},
+        hiring::{GetBackgrounds, RecordExport},
+        inquiry::{GetCv, details::Attachment},
     },
     files::{
         pack_bytes,

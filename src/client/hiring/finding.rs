@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use knackmesh_node::hiring::fit::{Criteria, result_holdings};
 use knackmesh_protocol::{
     growth::Need,
     limits::{PAGE_RESULT_UNCHECKED_MS, SAVED_JOB_MATCHES_MAX},
@@ -17,17 +18,16 @@ use super::{CandidateClaim, CandidateProfile, Hiring, Support, Verification};
 use crate::{
     api::{
         ClaimRow, Error, QueryOrder,
-        hiring::methods::CountLeads,
+        hiring::CountLeads,
         hub::search::Subject,
         jobs::Advert,
-        search::listing::{
-            Entry, ExplainResults, ListLeads, ListPresence, ListResults, Listing, Presence, RefreshResults,
-            RememberAdvert,
+        search::{
+            ExplainResults, ListLeads, ListResults, RefreshResults, RememberAdvert,
+            listing::{Entry, ListPresence, Listing, Presence},
         },
     },
     clock::now,
     search::{Candidate, Query},
-    service::hiring::fit::{Criteria, result_holdings},
 };
 
 /// The most results of a search that requires no licence.

@@ -9,12 +9,9 @@ use super::Hiring;
 use crate::{
     api::{
         Error,
-        hiring::{
-            SavedJob,
-            methods::{Activity, SearchJob, TendJobs},
-        },
+        hiring::{SavedJob, SearchJob, TendJobs, methods::Activity},
         hub::search::Subject,
-        search::proof::RefreshProofs,
+        search::RefreshProofs,
     },
     duties::Pass,
     workspace::Tenancy,

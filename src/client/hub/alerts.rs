@@ -17,10 +17,11 @@ use crate::{
     api::{
         Code, Error, Exit,
         hub::{
-            membership::{ListMemberships, Membership},
+            ListDueAlerts, ListMemberships, SettleAlert,
+            membership::Membership,
             site::{JOBS_PATH, job_code},
         },
-        jobs::alerts::{ListDueAlerts, STOP_ALERT_PATH, SettleAlert},
+        jobs::alerts::STOP_ALERT_PATH,
         place::GetPlace,
     },
     duties::Pass,

@@ -22,11 +22,8 @@ use crate::{
         CheckRow, Error, Exit, State,
         admin::NoteBackedUp,
         hub::{
-            backups::{
-                BeginBackup, BeginDailyBackup, ConfigureReplica, GetEndingsState, GetReplica, IsBackupDone,
-                ReplicaStatus,
-            },
-            operation::ProveBackup,
+            BeginBackup, BeginDailyBackup, ConfigureReplica, GetEndingsState, GetReplica, IsBackupDone,
+            ProveBackup, backups::ReplicaStatus,
         },
     },
     backup::BackupKey,

@@ -7,7 +7,7 @@ use tokio::time::{Instant, timeout};
 use tracing::debug;
 
 use super::{Hubs, backups::blocking, is_mail_address};
-use crate::api::hub::{backups::GetReplica, index::IndexHubState};
+use crate::api::hub::{GetReplica, index::IndexHubState};
 use crate::{
     Client,
     admin::diagnosis::{free_bytes, good, row},

@@ -11,8 +11,8 @@ use crate::{
     api::{
         Code, Error, Exit,
         hub::{
-            directory::HearAnybody,
-            employer::{AddJoinedHub, Admission, JoinedHub, ListAllJoinedHubs, RemoveJoinedHub},
+            AddJoinedHub, HearAnybody, ListAllJoinedHubs, RemoveJoinedHub,
+            employer::{Admission, JoinedHub},
         },
     },
     clock::now,

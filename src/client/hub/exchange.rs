@@ -22,10 +22,11 @@ use crate::{
     api::{
         Code, Error, Exit,
         carried::Cbor,
-        hub::exchange::{
-            Channel, FetchNow, ListChannels, NoteDenial, NoteFetched, NoteParcel, SealParcel, Signals,
-            TakeChannelChanges, TakeMessages,
+        hub::{
+            FetchNow, ListChannels, NoteFetched, NoteParcel, TakeChannelChanges,
+            exchange::{Channel, SealParcel, Signals, TakeMessages},
         },
+        inquiry::NoteDenial,
     },
     duties::{Pass, Place, Scheduler},
     hub::transport::unexpected,

@@ -22,8 +22,8 @@ use crate::{
         Code, Error, Exit,
         admin::ListPeers,
         hub::{
-            HubNote, NoteHubs, OwnHubs,
-            employer::{AddJoinedHub, Admission, JoinedHub, ListAllJoinedHubs},
+            AddJoinedHub, HubNote, ListAllJoinedHubs, NoteHubs, OwnHubs,
+            employer::{Admission, JoinedHub},
             membership::Membership,
         },
     },

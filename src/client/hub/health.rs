@@ -16,10 +16,8 @@ use crate::{
     admin::diagnosis::row,
     api::{
         CheckRow, Error, State,
-        hub::{
-            backups::GetReplica,
-            health::{Health, NoteHealth},
-        },
+        admin::NoteHealth,
+        hub::{GetReplica, health::Health},
     },
     clock::{self, now},
     hub_settings::HubSettings,

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use futures::future::join_all;
+use knackmesh_node::{hub::membership::check_room, profiles::needs_hub};
 use knackmesh_protocol::{
     forget::holder_tag,
     hub::{
@@ -21,13 +22,9 @@ use crate::{
     api::{
         Code, Error, Exit,
         hub::{
-            directory::HearAnybody,
-            employer::ListAllJoinedHubs,
-            membership::{
-                AddMembership, ApplyMemberships, AwaitSought, Change, ChangeMembership, HubChange, HubJoined,
-                HubLeft, HubList, HubRow, ListMemberships, Membership, TellLocation, UseHub,
-                VisitCorrespondents,
-            },
+            AddMembership, ApplyMemberships, AwaitSought, ChangeMembership, HearAnybody, ListAllJoinedHubs,
+            ListMemberships, TellLocation, VisitCorrespondents,
+            membership::{Change, HubChange, HubJoined, HubLeft, HubList, HubRow, Membership, UseHub},
         },
     },
     clock::now,
@@ -37,7 +34,6 @@ use crate::{
     invitation::InvitationKind,
     node::Running,
     partial::Partial,
-    service::{hub::membership::check_room, profiles::needs_hub},
 };
 
 /// How long a change of hubs waits for the node to be connected again.

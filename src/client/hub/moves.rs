@@ -15,7 +15,8 @@ use super::{Hubs, outbox::NodeRequest};
 use crate::api::{
     Error,
     carried::Cbor,
-    hub::moves::{ConfirmMove, FollowSummaries, ListUnconfirmedMoves, ListViewsAtHub, UnconfirmedMove},
+    hub::moves::UnconfirmedMove,
+    inquiry::{ConfirmMove, FollowSummaries, ListUnconfirmedMoves, ListViewsAtHub},
 };
 
 #[knackmesh_macros::boxed]

@@ -11,7 +11,10 @@ use super::{Hubs, is_mail_address, mail_texts::compose};
 use crate::{
     api::{
         Code, Error, Exit,
-        hub::operation::{DueMail, ListDueMails, MailKind, MailOutcome, TestMail},
+        hub::{
+            ListDueMails, TestMail,
+            operation::{DueMail, MailKind, MailOutcome},
+        },
     },
     duties::Pass,
     hub_settings::HubSettings,

@@ -10,11 +10,10 @@ use crate::{
         Error, Exit,
         carried::Bytes,
         hub::{
-            membership::{ListMemberships, Membership},
-            operation::{
-                AnswerRequest, CreateInvitation, GetHubStatus, HubStatus, Invitation, MailOutcome, ReloadHub,
-                RemoveMailbox, SettleMail,
-            },
+            AnswerRequest, CreateInvitation, GetHubStatus, ListMemberships, ReloadHub, RemoveMailbox,
+            SettleMail,
+            membership::Membership,
+            operation::{HubStatus, Invitation, MailOutcome},
         },
     },
     hub_settings::HubSettings,

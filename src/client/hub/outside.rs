@@ -17,7 +17,7 @@ use tracing::debug;
 
 use super::{Hubs, location, transport::unexpected};
 use crate::{
-    api::{Code, Error, admin::ListPeers, carried::Cbor, hub::directory::SetOutsideHubs},
+    api::{Code, Error, admin::ListPeers, carried::Cbor, hub::SetOutsideHubs},
     duties::Pass,
     fetch::{FetchConfig, Fetcher},
     hub_settings::{Audience, HubSettings},

@@ -9,7 +9,10 @@ use tracing::debug;
 use super::Hubs;
 use crate::api::{
     Error,
-    hub::membership::{Change, ChangeMembership, ListMemberships, Membership},
+    hub::{
+        ChangeMembership, ListMemberships,
+        membership::{Change, Membership},
+    },
 };
 use crate::partial::Partial;
 

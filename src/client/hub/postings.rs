@@ -26,14 +26,11 @@ use crate::{
         Code, Error, Exit,
         admin::ListPeers,
         carried::{Bytes, Cbor},
-        hub::{employer::ListJoinedHubs, membership::ListMemberships},
+        hub::{ListHostedPostings, ListJoinedHubs, ListMemberships},
         jobs::{
-            alerts::TakePostings,
-            hosting::{
-                HostedPostingRow, HostingDuty, HostingReceipt, HostingState, ListCursor, ListCursors,
-                ListHostedPostings, ListHostingDuties, NoteHosting, SignHostings, SignUnhosting, TakeListed,
-                Version,
-            },
+            ListCursors, ListHostingDuties, NoteHosting, SignHostings, SignUnhosting, TakeListed,
+            TakePostings,
+            hosting::{HostedPostingRow, HostingDuty, HostingReceipt, HostingState, ListCursor, Version},
             selection::Selection,
         },
         place::GetPlace,

@@ -18,8 +18,9 @@ use crate::{
         Error,
         admin::{JoinNetwork, ListPeers},
         hub::{
-            employer::{AddJoinedHub, Admission, ListAllJoinedHubs},
-            membership::{Change, ChangeMembership, ListMemberships, Membership},
+            AddJoinedHub, ChangeMembership, ListAllJoinedHubs, ListMemberships,
+            employer::Admission,
+            membership::{Change, Membership},
         },
         share::{AddFolderHub, FolderHub, ListFolderHubs},
     },

@@ -23,13 +23,10 @@ use crate::{
         Code, Error,
         carried::{Bytes, Cbor},
         hub::{
-            OwnHubs,
-            requests::{
-                AnswerRequests, GetRequest, ListUnanswered, NoteNodeHub, NoteResponse, Subject, Unanswered,
-                node_and_hub,
-            },
+            AnswerRequests, GetRequest, ListUnanswered, NoteNodeHub, NoteResponse, OwnHubs,
+            requests::{Subject, Unanswered, node_and_hub},
         },
-        publication::proofs::GetIssuesCopies,
+        issuer::GetIssuesCopies,
         team::HasContracts,
     },
     backoff::Backoff,

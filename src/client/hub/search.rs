@@ -11,7 +11,10 @@ use super::{Hubs, gateway::Gateway};
 use crate::api::{
     Code, Error,
     carried::Cbor,
-    hub::search::{HubAnswers, HubOutcome, HubSearch, PrepareHubSearch, PreparedSearch, Subject},
+    hub::{
+        PrepareHubSearch,
+        search::{HubAnswers, HubOutcome, HubSearch, PreparedSearch, Subject},
+    },
 };
 
 #[knackmesh_macros::boxed]

@@ -14,11 +14,10 @@ use crate::{
         Code, Error, Exit,
         carried::Cbor,
         hub::{
-            membership::{Change, ChangeMembership, ListMemberships, Membership},
-            series::{
-                DropEndedClaims, Duties, GetDeposit, GetDuties, HubReceipt, NoteMailbox, NoteWithdrawn,
-                SignAnew, SignedAnew, SignedSeries, Withdrawal,
-            },
+            ChangeMembership, DropEndedClaims, GetDeposit, GetDuties, ListMemberships, NoteWithdrawn,
+            SignAnew,
+            membership::{Change, Membership},
+            series::{Duties, HubReceipt, NoteMailbox, SignedAnew, SignedSeries, Withdrawal},
         },
     },
     backoff::Backoff,

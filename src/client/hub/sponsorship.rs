@@ -1,5 +1,6 @@
 //! The first hubs of a further profile: those of the profile that creates it, by an invitation where they need one.
 
+use knackmesh_node::profiles::needs_hub;
 use knackmesh_protocol::hub::{
     HubAddress,
     request::{Action, Response},
@@ -8,8 +9,7 @@ use knackmesh_protocol::hub::{
 use super::{Hubs, UseHub};
 use crate::{
     Client,
-    api::{Code, Error, Exit, hub::membership::ListMemberships},
-    service::profiles::needs_hub,
+    api::{Code, Error, Exit, hub::ListMemberships},
 };
 
 impl Hubs<'_> {

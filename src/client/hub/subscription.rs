@@ -13,11 +13,10 @@ use super::{
 use crate::api::{
     Code, Error, Exit,
     hub::{
-        employer::{JoinedHub, ListAllJoinedHubs, SetSubscription, Subscription},
-        exchange::ListChannels,
-        membership::ListMemberships,
+        ListAllJoinedHubs, ListChannels, ListMemberships, SetSubscription,
+        employer::{JoinedHub, Subscription},
     },
-    inquiry::retention::{GetUnannouncedReply, NoteAnnounced},
+    inquiry::{GetUnannouncedReply, NoteAnnounced},
 };
 
 #[knackmesh_macros::boxed]

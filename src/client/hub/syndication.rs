@@ -15,7 +15,7 @@ use super::Hubs;
 use crate::{
     api::{
         Error,
-        jobs::hosting::{ListPartnerBoards, NotePartnerBoard},
+        hub::{ListPartnerBoards, NotePartnerBoard},
     },
     clock::now,
     duties::Pass,

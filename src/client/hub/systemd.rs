@@ -15,7 +15,7 @@ use super::{
 };
 use crate::{
     Client,
-    api::{CheckRow, Error, Exit, State, hub::health::GetHealth},
+    api::{CheckRow, Error, Exit, State, admin::GetHealth},
     home::{Home, shell_line},
     hub_settings::HubSettings,
     system,

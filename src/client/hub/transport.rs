@@ -24,8 +24,8 @@ use crate::{
     api::{
         Code, Error, Exit,
         hub::{
-            HubNote, OwnHubs,
-            membership::{Change, ListMemberships, Membership},
+            HubNote, ListMemberships, OwnHubs,
+            membership::{Change, Membership},
             site::{REQUEST_PATH, WELL_KNOWN_PATH, WellKnown},
         },
     },

@@ -13,7 +13,7 @@ use super::{
     transport::{unexpected, unreachable},
 };
 use crate::{
-    api::{Code, Error, Exit, jobs::trends::GetHubTrends},
+    api::{Code, Error, Exit, hub::GetHubTrends},
     hub_settings::HubSettings,
     system::is_browser,
 };

@@ -12,10 +12,7 @@ use crate::{
     admin::diagnosis::row,
     api::{
         CheckRow, Code, Error, Exit, State,
-        hub::{
-            membership::ListMemberships,
-            operation::{HubStatus, ReloadHub},
-        },
+        hub::{ListMemberships, ReloadHub, operation::HubStatus},
     },
     hub_settings::HubSettings,
     invitation::{InvitationKind, beside_code},

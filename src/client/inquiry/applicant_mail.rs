@@ -12,8 +12,9 @@ use super::{ApplicationStatus, Inquiries, OrganisationProfile};
 use crate::{
     api::{
         Error,
-        inquiry::retention::{
-            ApplicantMail, IsNotified, ListUnreached, News, SettleApplicantMail, Unreached,
+        inquiry::{
+            IsNotified, ListUnreached,
+            retention::{ApplicantMail, News, SettleApplicantMail, Unreached},
         },
     },
     duties::Pass,

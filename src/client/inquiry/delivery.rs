@@ -7,7 +7,10 @@ use tokio::time::Instant;
 use super::Inquiries;
 use crate::api::{
     Error, InquiryReport, InquiryRow, InquiryState,
-    inquiry::delivery::{Delivery, Track, Tracked, Tracking},
+    inquiry::{
+        Track,
+        delivery::{Delivery, Tracked, Tracking},
+    },
 };
 
 /// How long the other node is waited for before an item is reported as queued.

@@ -1,19 +1,19 @@
 //! The list of conversations, templates for messages, and interviews.
 
+use knackmesh_node::inquiry::inbox::no_template;
+
 use super::{Attachment, Inquiries};
 use crate::{
     api::{
         Error, InquiryReport,
         inquiry::{
-            delivery::Track,
-            details::GetStandings,
-            inbox::{ListTemplates, SetTemplate, Template},
-            interview::{AnswerInterview, GetCalendar, Interview, Proposal, ProposeInterview},
-            kept_reply::GetKeptReply,
+            AnswerInterview, GetCalendar, GetKeptReply, GetStandings, ListTemplates, ProposeInterview,
+            SetTemplate, Track,
+            inbox::Template,
+            interview::{Interview, Proposal},
         },
     },
     language::{Language, Translate},
-    service::inquiry::inbox::no_template,
 };
 
 #[knackmesh_macros::boxed]

@@ -18,10 +18,10 @@ use crate::{
     api::{
         Code, Error, Exit,
         inquiry::{
-            delivery::Track,
+            GetDirectory, GetOrganisation, RecordWebsiteCheck, SetOrganisation, Track,
             details::{
-                Directory, GetDirectory, GetOrganisation, OrganisationProfile, RecordWebsiteCheck,
-                SetOrganisation, VerificationFile, WebsiteCheck, WebsiteState, domain_of, origin_of,
+                Directory, OrganisationProfile, VerificationFile, WebsiteCheck, WebsiteState, domain_of,
+                origin_of,
             },
         },
     },

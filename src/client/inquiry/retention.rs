@@ -6,11 +6,7 @@ use knackmesh_protocol::{hub::request::Action, id::NodeId, limits::MAILBOX_IDLE_
 
 use super::{Inquiries, Retention};
 use crate::{
-    api::{
-        Code, Error,
-        hub::membership::ListMemberships,
-        inquiry::{delivery::Track, retention::GetLastRetention},
-    },
+    api::{Code, Error, hub::ListMemberships, inquiry::Track, publication::GetLastRetention},
     clock::now,
     duties::Pass,
 };

@@ -7,11 +7,11 @@ use super::Issuer;
 use crate::{
     api::{
         Error, Exit,
-        issuer::mailing::{
-            AddressTask, CodeHub, CodeMail, CountLinkCode, FinishAddressTask, FinishTying,
-            GetPickupRecipient, ListCodeHubs, Recipient, TakeAddressTask, TieEarlierLinks,
+        issuer::{
+            AskForAddressCode, CountLinkCode, FinishAddressTask, FinishTying, GetPickupRecipient,
+            ListCodeHubs, TakeAddressTask, TieEarlierLinks,
+            mailing::{AddressTask, CodeHub, CodeMail, Recipient},
         },
-        openid4vci::AskForAddressCode,
         workspace::{MailPermit, MailStanding},
     },
     app_files::AppFiles,

@@ -2,6 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
+use knackmesh_node::names;
 use knackmesh_protocol::{
     credential::Format,
     key::{Algorithm, Did},
@@ -13,9 +14,7 @@ use crate::{
     Client,
     api::{Error, Exit, IssueOrder, PromiseOrder, issuer::PromiseCredential},
     clock::now,
-    inconsistent,
-    service::names,
-    taxonomies,
+    inconsistent, taxonomies,
     writing::absolute,
 };
 

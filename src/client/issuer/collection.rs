@@ -1,5 +1,6 @@
 //! Collecting a certificate by its code, now or once its issuer is online.
 
+use knackmesh_node::issuer::collections::find_code;
 use knackmesh_protocol::{
     copies::Original,
     credential::Credential,
@@ -19,14 +20,15 @@ use crate::{
     api::{
         Code, Error, Exit, ImportOrder,
         admin::JoinNetwork,
-        hub::{membership::ListMemberships, requests::GetNodeHubs},
-        issuer::pickup::{
-            Collection, CollectionState, KeptCollection, ListCollections, NoteCollectionAtHub, SetCollection,
-            refusal_of, wrong_address_code,
+        hub::{GetNodeHubs, ListMemberships, Wake},
+        issuer::{
+            ListCollections, NoteCollectionAtHub,
+            pickup::{
+                Collection, CollectionState, KeptCollection, SetCollection, refusal_of, wrong_address_code,
+            },
         },
-        publication::proofs::{NoteSource, Source},
-        wallet::ImportCredential,
-        workspace::Wake,
+        publication::proofs::Source,
+        wallet::{ImportCredential, NoteSource},
     },
     backoff::Backoff,
     clock::now,
@@ -36,7 +38,6 @@ use crate::{
         pacing,
     },
     network::check_entry,
-    service::issuer::collections::find_code,
     settings,
     verify::status_urls,
     wallet::{Wallet, source},

@@ -8,7 +8,7 @@ use super::{Issuer, papers::Papers};
 use crate::{
     api::{
         Code, Error, Exit,
-        issuer::mailing::{GetMailDue, GetRelay, NextMail, QueueMails, SetRelay, SettlePickupMail},
+        issuer::{GetMailDue, GetRelay, NextMail, SetRelay, SettlePickupMail, mailing::QueueMails},
         share::LinkState,
         workspace::{GetTeam, MailPermit, MailStanding},
     },

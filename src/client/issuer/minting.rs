@@ -4,6 +4,7 @@ mod folder;
 
 use std::{collections::BTreeMap, path::Path};
 
+use knackmesh_node::node::random_id;
 use knackmesh_protocol::{
     credential::{
         Credential, Format,
@@ -21,16 +22,12 @@ use super::{Certificate, Issuer};
 use crate::{
     api::{
         Code, Error, Exit, Registered, SignOrder,
-        issuer::{
-            SignDocument,
-            once::{FindSigned, SignOnce},
-        },
+        issuer::{FindSigned, SignDocument, SignOnce},
         share::WorkEvidence,
     },
     clock::now,
     inconsistent,
     readers::evidence::{EvidenceReport, EvidenceRow, NAMED_IN, Scan, Tally, names_did},
-    service::random_id,
 };
 
 /// Skills that were ticked and reach a level, and whose they are.

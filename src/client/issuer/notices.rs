@@ -10,7 +10,10 @@ use super::{Issuer, papers::is_unfit_to_relay};
 use crate::{
     api::{
         Error,
-        issuer::mailing::{ListNotices, Notice, NoticeKind, SettleNotice},
+        issuer::{
+            ListNotices, SettleNotice,
+            mailing::{Notice, NoticeKind},
+        },
     },
     app_files::AppFiles,
     duties::Pass,

@@ -4,7 +4,7 @@ use std::net::SocketAddr;
 
 use super::Issuer;
 use crate::{
-    api::{Code, Error, Exit, hub::site::CertificateSource, openid4vci::CheckPin},
+    api::{Code, Error, Exit, hub::site::CertificateSource, issuer::CheckPin},
     hub::set_up::{Origin, is_mail_address, plan_https},
     hub_settings::HubSettings,
     wallet_settings::WalletSettings,

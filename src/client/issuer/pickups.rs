@@ -10,13 +10,16 @@ use crate::{
     api::{
         Code, Error, Exit, Registered, Standing,
         admin::GetCondition,
-        hub::{employer::ListAllJoinedHubs, membership::ListMemberships},
-        issuer::pickup::{
-            AddCheckLinks, Certificate, CheckPickups, CorrectName, CreatePickups, GetPickups, GetStatusUrl,
-            ListPickups, Pickup, PickupFilter, PickupPage, PickupRow, Prepared, ResendPickup, RevokePickup,
-            Verdict,
+        hub::{ListAllJoinedHubs, ListMemberships},
+        issuer::{
+            AddCheckLinks, CheckPickups, CorrectName, GetStatusUrl, ListPickups, MarkResults, RecordResults,
+            RevokePickup,
+            pickup::{
+                Certificate, CreatePickups, GetPickups, Pickup, PickupFilter, PickupPage, PickupRow,
+                Prepared, ResendPickup, Verdict,
+            },
         },
-        jobs::enrolments::{MarkResults, NewResult, RecordResults, ResultReceipt},
+        jobs::enrolments::{NewResult, ResultReceipt},
     },
     inconsistent,
     network::{Audience, audience},
@@ -212,7 +215,7 @@ impl Issuer<'_> {
     /// # Errors
     /// [`Code::PICKUP_NOT_FOUND`].
     pub async fn erase_pickup(&self, number: u64) -> Result<PickupRow, Error> {
-        let row = self.client.call(crate::api::issuer::pickup::ErasePickup { number }).await?;
+        let row = self.client.call(crate::api::issuer::ErasePickup { number }).await?;
         self.client.shares().deliver().await;
         Ok(row)
     }

@@ -1,5 +1,6 @@
 //! Issuing a badge again to a DID: another issuer's that is bound to an e-mail address, or this home's own to a holder's new DID.
 
+use knackmesh_node::node::random_id;
 use knackmesh_protocol::{
     credential::{
         Check, Credential, Format, Known, Verifier,
@@ -16,7 +17,6 @@ use crate::{
     clock::now,
     home::Home,
     node::{id_of, signer},
-    service::random_id,
     trust::own,
     verify::{Asker, Award},
 };

@@ -17,8 +17,7 @@ use crate::{
     Client,
     api::{
         Error, Exit, PublishedList, StatusListRow,
-        exports::ExportedLists,
-        issuer::{SignStatusList, pickup::SetStatusUrl},
+        issuer::{ExportedLists, SetStatusUrl, SignStatusList},
         tlog::EnterInLog,
     },
     clock::now,

@@ -8,7 +8,7 @@ use tokio::time::timeout;
 use super::{Advert, Board, Job, Jobs, PostedAdvert, postings::closed};
 use crate::api::{
     Code, Error, Exit,
-    jobs::postings::{GetStoredAdvert, StoreAdvert},
+    jobs::{GetStoredAdvert, StoreAdvert},
 };
 
 /// How long each source is waited for.

@@ -25,10 +25,11 @@ use crate::{
         Code, Error, Exit,
         inquiry::details::Acceptance,
         jobs::{
+            CancelApplication, GetAdvertised, ListApplicants, ListApplications, PrepareApplication,
+            PreviewApplication, QueueApplication, RecordAttempt,
             applications::{
-                Advertised, CancelApplication, GetAdvertised, ListApplicants, ListApplications, Outgoing,
-                PrepareApplication, PreviewApplication, ProveAsked, QueueApplication, RecordAttempt, Sending,
-                SettleApplication, Vacancy, is_asked_for, is_in_time,
+                Advertised, Outgoing, ProveAsked, Sending, SettleApplication, Vacancy, is_asked_for,
+                is_in_time,
             },
             selection::Selection,
         },

@@ -20,7 +20,10 @@ use knackmesh_protocol::{
 use super::{Assumed, Job, Jobs, job_list::Market};
 pub use crate::api::wallet::checklist::{Question, SaveAnswers};
 use crate::{
-    api::{Error, jobs::selection::Selection, wallet::checklist::ListAnswered},
+    api::{
+        Error,
+        jobs::{ListAnswered, selection::Selection},
+    },
     readers::job_file::usual_level,
 };
 

@@ -16,10 +16,13 @@ use super::{Board, Jobs, NoticeRow};
 use crate::{
     api::{
         Code, Error, Exit,
-        hub::requests::{GetNodeHubs, NoteNodeHub},
+        hub::{GetNodeHubs, NoteNodeHub},
         issuer::pickup::CollectionState,
-        jobs::enrolments::{AddEnrolment, ChangeEnrolment, Enrolment, EnrolmentState, ListEnrolments},
-        publication::state::GetPublication,
+        jobs::{
+            AddEnrolment, ListEnrolments,
+            enrolments::{ChangeEnrolment, Enrolment, EnrolmentState},
+        },
+        publication::GetPublication,
     },
     backoff::Backoff,
     clock::now,

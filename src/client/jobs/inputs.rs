@@ -6,12 +6,12 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use knackmesh_node::names;
 use knackmesh_protocol::{
     growth::{Holding, Need},
     limits::DOCUMENT_BYTES_MAX,
     skill::{Level, SkillId, Tier},
-    vocabulary::Vocabulary,
-    vocabulary::licence,
+    vocabulary::{Vocabulary, licence},
 };
 use serde::de::IgnoredAny;
 
@@ -26,7 +26,6 @@ use crate::{
         encoding,
     },
     node::skill_named,
-    service::names,
 };
 
 /// The content of a file, and the name by which notes and errors refer to it. The format is detected from the content.

@@ -10,7 +10,7 @@ use knackmesh_protocol::{
 };
 
 use super::{ApplicationRow, Board, Job, JobRow, Jobs, checklist::Answered};
-use crate::api::{inquiry::details::Directory, wallet::ListHoldings};
+use crate::api::{inquiry::details::Directory, jobs::ListHoldings};
 use crate::{
     api::{
         Error,

@@ -20,8 +20,11 @@ use super::{
 use crate::{
     api::{
         Code, Error, Exit, ShowOrder, ShownRow,
-        jobs::selection::{CountDemand, ListJobDigests, Selection, job_digest},
-        wallet::{ListHoldings, ShowCredentials},
+        jobs::{
+            CountDemand, ListHoldings, ListJobDigests,
+            selection::{Selection, job_digest},
+        },
+        wallet::ShowCredentials,
     },
     inconsistent,
     readers::job_file::occupation,

@@ -11,8 +11,8 @@ use crate::{
     api::{
         Code, Error, Exit,
         jobs::{
-            hosting::{ListHostingDuties, SetOnBoard},
-            postings::{ListOwnPostings, Listing, Post, RenewPostings, WithdrawPosting},
+            ListHostingDuties, ListOwnPostings, Post, RenewPostings, SetOnBoard, WithdrawPosting,
+            postings::Listing,
         },
     },
     clock::now,

@@ -8,8 +8,10 @@ use knackmesh_protocol::{growth::Holding, key::PublicKey, terms::Region, vocabul
 use super::{Board, Jobs, Offered, job_list::Market};
 use crate::api::{
     Error,
-    jobs::postings::RenewPostings,
-    jobs::selection::{PAGE, Seeker, SelectPostings, Selection},
+    jobs::{
+        RenewPostings,
+        selection::{PAGE, Seeker, SelectPostings, Selection},
+    },
     party::PartyStanding,
 };
 use crate::{language::Language, system::is_browser};

@@ -12,8 +12,9 @@ use super::Jobs;
 use crate::{
     api::{
         Error, Exit,
-        jobs::trends::{
-            CountImported, Counted, GetTrends, PostingImport, TrendReport, TrendSamples, TrendSource,
+        jobs::{
+            CountImported,
+            trends::{Counted, GetTrends, PostingImport, TrendReport, TrendSamples, TrendSource},
         },
     },
     clock::now,

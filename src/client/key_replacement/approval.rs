@@ -18,7 +18,8 @@ use crate::{
     Client,
     api::{
         Code, Error, Exit,
-        key_replacement::{ListApprovedKeys, SetHostedNode, SetKeyRequest},
+        hub::SetHostedNode,
+        workspace::{ListApprovedKeys, SetKeyRequest},
     },
     console::Decided,
     home::Keys,

@@ -17,10 +17,14 @@ use crate::{
     Client,
     api::{
         Error, Exit,
-        inquiry::details::{GetOrganisation, domain_of, origin_of},
-        issuer::mailing::QueueExpiryMails,
-        lifetimes::{GetWarned, SetLinkage, SetWarned, WarnMember},
-        staff_map::EraseExpiredStaff,
+        hub::WarnMember,
+        inquiry::{
+            GetOrganisation,
+            details::{domain_of, origin_of},
+        },
+        issuer::QueueExpiryMails,
+        lifetimes::{GetWarned, SetLinkage, SetWarned},
+        workforce::EraseExpiredStaff,
         workspace::GetTeam,
     },
     clock::now,

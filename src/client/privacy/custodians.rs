@@ -19,7 +19,7 @@ use super::Privacy;
 use crate::{
     api::{
         Code, Error, Exit,
-        hub::membership::{ListMemberships, Membership},
+        hub::{ListMemberships, membership::Membership},
         privacy::{Custodian, ListCustodians, ListRecipients, Recipient},
     },
     hub::outbox::{DIRECT_WAIT, Dial, NodeRequest},

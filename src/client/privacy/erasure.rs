@@ -14,14 +14,14 @@ use crate::{
     admin::reserve,
     api::{
         Code, Error, Exit,
-        hub::membership::{Change, ChangeMembership, ListMemberships, Membership},
-        inquiry::delivery::{Delivery, ListErasuresAtHub},
-        jobs::{
-            applications::ApplicationState,
-            enrolments::{EnrolmentState, ListEnrolments},
+        hub::{
+            ChangeMembership, ListMemberships,
+            membership::{Change, Membership},
         },
-        privacy::{Custodian, Custody, ListRecipients, MayBeListed},
-        publication::consent::ListDeletions,
+        inquiry::{ListErasuresAtHub, delivery::Delivery},
+        jobs::{ListEnrolments, applications::ApplicationState, enrolments::EnrolmentState},
+        privacy::{Custodian, Custody, ListRecipients},
+        publication::{ListDeletions, MayBeListed},
     },
     association::CheckState,
     home::{Config, Home},

@@ -9,8 +9,8 @@ use crate::{
     admin::Admin,
     api::{
         Error,
-        inquiry::delivery::GetRecordGap,
         profiles::{GetProfileNumbers, NoteProfiles},
+        publication::GetRecordGap,
     },
     home::{Home, ProfileFile},
     system::is_browser,

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use knackmesh_protocol::{skill::SkillId, summary::Content, vocabulary::licence};
 
 use super::Publication;
-use crate::api::{Error, publication::certified::GetTitles};
+use crate::api::{Error, publication::GetTitles};
 
 #[knackmesh_macros::boxed]
 impl Publication<'_> {

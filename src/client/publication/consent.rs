@@ -12,8 +12,7 @@ use super::{ErasureReport, Publication, RecordCheck};
 use crate::{
     api::{
         ConsentRow, Error,
-        exports::ConsentRecords,
-        publication::consent::{GetConsent, ListConsents, RequestErasure, RequestUnrecordedErasure},
+        publication::{ConsentRecords, GetConsent, ListConsents, RequestErasure, RequestUnrecordedErasure},
     },
     inconsistent,
 };

@@ -1,10 +1,7 @@
 //! Renewing a publication through a hub: the same content, for the period that its owner chose.
 
 use super::Publication;
-use crate::api::{
-    Error,
-    publication::state::{GetPublication, Renew},
-};
+use crate::api::{Error, hub::Renew, publication::GetPublication};
 
 #[doc(hidden)]
 #[knackmesh_macros::boxed]

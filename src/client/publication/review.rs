@@ -8,8 +8,9 @@ use super::{ClaimsOrder, Publication, Publish};
 use crate::api::{
     Error, Exit, PreviewReport, ProofsOrder,
     publication::{
-        proofs::{AddIssuer, Issuers, OfferedPreview, PreviewProofs},
-        state::{Change, GetPublication, PublicationState},
+        AddIssuer, GetPublication, PreviewProofs,
+        proofs::{Issuers, OfferedPreview},
+        state::{Change, PublicationState},
     },
     wallet::checklist::SaveAnswers,
 };

@@ -3,10 +3,7 @@
 use super::Search;
 use crate::api::{
     Error, ListedRow,
-    search::{
-        listing::RefreshShortlist,
-        shortlist::{ListShortlist, RemoveFromShortlist, ShortlistAccepted},
-    },
+    search::{ListShortlist, RefreshShortlist, RemoveFromShortlist, ShortlistAccepted},
 };
 
 #[knackmesh_macros::boxed]

@@ -3,10 +3,7 @@
 use std::time::Duration;
 
 use super::Team;
-use crate::api::{
-    Code, Error, Exit,
-    publication::proofs::{AddIssuer, ListUncopied},
-};
+use crate::api::{Code, Error, Exit, publication::AddIssuer, wallet::ListUncopied};
 
 /// The pauses, in seconds, before each attempt to fetch an award's copies. Copies that arrive later are added then.
 const COPY_PAUSES: [u64; 3] = [0, 1, 2];

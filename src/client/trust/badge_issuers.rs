@@ -6,7 +6,7 @@ use super::Trust;
 use crate::{
     api::{
         Code, Error, Exit,
-        hub::confirmations::{BadgeIssuer, SetBadgeIssuer},
+        hub::{SetBadgeIssuer, confirmations::BadgeIssuer},
     },
     fetch::{Freshness, Kind},
     hub_settings::HubSettings,

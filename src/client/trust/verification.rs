@@ -12,7 +12,7 @@ use super::{Examined, Trust, VerifyReport};
 use crate::{
     api::{
         Error, Exit, TrustRow,
-        hub::directory::ListFollowedSuccessions,
+        hub::ListFollowedSuccessions,
         tlog::{ListDisavowals, NoteCheckpoint},
         trust::anchors::AnchorRow,
     },

@@ -1,5 +1,6 @@
 //! The skills that a CV claims.
 
+use knackmesh_node::names;
 use knackmesh_protocol::{
     credential::cv::{self, ClaimedSkill, Curriculum, CvFormat, Review},
     extraction::cv_sentences,
@@ -20,7 +21,6 @@ use crate::{
     api::{Code, Error, Exit, Label, skills::language_note},
     drafting::{self, Drafted, Genre, Model},
     readers::certificate::Reading,
-    service::names,
     taxonomies::german,
 };
 

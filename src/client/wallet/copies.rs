@@ -16,7 +16,8 @@ use crate::{
     api::{
         Error, Exit,
         admin::ListPeers,
-        publication::proofs::{KeepCopies, ListUncopied, NoteSource, Source, Uncopied},
+        publication::proofs::{Source, Uncopied},
+        wallet::{KeepCopies, ListUncopied, NoteSource},
     },
     backoff::Backoff,
     duties::{Pass, Retries},

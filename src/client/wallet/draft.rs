@@ -25,7 +25,7 @@ use super::{
 use crate::api::{
     Code, Error, Exit, ProfileOrder,
     place::Place,
-    wallet::words::{GetDeclined, SetDeclined},
+    publication::{GetDeclined, SetDeclined},
 };
 
 /// Licences of an occupation that are offered.

@@ -31,7 +31,7 @@ use crate::{
         Code, Error, Exit, ImportOrder, ImportedRow, ProfileOrder,
         method::Call,
         tlog::{KeepLogProof, NoteCheckpoint},
-        wallet::{ImportCredential, paper::DeclarePapers, words::ReviewCv},
+        wallet::{DeclarePapers, ImportCredential, words::ReviewCv},
     },
     clock::now,
     drafting::Model,

@@ -16,9 +16,9 @@ use super::{File, Import, ImportOutcome, ImportReport, Wallet, source};
 use crate::{
     api::{
         Code, Error, Exit,
-        openid4vci::{KeyProof, SignKeyProof},
-        openid4vp::{Share, ShareOrder, Shared},
-        wallet::ListCredentials,
+        openid4vci::KeyProof,
+        openid4vp::{ShareOrder, Shared},
+        wallet::{ListCredentials, Share, SignKeyProof},
     },
     clock::now,
     fetch::Fetcher,

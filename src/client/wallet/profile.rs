@@ -1,5 +1,6 @@
 //! Changing what the holder states without a credential.
 
+use knackmesh_node::{names, publication::words};
 use knackmesh_protocol::{
     extraction::Merged,
     keywords::{OwnWords, is_same},
@@ -15,9 +16,8 @@ use super::Wallet;
 use crate::{
     api::{
         Error, Exit, ProfileOrder, ProfileReport,
-        wallet::words::{GetIntroduction, GetOwnWords, SetIntroduction, SetOwnWords},
+        publication::{GetIntroduction, GetOwnWords, SetIntroduction, SetOwnWords},
     },
-    service::{names, publication::words},
     taxonomies,
 };
 

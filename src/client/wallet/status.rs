@@ -8,10 +8,7 @@ use knackmesh_protocol::{
 
 use super::{Wallet, source};
 use crate::{
-    api::{
-        Error,
-        hub::mirror::{ListMirrors, ListStaleCredentials},
-    },
+    api::{Error, search::ListMirrors, wallet::ListStaleCredentials},
     fetch::Fetcher,
     verify::status_urls,
 };

@@ -15,7 +15,7 @@ use super::Wallet;
 use crate::{
     api::{
         Error, Exit,
-        wallet::versions::{KeepUpdates, ListVersionChecks, VersionCheck},
+        wallet::{KeepUpdates, ListVersionChecks, versions::VersionCheck},
     },
     backoff::Backoff,
     duties::{Pass, Retries},

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use knackmesh_node::workforce::tally::Tally;
 use knackmesh_protocol::{
     role::Cost,
     skill::{Level, SkillId},
@@ -22,7 +23,7 @@ use super::{
     unsettled::{TitleProgress, Unsettled},
     usual_skills::{Merger, UsualSkills},
 };
-use crate::{api::schemas, jobs::Offered, service::workforce::tally::Tally, taxonomies::job_titles};
+use crate::{api::schemas, jobs::Offered, taxonomies::job_titles};
 
 /// Shares of a staff are counted in millionths.
 pub(super) const WHOLE: u64 = 1_000_000;

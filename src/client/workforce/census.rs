@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use knackmesh_node::workforce::tally::{Tally, covering};
 use knackmesh_protocol::{
     limits::STAFF_NAMES_MAX,
     skill::{Level, SkillId},
@@ -24,7 +25,6 @@ use crate::{
         export::{Export, PEOPLE_MAX},
         naming::{NameRow, NameState, Namer},
     },
-    service::workforce::tally::{Tally, covering},
 };
 
 /// What marks the file. It is JSON and unsigned, so no reader of consented maps accepts it.

@@ -16,10 +16,11 @@ use super::Workforce;
 use crate::{
     api::{
         Code, Error,
-        hub::membership::ListMemberships,
-        staff_map::{
-            Countable, EndStaffConsent, GetCountable, GiveStaffConsent, HasStaffConsents, ListStaffConsents,
-            NoteStaffReceipt, Participation, RefreshStaffConsents,
+        hub::ListMemberships,
+        staff_map::{Countable, Participation},
+        workforce::{
+            EndStaffConsent, GetCountable, GiveStaffConsent, HasStaffConsents, ListStaffConsents,
+            NoteStaffReceipt, RefreshStaffConsents,
         },
     },
     clock::now,

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use knackmesh_node::workforce::tally::Tally;
 use knackmesh_protocol::{
     limits::MAP_K_MIN,
     skill::{Level, SkillId},
@@ -14,7 +15,7 @@ use super::{
     census::{Census, EMPLOYER_NOTICE, Group, Side, Source, label},
     maps::csv,
 };
-use crate::{readers::staff::naming::NameRow, service::workforce::tally::Tally};
+use crate::readers::staff::naming::NameRow;
 
 /// A map of the employer's own data. Its numbers are exact.
 #[derive(Clone, Debug, Serialize, JsonSchema)]

@@ -7,6 +7,7 @@ use std::{
     collections::{BTreeMap, BTreeSet},
 };
 
+use knackmesh_node::workforce::tally::Tally;
 use knackmesh_protocol::{
     hub::request::{Action, Response},
     id::Id,
@@ -29,16 +30,12 @@ use super::{
 use crate::{
     api::{
         Code, Error, Exit,
-        staff_map::{
-            CONSENT_PATH, ChangeStaffMap, CountStaff, GetStaffCode, ListDueTickets, NoteTickets, StaffChange,
-            StaffCounts,
-        },
-        workforce::SettledName,
+        staff_map::{CONSENT_PATH, StaffChange, StaffCounts},
+        workforce::{ChangeStaffMap, CountStaff, GetStaffCode, ListDueTickets, NoteTickets, SettledName},
     },
     clock::now,
     hub::{gateway::Gateway, transport::unexpected},
     inconsistent,
-    service::workforce::tally::Tally,
 };
 
 /// The live staff map.

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use knackmesh_node::workforce::tally::{Tally, substitutes};
 use knackmesh_protocol::{
     growth::{Basis, Coverage, Holding, Need, has_levels, requirements},
     skill::{Level, SkillId, Tier},
@@ -18,7 +19,6 @@ use super::{
 use crate::{
     api::{schemas, workforce::name_key},
     jobs::PassedOver,
-    service::workforce::tally::{Tally, substitutes},
 };
 
 /// Work that is planned.

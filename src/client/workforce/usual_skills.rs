@@ -5,6 +5,7 @@ use std::{
     collections::{BTreeMap, BTreeSet},
 };
 
+use knackmesh_node::workforce::tally::Tally;
 use knackmesh_protocol::{
     growth::Need,
     linking::Embedding,
@@ -24,7 +25,6 @@ use super::{
 use crate::{
     jobs::Offered,
     readers::catalogue::file::courses_of,
-    service::workforce::tally::Tally,
     taxonomies::job_titles::{self, Family},
 };
 

@@ -15,12 +15,10 @@ use crate::{
     api::{
         Error,
         admin::GetTrustedTime,
-        inquiry::{
-            delivery::{Track, Tracking},
-            retention::{ApplicantMail, ListUnreached},
-        },
+        hub::ChangeHosted,
+        inquiry::{ListUnreached, Track, delivery::Tracking, retention::ApplicantMail},
         key_replacement::ListDownloads,
-        workspace::{ChangeHosted, CloseConversations, GetTeam},
+        workspace::{CloseConversations, GetTeam},
     },
     home::Home,
     hub_settings::HubSettings,

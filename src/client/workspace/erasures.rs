@@ -13,10 +13,10 @@ use tracing::debug;
 use super::{Tenancy, Workspace};
 use crate::api::{
     Error,
-    privacy::{
-        EraseMember, FindInRegister, FindWithdrawn, ForgetWithdrawn, ListFoundViews, SettleErasedMembers,
-        SettleLookups,
-    },
+    hub::FindWithdrawn,
+    inquiry::{EraseMember, ForgetWithdrawn, ListFoundViews},
+    issuer::FindInRegister,
+    workspace::{SettleErasedMembers, SettleLookups},
 };
 
 const PAUSE_MIN: Duration = Duration::from_secs(2);

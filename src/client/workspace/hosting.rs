@@ -17,10 +17,10 @@ use crate::{
     Client,
     api::{
         Error, Exit,
-        hub::console::{GetDesk, GetInvitedName},
+        hub::{AddHosted, GetDesk, GetInvitedName},
         inquiry::details::OrganisationProfile,
         rfc3339,
-        workspace::{AddHosted, ListHosted},
+        workspace::ListHosted,
     },
     clock::now,
     home::{Home, HomeError},

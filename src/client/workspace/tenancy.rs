@@ -25,12 +25,12 @@ use crate::{
         Error,
         carried::Bytes,
         hub::{
-            employer::{AddJoinedHub, Admission, ListAllJoinedHubs},
-            statistics::{HiringTotals, ReportHiringTotals},
+            AddJoinedHub, AnswerHosted, AwaitArrivals, HoldsEverybody, ListAllJoinedHubs, ReportHiringTotals,
+            Wake, employer::Admission, statistics::HiringTotals,
         },
         workspace::{
-            AnswerHosted, AwaitArrivals, CountMail, EndPickupInvitation, GetNextEnding, HoldsEverybody,
-            InviteWithPickup, MailPermit, PermitMail, RecallEndings, ReplayEndings, Wake,
+            CountMail, EndPickupInvitation, GetNextEnding, InviteWithPickup, MailPermit, PermitMail,
+            RecallEndings, ReplayEndings,
         },
     },
     clock::now,
@@ -170,7 +170,7 @@ impl Host {
         };
         client.call(ReplayEndings { endings, is_complete }).await?;
         client.workspace().replace_removed_contact().await?;
-        client.call(crate::api::key_replacement::AdoptKeys {}).await?;
+        client.call(crate::api::jobs::AdoptKeys {}).await?;
         // The hub's domain may have changed.
         let info = client.hub().info(&HubAddress::of(self.node.clone())).await?;
         let known =

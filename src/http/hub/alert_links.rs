@@ -9,7 +9,7 @@ use axum::{
 };
 
 use super::{State, frame::Accepted, mail_links::show};
-use crate::api::jobs::alerts::{STOP_ALERT_PATH, StopAlert};
+use crate::api::{hub::StopAlert, jobs::alerts::STOP_ALERT_PATH};
 
 pub(super) fn routes() -> Router<State> {
     Router::new().route(&format!("{STOP_ALERT_PATH}/{{token}}"), get(stop).post(stop))

@@ -34,11 +34,11 @@ use crate::{
     advert_markup,
     api::{
         hub::{
+            CountJobView, GetBoardJob,
             site::{JOBS_PATH, job_code},
-            statistics::CountJobView,
         },
         jobs::{
-            hosting::{BoardJob, GetBoardJob, PartnerBoard},
+            hosting::{BoardJob, PartnerBoard},
             postings::Listing,
         },
         party::{Party, PartyStanding},

@@ -24,7 +24,7 @@ use super::{
 use crate::{
     api::{
         Code, Error,
-        hub::console::GetVisitorCase,
+        hub::GetVisitorCase,
         inquiry::details::{domain_of, origin_of},
     },
     batch::people::is_email,

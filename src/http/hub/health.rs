@@ -10,7 +10,7 @@ use axum::{
 use tokio::time::{sleep, timeout};
 
 use super::State;
-use crate::{api::hub::health::GetHealth, public::overload::NoRefusal};
+use crate::{api::admin::GetHealth, public::overload::NoRefusal};
 
 /// How long the node may take to answer, and the first checks after a start to finish.
 const PATIENCE: Duration = Duration::from_secs(10);

@@ -15,7 +15,7 @@ use base64::{Engine, engine::general_purpose::STANDARD};
 use tokio::time::Instant;
 
 use super::State;
-use crate::{api::hub::console::GetAppearance, client::console::Appearance, public::frame::STYLE};
+use crate::{api::hub::GetAppearance, client::console::Appearance, public::frame::STYLE};
 
 /// For how long a reading serves visitors.
 const FRESH: Duration = Duration::from_millis(500);

@@ -17,7 +17,7 @@ use super::{
 };
 use crate::{
     api::{
-        hub::operation::{CheckHideToken, HasMailRecovery, HideState, Unsubscribe, UseHideToken},
+        hub::{CheckHideToken, HasMailRecovery, Unsubscribe, UseHideToken, operation::HideState},
         workspace::StopMails,
     },
     client::issuer::papers::UNSUBSCRIBE_PATH,

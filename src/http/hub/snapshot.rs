@@ -21,11 +21,9 @@ use super::{
 use crate::{
     api::{
         Error,
-        hub::site::job_code,
+        hub::{GetBoardJob, GetBoardPage, GetBoardRevision, GetPartnerJobs, site::job_code},
         jobs::{
-            hosting::{
-                BoardRevision, GetBoardJob, GetBoardPage, GetBoardRevision, GetPartnerJobs, PartnerBoard,
-            },
+            hosting::{BoardRevision, PartnerBoard},
             postings::Listing,
         },
         party::Party,

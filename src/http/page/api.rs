@@ -61,8 +61,8 @@ use crate::{
     api::{
         Code, Error, Exit,
         admin::ListPeers,
-        hiring::methods::{ListExports, TurnDown},
-        publication::consent::ListDeletions,
+        hiring::{ListExports, TurnDown},
+        publication::ListDeletions,
     },
     batch::TableFault,
     client::Client,

@@ -16,12 +16,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{
-        Error,
-        hub::{confirmations::ListHeldBadges, directory::ListAssociations},
-        inquiry::BlockSearcher,
-        wallet::ListHoldings,
-    },
+    api::{Error, hub::ListAssociations, inquiry::BlockSearcher, jobs::ListHoldings, wallet::ListHeldBadges},
     client::{
         association::{Association, CheckState, Choice, Complaint},
         console::decision_text,

@@ -17,7 +17,7 @@ use super::{
 use crate::{
     api::{
         Error,
-        hiring::methods::RecordCopy,
+        hiring::RecordCopy,
         privacy::{Custody, ListCustodians},
     },
     client::privacy::{DataExport, Erase, EraseReport, Recipient, Step, Unconfirmed},

@@ -14,7 +14,8 @@ use super::{Refusal, Scope, State, openid4vci, openid4vp, pages};
 use crate::{
     api::{
         Error,
-        openid4vci::{GetOffered, Offered, WalletClaim},
+        issuer::GetOffered,
+        openid4vci::{Offered, WalletClaim},
         openid4vp::{Ask, closed},
     },
     clock::now,

@@ -14,8 +14,8 @@ use super::{Refusal, State, busy};
 use crate::{
     api::{
         Code, Exit,
-        issuer::SignStatusList,
-        openid4vci::{GetOffered, HandOverToWallet, WalletClaim},
+        issuer::{GetOffered, HandOverToWallet, SignStatusList},
+        openid4vci::WalletClaim,
         openid4vp::GetVerifierName,
     },
     clock::now,

@@ -10,7 +10,7 @@ use std::{
     time::Instant,
 };
 
-use knackmesh_node::service::hiring::fit::{Criteria, holdings};
+use knackmesh_node::hiring::fit::{Criteria, holdings};
 use knackmesh_protocol::{
     id::Id,
     keywords::OwnWords,

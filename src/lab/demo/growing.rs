@@ -21,9 +21,8 @@ use super::{
 };
 use crate::{
     api::{
-        Error, ImportOrder, InquiryState, IssueOrder,
-        search::candidate::SearchReport,
-        wallet::{ImportCredential, ListHoldings},
+        Error, ImportOrder, InquiryState, IssueOrder, jobs::ListHoldings, search::candidate::SearchReport,
+        wallet::ImportCredential,
     },
     client::{
         inquiry::Accept,

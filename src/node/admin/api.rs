@@ -17,8 +17,7 @@ use crate::{
 };
 
 crate::api::method::operations! {
-    admin, admin::node, runtime::capacity, runtime::dispatch, runtime::obtaining, runtime::open_home::clock,
-    runtime::requests,
+    admin, admin::node, runtime::capacity, runtime::dispatch, runtime::open_home::clock,
 }
 
 impl Code {
@@ -181,5 +180,3 @@ pub struct Archived {
     pub credentials: usize,
     pub issued: u64,
 }
-
-pub use crate::hub::node::maintenance::ConfirmClock;

@@ -3,11 +3,11 @@
 pub mod api;
 pub(crate) mod node;
 
-use crate::service::OpenHome;
 use crate::{
     api::{Error, admin::Archived},
     clock::now,
     home::ARCHIVE,
+    open_home::OpenHome,
     store::records,
 };
 

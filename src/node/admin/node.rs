@@ -2,16 +2,16 @@
 
 use std::{collections::BTreeMap, fmt::Write};
 
-use knackmesh_protocol::{peer::ClockDifference, time::Timestamp};
+use knackmesh_protocol::{message, peer::ClockDifference, time::Timestamp};
 
-use crate::node::{Node, requests::Wait};
 use crate::{
     api::{
-        BootstrapRow, ClockRow, ConditionReport, ConnectionsRow, Error, NetworkReport, PeerRow,
-        ReachabilityRow, State,
+        BootstrapRow, ClockRow, ConditionReport, ConnectionsRow, Error, IndexRow, NetworkReport, PeerRow,
+        PlacementRow, ProtocolsRow, ReachabilityRow, State, StatusReport,
         hub::{health::Health, operation::HubStatus},
     },
-    network::{self, Snapshot},
+    network::{self, Protocols, Snapshot},
+    runtime::{Node, requests::Wait},
     store::StoreError,
 };
 
@@ -104,6 +104,53 @@ impl Node {
     /// How far the clock is off, where that matters.
     pub(crate) fn wrong_clock(&self) -> Option<ClockRow> {
         self.clock_difference().filter(ClockDifference::is_wrong).map(Into::into)
+    }
+
+    /// Joins a network by these addresses, until the node ends.
+    #[operation]
+    pub(crate) async fn join_network(&mut self, addresses: Vec<String>) -> Result<(), Error> {
+        Ok(self.send(network::Command::Join { addresses }).await?)
+    }
+
+    #[operation(name = GetStatus, WithoutIndex)]
+    pub(crate) async fn status(&mut self) -> Result<StatusReport, Error> {
+        self.own.enforce_retention();
+        let snapshot = match &self.network {
+            Some(network) => network.snapshot().await.ok(),
+            None => None,
+        };
+        let protocols = Protocols::default();
+        Ok(StatusReport {
+            running: self.network.is_some(),
+            did: self.own.identity.root.did().to_string(),
+            view: self.peer.view().to_string(),
+            peer_id: self.own.identity.node_id.to_string(),
+            listen: snapshot.map(|s| s.listen).unwrap_or_default(),
+            peers: self.nodes_reached(),
+            index: IndexRow {
+                summaries: self.summaries_held()?,
+                replica: self.peer.replica(),
+                cells: self.peer.cells().count(),
+            },
+            published_until: self.peer.publication().map(|p| p.summary.body().expires()),
+            published_elsewhere_until: self.series_elsewhere()?.or(self.peer.published_elsewhere()),
+            placement: self
+                .peer
+                .publication()
+                .filter(|publication| !publication.is_series())
+                .map(|_| PlacementRow::new(self.peer.placement(), self.peer.is_placing())),
+            credentials: self.own.store.credential_count()?,
+            issued: self.own.store.issued.count()?,
+            backed_up: self.own.store.backed_up()?,
+            news: self.own.news()?,
+            blank: self.own.store.is_blank()?,
+            protocols: ProtocolsRow {
+                kad: protocols.kad,
+                rpc: protocols.rpc,
+                identify: protocols.identify,
+                gossip: message::TOPIC_PREFIX.to_owned(),
+            },
+        })
     }
 }
 

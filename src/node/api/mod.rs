@@ -4,7 +4,6 @@
 
 pub mod carried;
 pub mod error;
-pub mod exports;
 pub mod method;
 pub mod party;
 pub mod rfc3339;

@@ -11,8 +11,10 @@ use knackmesh_protocol::{consent, credential, growth, inquiry, message, ranking,
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 
 use super::{DocumentReport, Error, LetterRow, PresentationReport};
-use crate::api::inquiry::delivery::{Delivery, TrackedInquiry};
-use crate::store;
+use crate::{
+    api::inquiry::delivery::{Delivery, TrackedInquiry},
+    store,
+};
 
 /// Mirrors enums of unit variants. The names come from the source's `Serialize`, and a missing variant does not compile.
 macro_rules! enums {

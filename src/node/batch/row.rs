@@ -24,12 +24,14 @@ use super::{
     table::Missing,
     template::{DID, EMAIL, Pattern},
 };
-use crate::api::{
-    Code, IssueOrder, Registered,
-    issuer::pickup::Certificate,
-    table::{ColumnRole, ListQuestion, TableChoices, TableReading},
+use crate::{
+    api::{
+        Code, IssueOrder, Registered,
+        issuer::pickup::Certificate,
+        table::{ColumnRole, ListQuestion, TableChoices, TableReading},
+    },
+    files::date::{Date, Order},
 };
-use crate::files::date::{Date, Order};
 
 /// The longest name of a file, in bytes, without what is added to it.
 const STEM_BYTES_MAX: usize = 100;

@@ -2,13 +2,13 @@
 
 pub mod api;
 
-use crate::service::OpenHome;
 use crate::{
     api::{
         Code, Error, Exit,
         events::{Audience, EventPage, LoggedEvent},
     },
     clock::now,
+    open_home::OpenHome,
     store::{events::EventRecord, records::WEBHOOK_CURSOR},
 };
 

@@ -20,7 +20,7 @@ use crate::{
         workspace::Topic,
     },
     clock::{now, today},
-    service::OpenHome,
+    open_home::OpenHome,
 };
 
 const REJECTION: &str = "Hello {name}, thank you for your time. We have decided to go on with other candidates for this job: {job}.";

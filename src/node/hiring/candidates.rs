@@ -18,7 +18,6 @@ use super::{
     pipeline::{Entry, Pipeline},
 };
 use crate::{
-    api::hub::confirmations::origin,
     api::{
         Error, SkillRow,
         hiring::{
@@ -27,11 +26,14 @@ use crate::{
             applicants::{CvReading, Milestone, OtherApplication},
             methods::ListCandidates,
         },
+        hub::confirmations::origin,
         jobs::Advert,
         search::{confirmation, feedback::Thumb, proof::Verification},
     },
     clock::now,
-    service::{OpenHome, inquiry::listing::Head, search::proofs::ProofReader},
+    inquiry::listing::Head,
+    open_home::OpenHome,
+    search::proofs::ProofReader,
     store::MatchFacts,
 };
 

@@ -16,7 +16,8 @@ use crate::{
         },
     },
     clock::{now, today},
-    service::{OpenHome, inquiry::listing::Head},
+    inquiry::listing::Head,
+    open_home::OpenHome,
     store::{
         StoreError,
         records::{self, Key},

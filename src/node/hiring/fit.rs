@@ -282,7 +282,7 @@ mod tests {
     use knackmesh_protocol::skill::{Level, Tier};
 
     use super::*;
-    use crate::service::names::resolve;
+    use crate::names::resolve;
 
     #[test]
     fn a_shared_skill_does_not_make_a_cook_a_nurse() {

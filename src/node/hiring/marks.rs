@@ -10,7 +10,7 @@ use crate::{
         workspace::Topic,
     },
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::JobApplication,
 };
 

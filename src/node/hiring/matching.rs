@@ -30,7 +30,8 @@ use crate::{
         search::{confirmation, proof::Verification},
     },
     clock::now,
-    service::{OpenHome, search::proofs::ProofReader},
+    open_home::OpenHome,
+    search::proofs::ProofReader,
     store::{JobApplications, Match, MatchFacts, RankedMatch, Verdict},
 };
 

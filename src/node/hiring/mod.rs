@@ -34,7 +34,7 @@ use crate::{
         workspace::{Subject, Topic},
     },
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{StoreError, hiring_totals::HiringTotals},
 };
 

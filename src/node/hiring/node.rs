@@ -13,27 +13,24 @@ use knackmesh_protocol::{
 };
 use tracing::{debug, warn};
 
-use crate::api::method::Sender;
 use crate::{
     api::{
         Error, Exit,
-        hiring::{SavedJob, methods::Activity},
+        hiring::{
+            CandidatePage, SavedJob,
+            methods::{Activity, ListCandidates},
+        },
         hub::search::HubSearch,
-        method::encode,
+        jobs::Advert,
+        method::{Sender, encode},
     },
     clock::now,
-    service::hiring::{
+    hiring::{
         fit::{Criteria, holdings},
         matching::{JobQueries, LEADS, Recorded},
     },
+    runtime::{Node, NodeError, read_query, requests::Wait},
     shared_index::SharedIndex,
-};
-use crate::{
-    api::{
-        hiring::{CandidatePage, methods::ListCandidates},
-        jobs::Advert,
-    },
-    node::{Node, NodeError, read_query, requests::Wait},
 };
 
 const DEADLINE_MS: u64 = 6_000;

@@ -4,7 +4,7 @@ use knackmesh_protocol::{ranking::Resemblance, vocabulary::Vocabulary};
 
 use crate::{
     api::Error,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{JobApplications, Match},
 };
 

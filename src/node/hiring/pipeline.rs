@@ -15,7 +15,8 @@ use crate::{
         search::feedback::Thumb,
     },
     clock::now,
-    service::{OpenHome, inquiry::listing::Head},
+    inquiry::listing::Head,
+    open_home::OpenHome,
     store::{JobApplication, JobApplications},
 };
 

@@ -11,7 +11,7 @@ use super::{
 use crate::{
     api::{Error, method::encode},
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     shared_index::SharedIndex,
     store::{LastSearch, Verdict},
 };

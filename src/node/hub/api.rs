@@ -25,14 +25,13 @@ mod vault;
 
 crate::api::method::operations! {
     hub::backups, hub::confirmations, hub::contacts, hub::directory, hub::employer, hub::following,
-    hub::membership,
-    hub::node::alerts, hub::node::audience, hub::node::bars, hub::node::client_mode, hub::node::console,
-    hub::node::directory, hub::node::erasure, hub::node::exchange, hub::node::feeds, hub::node::hidden,
-    hub::node::inbox, hub::node::mails, hub::node::maintenance, hub::node::mirror, hub::node::operation,
-    hub::node::partners, hub::node::passes, hub::node::postings, hub::node::reports, hub::node::requests,
-    hub::node::searching, hub::node::series, hub::node::server, hub::node::statistics, hub::node::syndication,
-    hub::node::trends, hub::node::trial, hub::node::validity, hub::node::workspaces, hub::nodes,
-    hub::observed,
+    hub::membership, hub::node::alerts, hub::node::audience, hub::node::bars, hub::node::client_mode,
+    hub::node::console, hub::node::directory, hub::node::erasure, hub::node::exchange, hub::node::feeds,
+    hub::node::hidden, hub::node::inbox, hub::node::mails, hub::node::maintenance, hub::node::mirror,
+    hub::node::operation, hub::node::partners, hub::node::passes, hub::node::postings, hub::node::reports,
+    hub::node::requests, hub::node::searching, hub::node::series, hub::node::server, hub::node::statistics,
+    hub::node::syndication, hub::node::trends, hub::node::trial, hub::node::validity, hub::node::workspaces,
+    hub::nodes, hub::observed,
 }
 
 pub use crate::hub::contacts::{HubNote, OwnHubs};

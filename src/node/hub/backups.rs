@@ -32,7 +32,7 @@ use crate::{
     clock::now,
     home::{Home, write_new},
     hub_settings::HubSettings,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{
         ENDINGS_FILE, Mailboxes, StoreError,
         replica::{Occasion, Receipts, Replica, Target},

@@ -7,7 +7,7 @@ use crate::{
         Error, Exit,
         hub::confirmations::{BadgeIssuer, Confirmation},
     },
-    service::OpenHome,
+    open_home::OpenHome,
     store::records::{self, Key, Prefix},
 };
 

@@ -14,7 +14,7 @@ use crate::{
             membership::{Change, Membership},
         },
     },
-    service::OpenHome,
+    open_home::OpenHome,
 };
 
 /// For how long a hub that has answered over HTTPS counts as connected. It is greeted twice in that time.

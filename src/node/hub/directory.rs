@@ -28,7 +28,7 @@ use crate::{
         party::{Party, PartyStanding, Vouching, caveats::Override},
     },
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{
         Thread,
         records::{self, Key, Prefix},

@@ -7,7 +7,7 @@ use crate::{
         Error, Exit,
         hub::employer::{Admission, Subscription},
     },
-    service::OpenHome,
+    open_home::OpenHome,
     store::records::{self, Key},
 };
 

@@ -25,7 +25,7 @@ use crate::{
         party::precedence::{Merged, Role, Source},
     },
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::records::{self, Prefix},
     system::is_browser,
 };

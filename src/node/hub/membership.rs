@@ -13,7 +13,7 @@ use crate::{
         },
     },
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{
         Progress, StoreError,
         records::{self, Key},

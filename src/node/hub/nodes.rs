@@ -8,7 +8,7 @@ use knackmesh_protocol::{
 
 use crate::{
     api::{Error, hub::requests::with_hub},
-    service::OpenHome,
+    open_home::OpenHome,
     store::{StoreError, records},
 };
 

@@ -6,7 +6,7 @@ use crate::{
     api::Error,
     clock::now,
     home::HomeError,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{CHECK_INS, StoreError},
 };
 

@@ -4,7 +4,7 @@ use knackmesh_protocol::{key::SigningKey, published::PublishedProof, summary::Co
 
 use crate::{
     api::{Error, hub::series::SeriesState},
-    service::OpenHome,
+    open_home::OpenHome,
     store::{
         StoreError,
         records::{self, Key},

@@ -13,7 +13,7 @@ use crate::{
     api::{Error, inquiry::details::CheckedName, search::proof::mentioned_licences},
     clock::now,
     language::{Language, Translate},
-    service::OpenHome,
+    open_home::OpenHome,
     store::Thread,
 };
 

@@ -24,7 +24,7 @@ use crate::{
         inquiry::delivery::Delivery, publication::certified::title_among,
     },
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{Askers, Parcel, Progress, StoreError, Thread, records},
 };
 

@@ -10,7 +10,7 @@ use crate::{
         inquiry::{delivery::Details, details::normalised, retention::ApplicationStatus},
     },
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{Progress, Thread},
 };
 

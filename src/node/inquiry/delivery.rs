@@ -23,7 +23,7 @@ use crate::{
         },
     },
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{Erasure, Progress, StoreError, Thread, attachment_item},
 };
 

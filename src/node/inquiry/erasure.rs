@@ -22,12 +22,16 @@ use tracing::warn;
 
 use crate::{
     api::{
-        Error, inquiry::retention::Retention, privacy::ErasedMember, search::candidate::Candidate,
-        search::candidate::SearchReport,
+        Error,
+        inquiry::retention::Retention,
+        privacy::ErasedMember,
+        search::candidate::{Candidate, SearchReport},
     },
     clock::now,
-    service::{OpenHome, publication::consent::kept_until, workspace::erased_members::Lookup},
+    open_home::OpenHome,
+    publication::consent::kept_until,
     store::{Erasure, Listed, StoreError},
+    workspace::erased_members::Lookup,
 };
 
 /// How often a running node checks whether a retention period has ended.

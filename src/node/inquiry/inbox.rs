@@ -20,10 +20,8 @@ use crate::{
             inbox::{Conversation, DeliveryState, LastMessage, MessageKind, Template},
         },
     },
-    service::{
-        OpenHome,
-        hiring::pipeline::{milestone_of, note_of, state_of},
-    },
+    hiring::pipeline::{milestone_of, note_of, state_of},
+    open_home::OpenHome,
     store::{
         JobApplication, Thread,
         records::{self, Key},

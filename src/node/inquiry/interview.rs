@@ -22,7 +22,7 @@ use crate::{
     },
     clock::now,
     files::calendar::{Event, Status},
-    service::OpenHome,
+    open_home::OpenHome,
     store::{Progress, Thread},
 };
 

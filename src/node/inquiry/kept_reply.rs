@@ -13,7 +13,7 @@ use crate::{
             kept_reply::KeptReply,
         },
     },
-    service::OpenHome,
+    open_home::OpenHome,
     store::records::{self, Key},
 };
 

@@ -13,7 +13,7 @@ use crate::{
         search::number::person,
     },
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::listing::{Listing, ListingFilter, ListingRow},
 };
 

@@ -15,7 +15,7 @@ use knackmesh_protocol::{
 use crate::{
     api::{Error, carried::Cbor, hub::moves::UnconfirmedMove},
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{
         Progress,
         hub::routes::{Location, MemberRoute, SearcherRoute},

@@ -12,7 +12,7 @@ use crate::{
         inquiry::details::{Attachment, Directory, OrganisationProfile, WebsiteCheck, origin_of},
         workspace::Topic,
     },
-    service::OpenHome,
+    open_home::OpenHome,
     store::records::{self, Key},
 };
 

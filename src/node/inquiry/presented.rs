@@ -19,7 +19,7 @@ use knackmesh_protocol::{
 use crate::{
     api::{ChecksRow, Error, PresentedReport, SkillRow},
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::Thread,
     verify::{Asker, gather, lacking, needs_of},
 };

@@ -26,10 +26,8 @@ use crate::{
         inquiry::details::{Acceptance, Attachment},
     },
     clock::now,
-    service::{
-        OpenHome,
-        publication::consent::{Given, kept_until},
-    },
+    open_home::OpenHome,
+    publication::consent::{Given, kept_until},
     store::{Act, Disclosed, Parcel, Progress, Recipient, Shared, StoreError, Thread, attachment_item},
 };
 

@@ -17,7 +17,8 @@ use crate::{
         inquiry::details::{Standing, normalised},
     },
     clock::now,
-    service::{OpenHome, inquiry::conversation::state_of},
+    inquiry::conversation::state_of,
+    open_home::OpenHome,
     store::{Parcel, Progress, Thread},
 };
 

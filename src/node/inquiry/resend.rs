@@ -16,7 +16,8 @@ use knackmesh_protocol::{
 use crate::{
     api::{Error, Exit},
     clock::now,
-    service::{OpenHome, publication::consent::kept_until},
+    open_home::OpenHome,
+    publication::consent::kept_until,
     store::{Parcel, Progress, Thread, attachment_item, records},
 };
 

@@ -20,10 +20,8 @@ use crate::{
         inquiry::retention::{Expiring, Retention},
     },
     clock::now,
-    service::{
-        OpenHome,
-        publication::consent::{Given, kept_until},
-    },
+    open_home::OpenHome,
+    publication::consent::{Given, kept_until},
     store::{Act, Progress, Recipient, Shared, StoreError, Thread, records},
 };
 

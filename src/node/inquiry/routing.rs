@@ -18,7 +18,8 @@ use knackmesh_protocol::{
 use crate::{
     api::{Error, inquiry::delivery::ErasuresAtHub},
     clock::now,
-    service::{OpenHome, publication::consent::kept_until},
+    open_home::OpenHome,
+    publication::consent::kept_until,
     store::{
         Parcel, Progress, StoreError, Thread,
         hub::routes::{Location, MemberRoute, SearcherRoute},

@@ -19,7 +19,7 @@ use crate::{
     },
     clock::now,
     hub_settings::HubSettings,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{
         StoreError, Thread,
         records::{self, Key},

@@ -11,7 +11,7 @@ use knackmesh_protocol::{
 use crate::{
     api::{Error, workspace::Waiting},
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{StoreError, records},
 };
 

@@ -18,7 +18,7 @@ use crate::{
     },
     clock::now,
     hub_settings::HubSettings,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{
         mails::MailStage,
         pickups::{PickupQuery, PickupRecord, Stage},

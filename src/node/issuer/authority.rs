@@ -7,7 +7,7 @@ use knackmesh_protocol::{credential::Credential, role::Offer, skill::SkillId, vo
 use crate::{
     api::{Code, Error, Exit},
     hub_settings::HubSettings,
-    service::OpenHome,
+    open_home::OpenHome,
 };
 
 impl OpenHome {

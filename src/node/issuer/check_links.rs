@@ -8,7 +8,8 @@ use super::{issuance::Extras, pickups::order};
 use crate::{
     api::{Error, share::CheckLink},
     clock::now,
-    service::{OpenHome, random_id, share::link_of},
+    open_home::{OpenHome, random_id},
+    share::link_of,
     store::{
         Mark, Place,
         pickups::{PickupRecord, Stage},

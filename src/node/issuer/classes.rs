@@ -30,7 +30,7 @@ use crate::{
         },
     },
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{
         StoreError,
         events::{EventData, EventKind},

@@ -13,7 +13,7 @@ use crate::{
         issuer::pickup::{KeptCollection, SetCollection},
         method::not_understood,
     },
-    service::OpenHome,
+    open_home::OpenHome,
     store::{StoreError, records},
 };
 

@@ -20,7 +20,7 @@ use super::{
 use crate::{
     api::{Error, issuer::copy_purpose},
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{
         NETWORK,
         pickups::{PickupQuery, Stage},

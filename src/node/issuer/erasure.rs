@@ -14,7 +14,7 @@ use crate::{
         Error,
         privacy::{ErasedMember, RegisterMatch},
     },
-    service::OpenHome,
+    open_home::OpenHome,
     store::{
         events::{EventData, EventKind},
         pickups::PickupRecord,

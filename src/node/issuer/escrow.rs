@@ -14,7 +14,7 @@ use crate::{
     api::{AttestOrder, Error, Exit, PromiseOrder},
     clock::now,
     home::HomeError,
-    service::OpenHome,
+    open_home::OpenHome,
     store::records,
 };
 

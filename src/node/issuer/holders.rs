@@ -10,7 +10,7 @@ use super::issuance::credential_title;
 use crate::{
     api::{Error, workforce::name_key},
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::pickups::{PickupQuery, PickupRecord, Stage},
 };
 

@@ -31,7 +31,7 @@ use crate::{
     },
     clock::now,
     home::{HomeError, IssuerSettings},
-    service::{OpenHome, random_id},
+    open_home::{OpenHome, random_id},
     settings,
     store::{IssuedRecord, Page, Place, Registered, pickups::PickupRecord},
 };
@@ -474,7 +474,7 @@ impl OpenHome {
         format: Format,
         status: bool,
     ) -> Result<Terms, Error> {
-        crate::service::profiles::require_main(&self.home, "issue credentials")?;
+        crate::profiles::require_main(&self.home, "issue credentials")?;
         let signer = self.signer(settings, None, algorithm)?;
         let place = if status {
             let draw = || random_number().map_err(Error::from);

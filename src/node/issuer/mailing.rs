@@ -12,7 +12,7 @@ use crate::{
     },
     clock::now,
     mail::MailSettings,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{
         mails::{MailLanguage, MailRecord, MailStage},
         pickups::{PickupQuery, PickupRecord, Stage},

@@ -9,8 +9,7 @@ use knackmesh_protocol::{
 };
 use tracing::warn;
 
-use crate::node::Node;
-use crate::{clock::now, store::pickups::Stage};
+use crate::{clock::now, runtime::Node, store::pickups::Stage};
 
 impl Node {
     /// Answers within the rate limit of collecting, so that a class's other requests cannot use it up.

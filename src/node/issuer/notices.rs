@@ -9,7 +9,7 @@ use crate::{
         issuer::mailing::{Notice, NoticeKind},
     },
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{
         mails::MailStage,
         pickups::{PickupRecord, Stage},

@@ -4,7 +4,7 @@ use knackmesh_protocol::{credential::open_badge::nonce_once, wire};
 
 use crate::{
     api::{Error, SignOrder, issuer::once::NamedCredential},
-    service::OpenHome,
+    open_home::OpenHome,
 };
 
 #[knackmesh_macros::operations]

@@ -19,11 +19,11 @@ use crate::{
         openid4vci::{Offered, WalletClaim, WalletLinks},
     },
     clock::now,
+    open_home::OpenHome,
     openid::{
         issuing::{self, PIN_DIGITS},
         link,
     },
-    service::OpenHome,
     store::pickups::{Channel, Collected, PickupRecord, Pin},
     wallet_settings::{STATUS_PATH, WalletSettings},
 };

@@ -28,7 +28,7 @@ use crate::{
     },
     batch::{flaw, is_same_achievement, people::is_email},
     clock::now,
-    service::{OpenHome, random_id},
+    open_home::{OpenHome, random_id},
     store::{
         Mark,
         events::{EventData, EventKind},

@@ -34,7 +34,7 @@ use crate::{
         issuer::{copy_purpose, report::StatusChange, token_purpose},
     },
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{
         IssuedRecord, Mark, Page, Place,
         events::{EventData, EventKind},

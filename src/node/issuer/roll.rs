@@ -7,10 +7,10 @@ use knackmesh_protocol::{
     vocabulary::licence,
 };
 
-use crate::api::hub::confirmations::{origin, unchecked};
 use crate::{
     api::{
         Code, Error, Exit,
+        hub::confirmations::{origin, unchecked},
         issuer::{
             mailing::NoticeKind,
             pickup::{Certificate, ResendPickup},
@@ -22,7 +22,7 @@ use crate::{
     },
     clock::now,
     language::{Language, Translate},
-    service::OpenHome,
+    open_home::OpenHome,
     store::{
         Mark, StoreError,
         mails::{MailLanguage, MailRecord, MailStage},

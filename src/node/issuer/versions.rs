@@ -26,7 +26,7 @@ use super::{
 use crate::{
     api::{Code, Error, Exit},
     clock::now,
-    service::{OpenHome, random_id},
+    open_home::{OpenHome, random_id},
     store::{
         IssuedRecord, Mark,
         pickups::{PickupRecord, Stage},

@@ -12,7 +12,7 @@ use knackmesh_protocol::{
 use crate::{
     api::{Error, Exit, InviteOrder, inquiry::details::job_of_posting, jobs::Applicant},
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::Thread,
 };
 

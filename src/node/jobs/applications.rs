@@ -27,10 +27,8 @@ use crate::{
         publication::{certified::title_among, proofs::Issuers},
     },
     clock::now,
-    service::{
-        OpenHome,
-        publication::{consent::kept_until, draft::Draft},
-    },
+    open_home::OpenHome,
+    publication::{consent::kept_until, draft::Draft},
     store::Thread,
 };
 

@@ -7,7 +7,7 @@ use crate::{
         Error, ProfileOrder,
         wallet::checklist::{Question, SaveAnswers},
     },
-    service::OpenHome,
+    open_home::OpenHome,
     store::records::{self, Key},
 };
 

@@ -7,7 +7,8 @@ use crate::{
         Code, Error, Exit,
         jobs::enrolments::{ChangeEnrolment, Enrolment, EnrolmentState},
     },
-    service::{OpenHome, issuer::pickups::recipient},
+    issuer::pickups::recipient,
+    open_home::OpenHome,
     store::records::{self, Key},
 };
 

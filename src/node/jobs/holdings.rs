@@ -5,7 +5,7 @@ use knackmesh_protocol::{
     skill::{Level, Tier},
 };
 
-use crate::{api::Error, service::OpenHome};
+use crate::{api::Error, open_home::OpenHome};
 
 #[knackmesh_macros::operations]
 impl OpenHome {

@@ -29,7 +29,7 @@ use crate::{
         },
     },
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::records::{self, Key},
     system::is_browser,
 };

@@ -28,7 +28,7 @@ use crate::{
         Error,
         jobs::trends::{Counted, DatedJob, GetTrends, SampleSize, TrendReport, TrendSamples, TrendSource},
     },
-    service::OpenHome,
+    open_home::OpenHome,
     store::{Origin, StoreError},
 };
 

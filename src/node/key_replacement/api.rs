@@ -64,10 +64,3 @@ pub struct Download {
     /// The root key that was in use.
     pub root: PublicKey,
 }
-
-pub use crate::{
-    hub::node::workspaces::SetHostedNode,
-    issuer::issuance::recertification::SignAgain,
-    jobs::node::postings::reposting::AdoptKeys,
-    workspace::hosting::{ListApprovedKeys, SetKeyRequest},
-};

@@ -8,7 +8,6 @@ use knackmesh_protocol::{
     key::{Did, PublicKey, SecretKey, SigningKey},
 };
 
-use crate::service::OpenHome;
 use crate::{
     api::{
         Code, Error, Exit,
@@ -17,6 +16,7 @@ use crate::{
     },
     clock::now,
     language::{Language, Translate},
+    open_home::OpenHome,
     store::{
         Progress, StoreError,
         records::{self, Key, Prefix},

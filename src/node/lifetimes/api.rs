@@ -57,12 +57,3 @@ impl Ending {
         Ending { kind, id: id.to_string(), label: label.to_string(), person: None, at }
     }
 }
-
-pub use crate::{
-    hub::node::{
-        feeds::{ExtendOperatorJob, ListOperatorJobEndings},
-        mails::{ListEndingShares, WarnMember},
-    },
-    jobs::node::postings::ExtendPosting,
-    share::{RenewCheckLinks, portfolio::RenewPortfolio},
-};

@@ -12,7 +12,7 @@ use crate::{
         lifetimes::{Ending, Kind},
     },
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::records,
     system::is_browser,
 };

@@ -172,5 +172,3 @@ pub struct SharedRow {
     #[doc(hidden)]
     pub presentation: String,
 }
-
-pub use crate::wallet::openid::Share;

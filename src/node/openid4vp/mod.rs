@@ -13,16 +13,13 @@ use knackmesh_protocol::{
 use serde_json::Value;
 
 use crate::{
-    api::openid4vp::{Outcome, Viewer},
-    service::OpenHome,
-};
-use crate::{
     api::{
         Error, Exit,
         method::not_understood,
-        openid4vp::{Ask, VerifierName, closed},
+        openid4vp::{Ask, Outcome, VerifierName, Viewer, closed},
     },
     clock::now,
+    open_home::OpenHome,
     openid::REQUEST_TYPE,
     store::{StoreError, records},
 };

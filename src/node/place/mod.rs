@@ -4,9 +4,9 @@ pub mod api;
 
 use knackmesh_protocol::place::Within;
 
-use crate::service::OpenHome;
 use crate::{
     api::{Error, Exit, place::Place},
+    open_home::OpenHome,
     store::{
         StoreError,
         records::{self, Key},

@@ -362,12 +362,3 @@ pub struct CandidateRecord {
     #[serde(default)]
     pub exports: Vec<Value>,
 }
-
-pub use crate::{
-    hub::node::{erasure::FindWithdrawn, searching::FindSimilar},
-    inquiry::erasure::{EraseMember, ForgetWithdrawn, ListFoundViews},
-    issuer::erasure::{FindInRegister, KeepRegisterEntry, ListErasureRequests},
-    jobs::applications::GetWaitingReply,
-    publication::exposure::{GetExposure, MayBeListed, SetDiscreet},
-    workspace::erased_members::{SettleErasedMembers, SettleLookups},
-};

@@ -22,7 +22,8 @@ use crate::{
         publication::proofs::Source,
     },
     clock::now,
-    service::{OpenHome, publication::consent::kept_until},
+    open_home::OpenHome,
+    publication::consent::kept_until,
     store::{
         Thread,
         records::{self, Prefix},

@@ -14,7 +14,6 @@ use serde_json::json;
 use serde_json::{Map, Value};
 
 use super::share::READERS;
-use crate::service::OpenHome;
 use crate::{
     api::{
         Code, ConsentState, Error, Exit, JoinedReport,
@@ -22,6 +21,7 @@ use crate::{
         search::number::person,
     },
     clock::now,
+    open_home::OpenHome,
     store::{Act, NETWORK, Shared},
 };
 

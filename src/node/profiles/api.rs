@@ -4,8 +4,10 @@ use knackmesh_protocol::{id::Id, time::Timestamp};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{Code, Error, rfc3339, schemas};
-use crate::store::KeptCredential;
+use crate::{
+    api::{Code, Error, rfc3339, schemas},
+    store::KeptCredential,
+};
 
 crate::api::method::operations! {
     profiles,

@@ -4,11 +4,11 @@ pub mod api;
 
 use knackmesh_protocol::{credential::Credential, text::shown, time::Timestamp};
 
-use crate::service::OpenHome;
 use crate::{
     api::{Code, Error, Exit, profiles::Handover},
     clock::now,
     home::Home,
+    open_home::OpenHome,
     store::{NETWORK, PROFILE_NUMBERS, ProfileNumbers, Progress, Store, records},
 };
 

@@ -42,5 +42,3 @@ pub struct ClaimsOrder {
     #[serde(default)]
     pub leave_out: Vec<String>,
 }
-
-pub use crate::runtime::requests::{PublishSummary, WithdrawSummary};

@@ -14,7 +14,7 @@ use crate::{
         Error, Exit,
         publication::certified::{ChooseLevel, LevelChoice},
     },
-    service::OpenHome,
+    open_home::OpenHome,
     store::records,
 };
 

@@ -30,7 +30,8 @@ use crate::{
         publication::report::ErasureReport,
     },
     clock::now,
-    service::{OpenHome, inquiry::delivery::TIMED_OUT},
+    inquiry::delivery::TIMED_OUT,
+    open_home::OpenHome,
     store::{Act, Consent, Deletion, NETWORK, Parcel, Progress, Recipient, Shared, StoreError},
 };
 

@@ -11,7 +11,7 @@ use knackmesh_protocol::{
 use serde_json::{Map, Value, json};
 
 use crate::{
-    service::OpenHome,
+    open_home::OpenHome,
     store::{Act, Consent, NETWORK, Shared, StoreError},
 };
 

@@ -24,14 +24,13 @@ use crate::{
         search::{candidate::SearchReport, explanation::WhyReport},
     },
     clock::now,
-    service::{
-        OpenHome, names,
-        wallet::digests::{Contenders, Unusable},
-    },
+    names,
+    open_home::OpenHome,
     store::{
         StoreError,
         records::{self, Key},
     },
+    wallet::digests::{Contenders, Unusable},
 };
 
 const PROFILE: Key<Profile> = records::PROFILE.of();

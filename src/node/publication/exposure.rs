@@ -3,7 +3,7 @@
 use crate::{
     api::{Code, Error, Exit, privacy::Exposure},
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{NETWORK, StoreError, records},
 };
 

@@ -19,7 +19,7 @@ use crate::{
         share::REFERENCE_TYPE,
     },
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{StoreError, records},
 };
 

@@ -15,7 +15,7 @@ use knackmesh_protocol::{
 use crate::{
     api::{Error, Exit, publication::proofs::ProofOffer},
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{KeptCopy, KeptCredential, records},
 };
 

@@ -13,7 +13,7 @@ use crate::{
         publication::state::Renewal,
     },
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{
         StoreError,
         records::{self, Key},

@@ -21,7 +21,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     api::Error,
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{
         StoreError,
         records::{self, Key},

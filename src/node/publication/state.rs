@@ -13,7 +13,7 @@ use crate::{
         publication::state::{Obstacle, PublicationState},
     },
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{Act, NETWORK, records},
 };
 

@@ -15,7 +15,7 @@ use knackmesh_protocol::{
 use crate::{
     api::{DeletionRow, Error},
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{Act, Deletion, Recipient, StoreError, records},
 };
 

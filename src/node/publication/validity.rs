@@ -14,7 +14,7 @@ use knackmesh_protocol::{
     time::Timestamp,
 };
 
-use crate::{api::Error, clock::now, service::OpenHome, store::StoreError};
+use crate::{api::Error, clock::now, open_home::OpenHome, store::StoreError};
 
 /// A credential, and the published claims that rest on it.
 pub(crate) struct Backer {

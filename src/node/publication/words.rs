@@ -10,7 +10,8 @@ use knackmesh_protocol::{
 
 use crate::{
     api::wallet::words::Declined,
-    service::{OpenHome, names},
+    names,
+    open_home::OpenHome,
     store::{
         StoreError,
         records::{self, Key},

@@ -10,11 +10,10 @@ use knackmesh_protocol::{
 };
 
 use super::{Node, NodeError};
-use crate::api::method::Sender;
-use crate::hub::node::server::Requester;
 use crate::{
-    api::{Code, Error, Exit, admin::SendRequest, carried::Bytes},
+    api::{Code, Error, Exit, admin::SendRequest, carried::Bytes, method::Sender},
     clock::now,
+    hub::node::server::Requester,
     network::{self, RequestFailure},
 };
 

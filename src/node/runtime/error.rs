@@ -5,7 +5,7 @@ use crate::{
     api::{Error, Exit},
     home::HomeError,
     network::NetworkError,
-    service::open_home::OpenError,
+    open_home::OpenError,
     store::StoreError,
 };
 

@@ -7,8 +7,7 @@ use knackmesh_protocol::{
 use tracing::{debug, info, warn};
 
 use super::{Asking, Calls, Node, Post, Rounds, Spreading};
-use crate::hub::node::forwarding::Outgoing;
-use crate::{network, system::is_browser};
+use crate::{hub::node::forwarding::Outgoing, network, system::is_browser};
 
 impl Node {
     /// What the network tells, as an input.

@@ -65,8 +65,9 @@ use crate::{
     },
     home::{Config, Home, HomeError},
     hub::node::withdrawals::Spreading,
+    jobs::index::PostingIndex,
     network::{self, Network, NetworkError, Trial},
-    service::{OpenHome, jobs::index::PostingIndex},
+    open_home::OpenHome,
     socket::{Handle, Pending},
     store::{Items, Mended, Store, StoreError},
     system::{control, is_browser},
@@ -75,11 +76,9 @@ use crate::{
 };
 pub use crate::{
     clock::now,
-    service::{
-        issuer::issuance::{id_of, random_number, signer},
-        names::resolve as skill_named,
-        random_id,
-    },
+    issuer::issuance::{id_of, random_number, signer},
+    names::resolve as skill_named,
+    open_home::random_id,
     verify as verifying,
 };
 
@@ -105,7 +104,7 @@ pub struct Node {
     pub(crate) network: Option<Network>,
     pub(crate) inputs: VecDeque<Input>,
     pub(crate) waiting: BTreeMap<CommandId, Wait>,
-    pub(crate) lookups: BTreeMap<u64, requests::Lookup>,
+    pub(crate) lookups: BTreeMap<u64, crate::search::node::Lookup>,
     pub(crate) next_command: u64,
     pub(crate) channels: BTreeMap<ChannelId, network::ReplyTo>,
     pub(crate) next_channel: u64,

@@ -22,18 +22,12 @@ use tokio::{
 use tracing::{debug, warn};
 
 use super::{Node, NodeError, requests::Wait};
-use crate::api::method::Sender;
 use crate::{
-    api::{Error, Exit, FetchedRow, ReasonRow, search::listing::Entry},
+    api::{Error, Exit, FetchedRow, ReasonRow, method::Sender},
     clock::now,
     fetch::{FetchConfig, Fetcher, Kind},
-    service::{
-        knowledge::Staples,
-        search::{
-            listing::credentials_of,
-            proofs::{award_needs, is_at_hub, safe_needs},
-        },
-    },
+    open_home::knowledge::Staples,
+    search::proofs::{award_needs, is_at_hub, safe_needs},
     verify::{Asker, Question, gather, lacking, needs_of},
 };
 
@@ -105,7 +99,6 @@ fn drawn(most: u64) -> u64 {
     crate::system::random::u64().unwrap_or(0) % most.saturating_add(1)
 }
 
-#[knackmesh_macros::operations]
 impl Node {
     /// Has what a search lacks obtained. It comes back whatever happens.
     pub(crate) fn obtain(&mut self, search: CommandId, needs: Vec<Need>) {
@@ -201,45 +194,7 @@ impl Node {
             .with_served_lists(home.host().map(|hub| hub.served_lists())))
     }
 
-    /// Fetches the status lists of a saved job's matches, or else of what was presented in conversations, into the cache.
-    /// Returns whether any was due.
-    #[operation(Computer)]
-    pub(crate) async fn refresh_proofs(
-        &mut self,
-        job: Option<u64>,
-        sender: Sender<bool>,
-    ) -> Result<(), NodeError> {
-        let due = self.own.due_proofs(job);
-        self.fetch_safe_needs(due, sender).await
-    }
-
-    /// Fetches the status lists that are due for these entries into the cache.
-    #[operation(Computer, WithoutIndex)]
-    pub(crate) async fn refresh_results(
-        &mut self,
-        entries: &[Entry],
-        sender: Sender<bool>,
-    ) -> Result<(), NodeError> {
-        self.fetch_safe_needs(Ok(credentials_of(entries)), sender).await
-    }
-
-    /// The same for the shortlist.
-    #[operation(Computer, WithoutIndex)]
-    pub(crate) async fn refresh_shortlist(&mut self, sender: Sender<bool>) -> Result<(), NodeError> {
-        let due = self
-            .own
-            .shortlist_credentials(|view| knackmesh_protocol::peer::Index::summary(&self.shelf, view));
-        self.fetch_safe_needs(due, sender).await
-    }
-
-    /// Fetches the status lists of what was presented for the owner's contracts into the cache.
-    #[operation(Computer, WithoutIndex)]
-    pub(crate) async fn refresh_seats(&mut self, sender: Sender<bool>) -> Result<(), NodeError> {
-        let due = self.own.seat_credentials();
-        self.fetch_safe_needs(due, sender).await
-    }
-
-    async fn fetch_safe_needs(
+    pub(crate) async fn fetch_safe_needs(
         &mut self,
         due: Result<Vec<Credential>, Error>,
         sender: Sender<bool>,

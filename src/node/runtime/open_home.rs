@@ -24,20 +24,18 @@ use knackmesh_protocol::{
 
 use tracing::debug;
 
-use crate::service::{
-    inquiry::erasure::Erasures,
-    knowledge::Knowledge,
-    publication::revision::Reviewed,
-    tlog::split_view::Rumours,
-    trust::{anchors, list::Recognised},
-};
 use crate::{
     api::{Error, Exit, jobs::hosting::ListCursor, trust::witnesses::Witnesses},
     fetch::{FetchConfig, Fetcher},
     home::{FetchSettings, Home, HomeError},
+    inquiry::erasure::Erasures,
+    open_home::knowledge::Knowledge,
+    publication::revision::Reviewed,
     store::{Items, Store, StoreError},
     system::is_browser,
     taxonomies,
+    tlog::split_view::Rumours,
+    trust::{anchors, list::Recognised},
 };
 
 /// One home, opened by this process alone.
@@ -57,7 +55,7 @@ pub(crate) struct OpenHome {
     /// What others publish about credentials.
     pub knowledge: Knowledge,
     /// What is known of a large wallet's credentials.
-    pub digests: crate::service::wallet::digests::Digests,
+    pub digests: crate::wallet::digests::Digests,
     /// What is still to be told of logs.
     pub rumours: Rumours,
     /// Whether something was written that is to be delivered.
@@ -82,9 +80,9 @@ pub(crate) struct OpenHome {
     pub check_in: Option<Id>,
     /// How far a browser has read lists of postings, which it holds in memory alone.
     pub cursors: Vec<ListCursor>,
-    pub vouching: crate::service::hub::directory::VouchingCache,
+    pub vouching: crate::hub::directory::VouchingCache,
     /// What a hub is writing to its second place.
-    pub backups: crate::service::hub::backups::Backups,
+    pub backups: crate::hub::backups::Backups,
 }
 
 /// Why a home cannot be opened.
@@ -212,6 +210,21 @@ impl OpenHome {
             })
             .map_err(|e| Error::new(Exit::Failed, e.to_string(), e.hint()))
     }
+}
+
+/// Sixteen random bytes, for the id of a credential.
+///
+/// # Errors
+/// When the system gives none.
+pub fn random_id() -> Result<[u8; 16], HomeError> {
+    let mut bytes = [0; 16];
+    crate::system::random::fill(&mut bytes).map_err(HomeError::Random)?;
+    Ok(bytes)
+}
+
+/// A credential's id in short, for messages.
+pub(crate) fn short(id: Id) -> String {
+    id.short()
 }
 
 impl Wallet for OpenHome {

@@ -5,14 +5,12 @@ use crate::{
     api::{
         Error, Exit,
         admin::{GetMetrics, GetStatus},
-        hub::series::GetDuties,
+        hub::GetDuties,
         method::{Call, Erased, Flag},
     },
     home::Home,
-    service::{
-        OpenHome,
-        jobs::index::{PostingSource, StoredPostings},
-    },
+    jobs::index::{PostingSource, StoredPostings},
+    open_home::OpenHome,
 };
 
 /// A home that is open for commands, as far as they need it: most need no index and nothing that others publish.

@@ -24,13 +24,13 @@ use tokio::time::Instant;
 use tracing::{debug, warn};
 
 use super::{Node, NodeError};
-use crate::hub::node::exchange::Exchange;
 use crate::{
     api::party::PartyStanding,
     backoff::Backoff,
     clock::now,
+    hub::node::exchange::Exchange,
+    inquiry::{conversation::comes_from, delivery::TIMED_OUT, routing::Way},
     network::{self, RequestFailure},
-    service::inquiry::{conversation::comes_from, delivery::TIMED_OUT, routing::Way},
     store::{Askers, Deletion, Joined, Parcel, StoreError},
 };
 

@@ -12,7 +12,7 @@ use super::{Node, ShelfError, summary_store::Shelf};
 use crate::{
     api::method::{Call, Flag},
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{Items, StoreError},
 };
 

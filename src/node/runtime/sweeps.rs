@@ -11,7 +11,7 @@ use super::Node;
 use crate::{
     api::Error,
     clock::{self, now},
-    service::inquiry::erasure::SWEEP_INTERVAL,
+    inquiry::erasure::SWEEP_INTERVAL,
     socket::Handle,
     system::is_browser,
 };

@@ -64,5 +64,3 @@ pub struct RecordReport {
     /// The summary's content.
     pub content: Option<knackmesh_protocol::summary::Content>,
 }
-
-pub use crate::{publication::draft::ExplainRank, runtime::requests::LookUpRecord};

@@ -12,7 +12,7 @@ use crate::{
             feedback::{Feedback, FeedbackReport, Resorted, Thumb},
         },
     },
-    service::OpenHome,
+    open_home::OpenHome,
     store::{
         StoreError,
         records::{self, Key},

@@ -28,7 +28,9 @@ use crate::{
         search::candidate::{Candidate, SearchReport},
     },
     clock::now,
-    service::{OpenHome, hiring::fit::Criteria, publication::consent::kept_until},
+    hiring::fit::Criteria,
+    open_home::OpenHome,
+    publication::consent::kept_until,
     store::{StoreError, records},
 };
 

@@ -28,10 +28,8 @@ use crate::{
         },
     },
     clock::now,
-    service::{
-        OpenHome,
-        hiring::fit::{Criteria, in_force},
-    },
+    hiring::fit::{Criteria, in_force},
+    open_home::OpenHome,
 };
 
 /// A result with all that it takes to explain it later.

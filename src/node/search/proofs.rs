@@ -26,7 +26,7 @@ use crate::{
         search::proof::{ClaimProof, Verification},
     },
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     verify::{Asker, gather, lacking},
 };
 

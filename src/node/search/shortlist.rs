@@ -9,7 +9,7 @@ use crate::{
         search::candidate::Candidate,
     },
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{Listed, StoreError, Thread},
 };
 

@@ -23,7 +23,7 @@ use super::proofs::ProofReader;
 use crate::{
     api::{ChecksRow, Error, FoundRow, ReasonRow, SkillRow, search::candidate::Candidate},
     clock::now,
-    service::{OpenHome, knowledge::Staples},
+    open_home::{OpenHome, knowledge::Staples},
     store::Listed,
     verify::{Asker, gather, needs_of, status_urls},
 };

@@ -25,7 +25,8 @@ use crate::{
     },
     clock::now,
     hub_settings::HubSettings,
-    service::{OpenHome, issuer::issuance::is_status_url},
+    issuer::issuance::is_status_url,
+    open_home::OpenHome,
     store::{
         StoreError,
         records::{self, Key},

@@ -21,7 +21,9 @@ use crate::{
     },
     clock::now,
     home::IssuerSettings,
-    service::{OpenHome, issuer::issuance::refusal, publication::consent::Given, random_id},
+    issuer::issuance::refusal,
+    open_home::{OpenHome, random_id},
+    publication::consent::Given,
     store::{Act, Shared, StoreError, shares::ShareRecord},
 };
 

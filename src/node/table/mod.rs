@@ -4,9 +4,9 @@ pub mod api;
 
 use knackmesh_protocol::limits::TABLE_LAYOUTS_MAX;
 
-use crate::service::OpenHome;
 use crate::{
     api::{Error, table::Layout},
+    open_home::OpenHome,
     store::records::{self, Key},
 };
 

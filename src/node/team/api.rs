@@ -16,7 +16,7 @@ use serde::{Deserialize, Serialize};
 use crate::api::{Code, Standing, rfc3339, schemas};
 
 crate::api::method::operations! {
-    team::contract, team::contract::awards, team::contract::completion, team::contract::report,
+    team::contract, team::contract::awards, team::contract::completion, team::contract::report, team::node,
     team::replication, team::sponsorship,
 }
 
@@ -300,8 +300,6 @@ pub struct Staffing {
     /// Whether the owner's awards are in her published profile.
     pub is_published: bool,
 }
-
-pub use crate::runtime::obtaining::RefreshSeats;
 
 #[cfg(test)]
 mod tests {

@@ -26,7 +26,8 @@ use crate::{
     api::{Code, ContractReport, Error, Exit, Invitation, Proposal},
     clock::now,
     home::HomeError,
-    service::{OpenHome, publication::consent::Given},
+    open_home::OpenHome,
+    publication::consent::Given,
     store::{Act, Disclosed, Recipient, StoreError, Team},
 };
 

@@ -12,7 +12,7 @@ use super::sponsorship::{SETTING, Sponsorship, is_running};
 use crate::{
     api::privacy::ErasedMember,
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{
         StoreError,
         events::{EventData, EventKind},

@@ -16,10 +16,11 @@ use knackmesh_protocol::{
 use tokio::time::Instant;
 use tracing::{debug, warn};
 
-use crate::node::{Node, NodeError};
 use crate::{
+    api::method::Sender,
     backoff::Backoff,
     network::{self, RequestFailure},
+    runtime::{Node, NodeError},
     store::StoreError,
 };
 
@@ -137,6 +138,7 @@ impl Rounds {
     }
 }
 
+#[knackmesh_macros::operations]
 impl Node {
     /// Makes every node of a contract due that the owner has changed; after a start, of all.
     pub(crate) fn begin_rounds(&mut self) -> Result<(), StoreError> {
@@ -338,5 +340,12 @@ impl Node {
         }
         self.post.exchange.changed();
         Ok(())
+    }
+
+    /// Fetches the status lists of what was presented for the owner's contracts into the cache.
+    #[operation(Computer, WithoutIndex)]
+    pub(crate) async fn refresh_seats(&mut self, sender: Sender<bool>) -> Result<(), NodeError> {
+        let due = self.own.seat_credentials();
+        self.fetch_safe_needs(due, sender).await
     }
 }

@@ -15,7 +15,7 @@ use tracing::debug;
 use crate::{
     api::{Error, carried::Bytes},
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::StoreError,
 };
 

@@ -24,7 +24,7 @@ use crate::{
         workspace::Waiting,
     },
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{
         StoreError,
         records::{self, Prefix},

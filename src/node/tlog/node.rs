@@ -14,11 +14,10 @@ use knackmesh_protocol::{
 };
 use tracing::warn;
 
-use crate::api::method::Sender;
-use crate::node::{Node, NodeError, requests::no_node};
 use crate::{
-    api::{Error, Exit},
+    api::{Error, Exit, method::Sender},
     network::{self, RequestFailure},
+    runtime::{Node, NodeError, requests::no_node},
     system::is_browser,
 };
 

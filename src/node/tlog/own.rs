@@ -27,7 +27,7 @@ use crate::{
     backup,
     clock::now,
     home::{HomeError, private_dir, write_new},
-    service::OpenHome,
+    open_home::OpenHome,
     store::{Opening, OwnLog, Placed},
 };
 
@@ -56,7 +56,7 @@ impl OpenHome {
     pub(crate) fn erase_entry(&mut self, credential: &Id, id: &str) -> Result<bool, Error> {
         let erased = self.store.log.erase(credential)? | self.store.issued.forget(id)?;
         self.store.log.erase(&log::revocation(id))?;
-        self.store.remove(&crate::service::issuer::copies::slots_setting(id))?;
+        self.store.remove(&crate::issuer::copies::slots_setting(id))?;
         self.store.flush_erased()?;
         Ok(erased)
     }

@@ -16,7 +16,7 @@ use tracing::warn;
 
 use crate::{
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{KnownLog, StoreError},
 };
 

@@ -11,7 +11,7 @@ use crate::{
         Error, Exit,
         trust::anchors::{AnchorRow, Anchors},
     },
-    service::OpenHome,
+    open_home::OpenHome,
     store::{
         Store, StoreError,
         records::{self, Key},

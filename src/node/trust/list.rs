@@ -25,7 +25,8 @@ use crate::{
         format_of,
     },
     clock::now,
-    service::{OpenHome, issuer::issuance::refusal, random_id},
+    issuer::issuance::refusal,
+    open_home::{OpenHome, random_id},
     store::StoreError,
     verify::{voucher, why_unverified},
 };

@@ -13,7 +13,7 @@ use crate::{
         trust::witnesses::{WitnessPolicy, Witnesses},
     },
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::records::{self, Key},
     verify::{Logs, Wanted},
 };

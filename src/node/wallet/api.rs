@@ -16,12 +16,11 @@ use knackmesh_protocol::{
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{Code, CredentialRow};
-use crate::api::{ProfileOrder, ProfileReport};
+use crate::api::{Code, CredentialRow, ProfileOrder, ProfileReport};
 
 crate::api::method::operations! {
-    wallet::copies, wallet::export, wallet::import, wallet::openid, wallet::paper, wallet::presentation,
-    wallet::signing, wallet::status, wallet::versions,
+    wallet::copies, wallet::export, wallet::import, wallet::node, wallet::openid, wallet::paper,
+    wallet::presentation, wallet::signing, wallet::status, wallet::versions,
 }
 
 impl Code {
@@ -96,8 +95,3 @@ impl ProfileReport {
         (ProfileOrder { claim: claim.collect(), ..ProfileOrder::default() }, outcomes)
     }
 }
-
-pub use crate::{
-    jobs::holdings::ListHoldings,
-    publication::{draft::ChangeProfile, proofs::CreateSingleUseKeys},
-};

@@ -25,7 +25,7 @@ use crate::{
         publication::proofs::{Source, Uncopied},
     },
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{
         StoreError,
         records::{self, Key},

@@ -18,7 +18,7 @@ use knackmesh_protocol::{
     vocabulary::licence,
 };
 
-use crate::{api::Error, clock::now, service::OpenHome, store::KeptCredential};
+use crate::{api::Error, clock::now, open_home::OpenHome, store::KeptCredential};
 
 /// What a credential states, and whether it verifies.
 #[derive(Debug)]

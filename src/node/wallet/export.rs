@@ -2,7 +2,7 @@
 
 use knackmesh_protocol::id::Id;
 
-use crate::{api::Error, service::OpenHome};
+use crate::{api::Error, open_home::OpenHome};
 
 #[knackmesh_macros::operations]
 impl OpenHome {

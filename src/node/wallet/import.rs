@@ -28,7 +28,7 @@ use crate::{
     },
     clock::now,
     fetch::{FetchConfig, Fetcher},
-    service::{OpenHome, short},
+    open_home::{OpenHome, short},
     store::{KeptBadge, KeptCopy, KeptCredential, address_of},
     verify::{Asker, Badge, gather, needs_of},
 };

@@ -5,6 +5,7 @@ pub(crate) mod copies;
 pub(crate) mod digests;
 pub(crate) mod export;
 pub(crate) mod import;
+pub(crate) mod node;
 pub(crate) mod openid;
 pub(crate) mod paper;
 pub(crate) mod presentation;

@@ -25,8 +25,8 @@ use crate::{
         openid4vp::{ShareOrder, Shared, SharedRow},
     },
     clock::now,
+    open_home::OpenHome,
     openid::{PROOF_TYPE, malformed},
-    service::OpenHome,
 };
 
 /// Claims of an SD-JWT VC that are about the token, or that are shown as skills and as the issuer.

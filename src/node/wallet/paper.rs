@@ -16,7 +16,7 @@ use crate::{
         wallet::paper::{PaperCertificate, PaperRow},
     },
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{
         StoreError,
         records::{self, Key},

@@ -19,7 +19,8 @@ use knackmesh_protocol::{
 use crate::{
     api::{DisclosedCredential, DisclosedRow, Error, Exit, Occasion, ShowOrder, ShownRow},
     clock::now,
-    service::{OpenHome, publication::consent::Given},
+    open_home::OpenHome,
+    publication::consent::Given,
     store::{Act, Disclosed, StoreError},
 };
 

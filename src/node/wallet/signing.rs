@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 use crate::{
     api::{Error, Exit, PresentOrder},
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
 };
 
 #[knackmesh_macros::operations]

@@ -12,7 +12,8 @@ use crate::{
         Error,
         lifetimes::{Ending, Kind},
     },
-    service::{OpenHome, search::proofs::safe_needs},
+    open_home::OpenHome,
+    search::proofs::safe_needs,
     verify::status_urls,
 };
 

@@ -13,7 +13,7 @@ use knackmesh_protocol::{
 
 use crate::{
     api::{Error, publication::proofs::Source},
-    service::OpenHome,
+    open_home::OpenHome,
 };
 
 impl OpenHome {

@@ -20,7 +20,7 @@ use crate::{
         wallet::versions::{OwnName, VersionCheck, VersionChecks},
     },
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{KeptCredential, StoreError},
 };
 

@@ -170,7 +170,7 @@ mod tests {
     #[test]
     fn related_skills_are_pooled_before_rounding() {
         let vocabulary = Vocabulary::standard();
-        let id = |name: &str| crate::service::names::resolve(name, &vocabulary).unwrap();
+        let id = |name: &str| crate::names::resolve(name, &vocabulary).unwrap();
         let staff = ["PostgreSQL", "MySQL", "SQL"].repeat(2).into_iter();
         let staff: Vec<_> =
             staff.map(|name| vec![Claim { skill: id(name), level: Level::UNSTATED }]).collect();

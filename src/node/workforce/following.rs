@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     api::{Error, SurveyCode},
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{
         StoreError,
         records::{self, Key},

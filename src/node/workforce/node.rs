@@ -10,8 +10,7 @@ use knackmesh_protocol::{
     workforce::Survey,
 };
 
-use crate::node::Node;
-use crate::store::StoreError;
+use crate::{runtime::Node, store::StoreError};
 
 impl Node {
     pub(crate) fn answer_staff_consent(&mut self, from: &Contact, consent: StaffConsent) -> Vec<u8> {

@@ -9,7 +9,8 @@ use crate::{
         Error, Exit,
         workforce::{NameKind, Sense, SettledName, name_key},
     },
-    service::{OpenHome, names},
+    names,
+    open_home::OpenHome,
     store::records::{self, Key},
 };
 

@@ -27,7 +27,7 @@ use crate::{
         staff_map::{Countable, CountableCertificate, Participation, Selection},
     },
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::records::{self, Key},
 };
 

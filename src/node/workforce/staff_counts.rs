@@ -20,7 +20,7 @@ use serde::{Deserialize, Serialize};
 use super::tally::covering;
 use crate::{
     api::{Error, staff_map::SourceCounts},
-    service::OpenHome,
+    open_home::OpenHome,
     store::records::{self, Key},
 };
 

@@ -22,7 +22,7 @@ use crate::{
     },
     clock::now,
     hub_settings::HubSettings,
-    service::{OpenHome, random_id},
+    open_home::{OpenHome, random_id},
     store::records::{self, Key, Prefix},
 };
 

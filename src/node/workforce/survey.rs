@@ -19,7 +19,8 @@ use super::counters::Counters;
 use crate::{
     api::{Error, Exit, JoinedReport, SurveyCode, SurveyReport},
     clock::now,
-    service::{OpenHome, publication::consent::Given},
+    open_home::OpenHome,
+    publication::consent::Given,
     store::{Act, Joined, OwnSurvey, Parcel, Shared, StoreError, records},
 };
 

@@ -7,7 +7,7 @@ use crate::{
         workspace::{Access, Activity, Subject, Topic, not_allowed},
     },
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     system::IS_BROWSER_BUILD,
 };
 

@@ -399,11 +399,3 @@ pub struct CountMail {
     pub pickup: Option<u64>,
     pub is_refused: bool,
 }
-
-pub use crate::{
-    hub::node::{
-        exchange::Wake,
-        workspaces::{AddHosted, AnswerHosted, AwaitArrivals, ChangeHosted, HoldsEverybody},
-    },
-    inquiry::unread::ListUnread,
-};

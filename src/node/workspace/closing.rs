@@ -4,7 +4,7 @@ use knackmesh_protocol::decision::Decision;
 
 use crate::{
     api::{Error, Exit},
-    service::OpenHome,
+    open_home::OpenHome,
     store::Progress,
 };
 

@@ -21,7 +21,7 @@ use crate::{
         workspace::Hosted,
     },
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::records::{self, Prefix},
 };
 

@@ -18,7 +18,7 @@ use crate::{
     },
     clock::now,
     hub_settings::{HostingSettings, HubSettings},
-    service::OpenHome,
+    open_home::OpenHome,
     store::records::{self, Prefix},
 };
 

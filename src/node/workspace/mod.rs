@@ -14,7 +14,6 @@ use knackmesh_protocol::{
     wire,
 };
 
-use crate::service::OpenHome;
 use crate::{
     api::{
         Code, Error, Exit,
@@ -22,6 +21,7 @@ use crate::{
     },
     clock::now,
     hub_settings::HubSettings,
+    open_home::OpenHome,
     store::{
         Mark, Place,
         records::{self, Key, Prefix},

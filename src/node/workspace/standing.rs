@@ -10,7 +10,7 @@ use crate::{
         Error,
         workspace::{Hosted, MailStanding},
     },
-    service::OpenHome,
+    open_home::OpenHome,
     store::records,
 };
 

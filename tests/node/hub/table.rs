@@ -49,12 +49,8 @@ use tokio::time::Instant;
 use self::party::Party;
 use crate::harness::{records::decrypted, world};
 use knackmesh_node::api::{
-    inquiry::{
-        delivery::Track,
-        details::{GetCv, GetStandings},
-        retention::{AgreeToExtension, RequestExtension},
-    },
-    publication::consent::ListDeletions,
+    inquiry::{AgreeToExtension, GetCv, GetStandings, RequestExtension, Track},
+    publication::ListDeletions,
 };
 
 const ROWS: [&str; 35] = [

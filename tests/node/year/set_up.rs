@@ -3,7 +3,7 @@
 use std::process::Command;
 
 use super::*;
-use knackmesh_node::api::hub::console::GetDesk;
+use knackmesh_node::api::hub::GetDesk;
 
 const TITLE: &str = "Set up your hub";
 const PASSWORD: &str = "four sample words here";

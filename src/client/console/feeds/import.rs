@@ -16,8 +16,9 @@ use super::{
 use crate::{
     api::{
         Code, Error, Exit,
-        hub::feeds::{
-            CloseOutsideJob, Feed, FeedFailure, OutsideJob, PutOutsideJob, SaveFeed, SkipReason, SkippedJob,
+        hub::{
+            CloseOutsideJob, PutOutsideJob, SaveFeed,
+            feeds::{Feed, FeedFailure, OutsideJob, SkipReason, SkippedJob},
         },
     },
     clock::now,

@@ -16,7 +16,7 @@ use super::{Minted, Minting};
 use crate::{
     api::{
         Error,
-        issuer::once::{FindSigned, SignOnce},
+        issuer::{FindSigned, SignOnce},
     },
     issuer::Issuer,
     jobs::inputs,

@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use knackmesh_node::names;
 use knackmesh_protocol::{
     extraction::phrased,
     linking::{Confidence, Linker},
@@ -20,9 +21,7 @@ use crate::{
         workforce::{NameKind, Sense, SettledName, name_key},
     },
     batch::proficiency,
-    service::names,
-    taxonomies::german,
-    taxonomies::job_titles,
+    taxonomies::{german, job_titles},
 };
 
 const SUGGESTIONS: usize = 4;

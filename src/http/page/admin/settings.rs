@@ -17,7 +17,7 @@ use crate::{
     api::{
         CheckRow, ConditionReport, NetworkReport, State, StatusReport,
         admin::GetCondition,
-        hub::directory::{ListAssociations, ListOverrides},
+        hub::{ListAssociations, ListOverrides},
     },
     client::Client,
     page::{app, privacy},

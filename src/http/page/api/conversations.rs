@@ -5,7 +5,7 @@ use serde::Deserialize;
 
 use super::input::{Body, Path, query_parameters};
 use crate::{
-    api::{Error, inquiry::inbox::ListConversations},
+    api::{Error, inquiry::ListConversations},
     client::{
         Client,
         inquiry::{Attachment, Conversation, Interview, Proposal, Template},

@@ -8,8 +8,10 @@ use super::input::{Body, Page, Upload, blocking, query_parameters, vocabulary};
 use crate::{
     api::{
         Error,
-        jobs::trends::{PostingImport, TrendReport, TrendSource},
-        wallet::ListHoldings,
+        jobs::{
+            ListHoldings,
+            trends::{PostingImport, TrendReport, TrendSource},
+        },
     },
     client::{Client, jobs::DemandReport, readers::posting_files::PostingFiles},
 };

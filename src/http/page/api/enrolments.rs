@@ -12,7 +12,8 @@ use super::{
 use crate::{
     api::{
         Error,
-        jobs::enrolments::{ListEnrolledClasses, NewResult, ResultReceipt},
+        issuer::ListEnrolledClasses,
+        jobs::enrolments::{NewResult, ResultReceipt},
         rfc3339, schemas,
     },
     client::Client,

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::input::{Body, invalid};
 use crate::{
-    api::{Error, hub::feeds::ListFeeds, place},
+    api::{Error, hub::ListFeeds, place},
     client::{
         Client,
         console::feeds::{EmployerJob, FIRST_JOBS, Feed, PostedForEmployer},

@@ -9,8 +9,8 @@ use crate::{
     api::{
         Error, InquiryRow,
         hiring::{
+            ForgetExports, ListExports, MoveCandidates, RateCandidates, SetShortlisted,
             applicants::EndedInquiries,
-            methods::{ForgetExports, ListExports, MoveCandidates, RateCandidates, SetShortlisted},
         },
         place, schemas,
     },

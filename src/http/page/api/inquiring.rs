@@ -9,10 +9,7 @@ use crate::{
     api::{
         Error, InquiryReport, InquiryRow, InviteOrder, RulesReport,
         inquiry::{
-            BlockSearcher,
-            delivery::{Track, TrackedInquiry},
-            details::GetCv,
-            retention::{AgreeToExtension, RequestExtension},
+            AgreeToExtension, BlockSearcher, GetCv, RequestExtension, Track, delivery::TrackedInquiry,
         },
         schemas,
     },

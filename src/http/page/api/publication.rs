@@ -9,7 +9,8 @@ use crate::{
     api::{
         ConsentRow, Error,
         publication::{
-            certified::{ChooseLevel, GetLevelChoices, LevelChoice},
+            GetLevelChoices,
+            certified::{ChooseLevel, LevelChoice},
             proofs::OfferedPreview,
             report::{PublishReport, WithdrawReport},
         },

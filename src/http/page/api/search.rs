@@ -9,7 +9,7 @@ use crate::{
     api::{
         Error, Exit, ListedRow,
         place::{self, GetPlace, Place, PlaceReport},
-        search::feedback::GiveFeedback,
+        search::GiveFeedback,
     },
     client::{
         Client,

@@ -10,11 +10,10 @@ use super::{
 };
 use crate::{
     api::{
-        CredentialRow, DisclosedCredential, Error, ProfileReport, place, schemas,
-        wallet::{
-            ForgetCredentials,
-            words::{GetIntroduction, GetOwnWords},
-        },
+        CredentialRow, DisclosedCredential, Error, ProfileReport, place,
+        publication::{GetIntroduction, GetOwnWords},
+        schemas,
+        wallet::ForgetCredentials,
     },
     client::{
         Client,

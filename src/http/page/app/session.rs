@@ -20,7 +20,7 @@ use tower_service::Service;
 use super::{App, Stage, Visit, go, signed_out};
 use crate::{
     Keeper,
-    api::{Error, Exit, ProfileOrder, staff_map::HasStaffConsents},
+    api::{Error, Exit, ProfileOrder, workforce::HasStaffConsents},
     client::{
         Client,
         admin::Admin,

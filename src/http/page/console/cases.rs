@@ -5,7 +5,7 @@ use maud::{Markup, html};
 
 use super::{Answer, Form, Outcome, Page, Translate, concluded, organisations, part, quoted};
 use crate::{
-    api::{Error, hub::console::GetDesk},
+    api::{Error, hub::GetDesk},
     client::console::{CaseFile, CaseKind, CaseRow, Desk},
     page::{dates, parts, profile::card::Card},
 };

@@ -8,7 +8,7 @@ use maud::{Markup, html};
 
 use super::{Answer, Form, Outcome, Page, Translate, partners};
 use crate::{
-    api::{CheckRow, Error, State, hub::console::GetAppearance},
+    api::{CheckRow, Error, State, hub::GetAppearance},
     client::{console::Desk, hub::systemd},
     hub_settings::HubSettings,
     page::{

@@ -5,7 +5,7 @@ use maud::{Markup, html};
 
 use super::{Answer, Form, Outcome, Page, Translate, jobs::PLACE};
 use crate::{
-    api::{Code, Error, Exit, hub::feeds::ListFeeds, jobs::postings::Listing},
+    api::{Code, Error, Exit, hub::ListFeeds, jobs::postings::Listing},
     client::{
         console::feeds::{EmployerJob, FIRST_JOBS, Feed},
         jobs::Input,

@@ -5,7 +5,7 @@ use maud::{Markup, html};
 
 use super::{Form, Outcome, Page, Translate, concluded};
 use crate::{
-    api::hub::console::GetDesk,
+    api::hub::GetDesk,
     client::console::{INVITATION_TIME, named},
     page::dates,
     qr,

@@ -8,10 +8,7 @@ use super::{Answer, Form, Outcome, Page, Translate, concluded, part};
 use crate::{
     api::{
         Code, Error, VerificationReport,
-        hub::{
-            confirmations::ListBadgeIssuers,
-            console::{GetAppearance, GetDesk},
-        },
+        hub::{GetAppearance, GetDesk, ListBadgeIssuers},
     },
     client::{
         console::{CaseKind, Desk, LicenceFile, Method, Obstacle},

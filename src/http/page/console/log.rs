@@ -5,7 +5,7 @@ use maud::{Markup, html};
 
 use super::{AT_ONCE, Answer, Form, Outcome, Page, Sent, concluded};
 use crate::{
-    api::{Error, hub::console::GetLog},
+    api::{Error, hub::GetLog},
     page::dates,
 };
 

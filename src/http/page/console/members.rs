@@ -5,7 +5,7 @@ use maud::{Markup, html};
 
 use super::{Answer, Form, Outcome, Page, Translate, concluded, roll};
 use crate::{
-    api::{Code, hub::console::GetDesk},
+    api::{Code, hub::GetDesk},
     page::{dates, parts, profile::card::Card},
 };
 

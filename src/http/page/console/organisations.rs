@@ -13,7 +13,7 @@ use super::{
     Answer, Form, Outcome, Page, Translate, concluded, invitations, licensing, matches, part, search,
 };
 use crate::{
-    api::{Error, hub::console::GetDesk, party::resembles},
+    api::{Error, hub::GetDesk, party::resembles},
     client::console::{CaseKind, Desk, named},
     page::{dates, inquiry::names, parts},
 };

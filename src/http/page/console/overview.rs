@@ -10,9 +10,9 @@ use super::{Form, Outcome, Page, Translate, cases, checklist, jobs, licences, or
 use crate::{
     api::{
         CheckRow, State,
-        admin::ConfirmClock,
-        hub::{console::GetDesk, health::GetHealth},
-        privacy::ListErasureRequests,
+        admin::GetHealth,
+        hub::{ConfirmClock, GetDesk},
+        issuer::ListErasureRequests,
     },
     page::{
         frame,

@@ -5,7 +5,7 @@ use maud::html;
 
 use super::{Answer, Form, Outcome, Page};
 use crate::{
-    api::{Code, hub::console::GetAppearance},
+    api::{Code, hub::GetAppearance},
     client::console::Appearance,
     hub_settings::Senders,
     page::parts::tag,

@@ -7,7 +7,7 @@ use super::{Answer, Form, Outcome, Page, Translate, overview};
 use crate::{
     api::{
         Error,
-        hub::operation::{HubStatus, ProveMail},
+        hub::{ProveMail, operation::HubStatus},
     },
     page::parts::copyable,
 };

@@ -11,7 +11,7 @@ use super::{
 use crate::{
     api::{
         Error,
-        hiring::methods::{MoveCandidates, RateCandidates, SetShortlisted},
+        hiring::{MoveCandidates, RateCandidates, SetShortlisted},
     },
     client::{
         hiring::{Stage, Step},

@@ -8,7 +8,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Error, inquiry::details::GetCv},
+    api::{Error, inquiry::GetCv},
     client::{
         hiring::{Candidate, Milestone},
         partial::Partial,

@@ -10,7 +10,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Error, inquiry::inbox::GetConversation},
+    api::{Error, inquiry::GetConversation},
     client::{hiring::Selection, inquiry::normalised, workspace::Topic},
 };
 

@@ -26,7 +26,7 @@ use super::{
 use crate::{
     api::{
         Code, Error,
-        hiring::methods::{MarkSeen, SetShortlisted},
+        hiring::{MarkSeen, SetShortlisted},
         jobs::hosting::BoardNeed,
     },
     client::{

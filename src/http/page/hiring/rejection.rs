@@ -13,7 +13,7 @@ use super::{
     words::Translate,
 };
 use crate::{
-    api::hiring::methods::TurnDown,
+    api::hiring::TurnDown,
     client::hiring::Stage,
     page::inquiry::{conversation::limit, templates},
 };

@@ -13,7 +13,7 @@ use super::{
 use crate::{
     api::{
         Error, Exit, ListedRow,
-        hiring::methods::{ForgetExports, JobOfInquiry, ListExports, ShortlistViews},
+        hiring::{ForgetExports, JobOfInquiry, ListExports, ShortlistViews},
     },
     client::{
         hiring::{Export, ExportFormat, ExportRecord},

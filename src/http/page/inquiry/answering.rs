@@ -17,9 +17,9 @@ use super::{
 use crate::{
     api::{
         InquiryReport, InquiryState,
-        inquiry::delivery::{Delivery, Track},
+        inquiry::{Track, delivery::Delivery},
         party::PartyStanding,
-        wallet::versions::ListOwnNames,
+        wallet::ListOwnNames,
     },
     client::inquiry::ApplicationStatus,
     clock::now,

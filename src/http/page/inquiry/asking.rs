@@ -32,7 +32,7 @@ use super::{
 use crate::{
     api::{
         Error, Exit, InquiryState, InviteOrder, PresentedReport,
-        inquiry::details::GetIssuerNames,
+        inquiry::GetIssuerNames,
         wallet::{ListCredentialTexts, ListCredentials},
     },
     client::{

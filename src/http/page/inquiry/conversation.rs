@@ -19,12 +19,10 @@ use super::{
 use crate::{
     api::{
         Error, Exit, InquiryReport, InquiryState, LetterRow, MatterRow,
-        hiring::methods::RecordCopy,
+        hiring::RecordCopy,
         inquiry::{
-            BlockSearcher,
-            delivery::{Delivery, Track, Tracking},
-            details::{GetCv, GetStandings},
-            inbox::GetConversation,
+            BlockSearcher, GetConversation, GetCv, GetStandings, Track,
+            delivery::{Delivery, Tracking},
         },
     },
     client::workspace::{Subject, Topic},

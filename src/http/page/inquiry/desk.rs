@@ -12,7 +12,10 @@ use super::{
 use crate::{
     api::{
         Error,
-        inquiry::inbox::{ConversationPage, ConversationQuery, Folder, PageConversations},
+        inquiry::{
+            PageConversations,
+            inbox::{ConversationPage, ConversationQuery, Folder},
+        },
     },
     client::inquiry::{Conversation, DeliveryState},
     page::hiring::marks::{self, stroke},

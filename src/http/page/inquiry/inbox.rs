@@ -22,8 +22,9 @@ use crate::{
     api::{
         InquiryRow, InquiryState,
         inquiry::{
-            delivery::{Delivery, HubRefusal, Track, Tracking},
-            inbox::{ConversationQuery, ListConversations, PageConversations},
+            ListConversations, PageConversations, Track,
+            delivery::{Delivery, HubRefusal, Tracking},
+            inbox::ConversationQuery,
         },
         party::PartyStanding,
     },

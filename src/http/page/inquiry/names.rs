@@ -14,13 +14,13 @@ use super::{
 };
 use crate::api::{
     Error, TrustReport,
-    hub::confirmations::ListHeldBadges,
     inquiry::{
+        ListPeopleOutside,
         details::{Directory, WebsiteCheck, WebsiteState, domain_of, origin_of},
-        inbox::ListPeopleOutside,
     },
     party::{Party, PartyStanding},
     publication::Shared,
+    wallet::ListHeldBadges,
 };
 
 /// The names on the owner's trust list, and those that others state.

@@ -14,10 +14,7 @@ use crate::{
     api::{
         Error, ShowableRow,
         hub::confirmations::origin,
-        inquiry::{
-            details::CvFault,
-            kept_reply::{GetKeptReply, KeepReply},
-        },
+        inquiry::{GetKeptReply, KeepReply, details::CvFault},
         wallet::versions::OwnName,
     },
     client::{

@@ -15,9 +15,9 @@ use super::{
 use crate::{
     api::{
         Code, Error, Exit, MatterRow,
-        inquiry::retention::{
-            AgreeToExtension, ApplicantMail, ApplicationStatus, ListExpiring, ListUnreached,
-            RequestExtension, Retention,
+        inquiry::{
+            AgreeToExtension, ListExpiring, ListUnreached, RequestExtension,
+            retention::{ApplicantMail, ApplicationStatus, Retention},
         },
     },
     client::jobs::PostingOptions,

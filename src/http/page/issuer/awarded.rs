@@ -15,7 +15,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Error, Exit, IssuedRow, Standing, issuer::pickup::ListIssuedDirectly, tlog::GetLogState},
+    api::{Error, Exit, IssuedRow, Standing, issuer::ListIssuedDirectly, tlog::GetLogState},
     client::issuer::status_lists::Health,
 };
 

@@ -16,7 +16,7 @@ use crate::{
     api::{
         Error,
         inquiry::details::{Attachment, OrganisationProfile},
-        issuer::pickup::{Class, ListClasses},
+        issuer::{ListClasses, pickup::Class},
     },
     batch::{people::award_date, valid_for_ms},
     client::issuer::{Certificate, PickupRow},

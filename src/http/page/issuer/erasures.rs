@@ -7,7 +7,7 @@ use super::{
     site::Site,
     words::{Language, Translate},
 };
-use crate::api::{Error, privacy::ListErasureRequests};
+use crate::api::{Error, issuer::ListErasureRequests};
 
 /// Requests on one screen. The others follow as these are decided.
 const AT_ONCE: usize = 20;

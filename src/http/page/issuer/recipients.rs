@@ -16,7 +16,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Code, Error, Standing, privacy::KeepRegisterEntry},
+    api::{Code, Error, Standing, issuer::KeepRegisterEntry},
     client::{
         issuer::{PickupFilter, PickupPage, PickupRow, PickupState, status_lists::Health},
         share::LinkState,

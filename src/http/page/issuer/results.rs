@@ -14,7 +14,8 @@ use super::{
 };
 use crate::api::{
     Error,
-    jobs::enrolments::{CountOpenEnrolments, EnrolledClass, ListEnrolledClasses},
+    issuer::{CountOpenEnrolments, ListEnrolledClasses},
+    jobs::enrolments::EnrolledClass,
 };
 
 /// Students of one course that are shown at once. The others follow as these get their results.

@@ -16,7 +16,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Code, Error, Exit, wallet::versions::ListOwnNames},
+    api::{Code, Error, Exit, wallet::ListOwnNames},
     client::jobs::{ApplicationRow, ApplicationState},
 };
 

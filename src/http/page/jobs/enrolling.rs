@@ -15,8 +15,11 @@ use super::{
 use crate::{
     api::{
         Code, Error,
-        inquiry::kept_reply::GetKeptReply,
-        jobs::enrolments::{Enrolment, EnrolmentState, ListEnrolments},
+        inquiry::GetKeptReply,
+        jobs::{
+            ListEnrolments,
+            enrolments::{Enrolment, EnrolmentState},
+        },
     },
     client::jobs::{Board, NoticeRow, Step},
 };

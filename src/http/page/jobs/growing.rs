@@ -23,7 +23,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Error, table::TableChoices, wallet::ListHoldings},
+    api::{Error, jobs::ListHoldings, table::TableChoices},
     client::jobs::{
         Catalogue, Chosen, Comparable, DemandReport, GapReport, GapRow, Input, LearningPath, Noted, Offered,
         Unfit,

@@ -29,7 +29,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Code, Error, Exit, wallet::ListHoldings},
+    api::{Code, Error, Exit, jobs::ListHoldings},
     client::jobs::{
         Application, ApplicationState, Board, Comparable, Job, JobRow, Offered, job_list::Market,
     },

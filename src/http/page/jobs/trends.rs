@@ -18,12 +18,14 @@ use super::{
 use crate::{
     api::{
         Code,
-        jobs::trends::{
-            EMPLOYERS_MIN, ForgetImported, PostingImport, SkillShare, Trend, TrendPeriod, TrendReport,
-            TrendRow, TrendSource,
+        jobs::{
+            ForgetImported, ListHoldings,
+            trends::{
+                EMPLOYERS_MIN, PostingImport, SkillShare, Trend, TrendPeriod, TrendReport, TrendRow,
+                TrendSource,
+            },
         },
         table::TableChoices,
-        wallet::ListHoldings,
     },
     client::{jobs::Input, readers::posting_files::PostingFiles},
     page::access::Access,

@@ -10,7 +10,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Error, InquiryState, inquiry::inbox::ListConversations},
+    api::{Error, InquiryState, inquiry::ListConversations},
     client::inquiry::Conversation,
     clock::now,
     page::{

@@ -13,7 +13,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Code, Error, Exit, hub::confirmations::ListHeldBadges, inquiry::kept_reply::GetKeptReply},
+    api::{Code, Error, Exit, inquiry::GetKeptReply, wallet::ListHeldBadges},
     client::wallet::ImportOutcome,
 };
 

@@ -13,10 +13,9 @@ use crate::{
         hub::confirmations::origin,
         place::GetPlace,
         publication::{
-            certified::GetOwnLevels,
-            state::{Change, GetPublication, ListOverLimit, PublicationState},
+            GetIntroduction, GetOwnLevels, GetOwnWords, GetPublication, ListOverLimit,
+            state::{Change, PublicationState},
         },
-        wallet::words::{GetIntroduction, GetOwnWords},
     },
     clock::now,
 };

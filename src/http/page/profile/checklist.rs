@@ -12,7 +12,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Error, wallet::ListHoldings},
+    api::{Error, jobs::ListHoldings},
     client::{
         jobs::checklist::{Question, SaveAnswers},
         readers::job_file::usual_level,

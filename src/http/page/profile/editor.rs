@@ -26,10 +26,8 @@ use crate::{
     api::{
         Code, Error, ProfileOrder, SkillRow,
         place::{GetPlace, Place},
-        wallet::{
-            ListCredentials,
-            words::{GetDeclined, GetIntroduction, GetOwnWords},
-        },
+        publication::{GetDeclined, GetIntroduction, GetOwnWords},
+        wallet::ListCredentials,
     },
     client::wallet::{
         draft::{ConfirmedProfile, ProfileDraft},

@@ -11,7 +11,7 @@ use super::{
 };
 use crate::api::{
     Error,
-    publication::certified::{ChooseLevel, GetLevelChoices},
+    publication::{GetLevelChoices, certified::ChooseLevel},
 };
 
 /// Says which level employers see, and offers the other. `step` is that of the first steps, or empty.

@@ -11,7 +11,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Code, Error, hub::membership::HubRow, inquiry::kept_reply::GetKeptReply},
+    api::{Code, Error, hub::membership::HubRow, inquiry::GetKeptReply},
     page::preferences::{Preferences, Recovery},
     system::is_browser,
 };

@@ -17,9 +17,9 @@ use super::{
 use crate::{
     api::{
         CredentialRow, Error, Exit, ProfileOrder, SkillRow,
-        inquiry::kept_reply::{ForgetReply, GetKeptReply},
-        publication::state::GetPublication,
-        wallet::{ForgetCredentials, ListCredentials, paper::DeclarePapers},
+        inquiry::{ForgetReply, GetKeptReply},
+        publication::GetPublication,
+        wallet::{DeclarePapers, ForgetCredentials, ListCredentials},
     },
     page::{issuer::collecting, revision},
 };

@@ -14,7 +14,7 @@ use super::{
 use crate::{
     api::{
         Code, Error, Exit,
-        wallet::paper::{DeclarePapers, PaperRow},
+        wallet::{DeclarePapers, paper::PaperRow},
     },
     client::wallet::{Claims, PaperCertificate},
 };

@@ -16,10 +16,8 @@ use super::{
 };
 use crate::{
     api::{
-        Label, ProfileOrder,
-        inquiry::kept_reply::GetKeptReply,
-        share::GetPortfolio,
-        wallet::{paper::DeclarePapers, words::GetOwnWords},
+        Label, ProfileOrder, inquiry::GetKeptReply, publication::GetOwnWords, share::GetPortfolio,
+        wallet::DeclarePapers,
     },
     check,
     client::share::{LinkState, Portfolio, PortfolioDraft},

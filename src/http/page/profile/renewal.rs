@@ -15,7 +15,8 @@ use super::{
 use crate::{
     api::{
         Error,
-        publication::state::{GetPublication, GetRenewal, PreviewRenewal, RenewAtEveryVisit, Renewal},
+        hub::PreviewRenewal,
+        publication::{GetPublication, GetRenewal, RenewAtEveryVisit, state::Renewal},
     },
     clock::now,
     page::profiles,

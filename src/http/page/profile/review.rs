@@ -26,8 +26,9 @@ use crate::{
         PreviewReport, ProfileOrder, StatusReport,
         hub::{confirmations::origin, membership::Membership},
         publication::{
+            GetPublication, GetRenewal,
             proofs::{Issuers, ProofOffer},
-            state::{GetPublication, GetRenewal, Renewal},
+            state::Renewal,
         },
     },
     client::publication::review::{Approval, Approved, digest},

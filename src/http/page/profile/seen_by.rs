@@ -14,8 +14,8 @@ use super::{
 use crate::{
     api::{
         ConsentRow, ConsentState, DeletionsReport,
-        inquiry::delivery::{GetRecordGap, ListErasuresAtHub},
-        publication::{consent::ListDeletions, state::GetPublication},
+        inquiry::ListErasuresAtHub,
+        publication::{GetPublication, GetRecordGap, ListDeletions},
     },
     clock::now,
     page::{

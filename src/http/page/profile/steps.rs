@@ -16,7 +16,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Exit, inquiry::kept_reply::KeepReply},
+    api::{Exit, inquiry::KeepReply},
     client::{
         inquiry::{Acceptance, Attachment},
         invitation::InvitationKind,

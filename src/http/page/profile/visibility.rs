@@ -13,8 +13,8 @@ use crate::{
     api::{
         Code, DeletionRow, Error, ProfileOrder, StatusReport,
         publication::{
-            consent::ListDeletions,
-            state::{GetPublication, GetRenewal, Obstacle, PublicationState},
+            GetPublication, GetRenewal, ListDeletions,
+            state::{Obstacle, PublicationState},
         },
     },
     client::{partial::Partial, publication::WithdrawReport},

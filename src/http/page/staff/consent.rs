@@ -15,10 +15,8 @@ use maud::{Markup, html};
 use crate::{
     api::{
         Error,
-        staff_map::{
-            CONSENT_PATH, Countable, EndStaffConsent, GiveStaffConsent, HasStaffConsents, ListStaffConsents,
-            Participation, Selection,
-        },
+        staff_map::{CONSENT_PATH, Countable, Participation, Selection},
+        workforce::{EndStaffConsent, GiveStaffConsent, HasStaffConsents, ListStaffConsents},
     },
     client::lifetimes::last_day,
     page::{

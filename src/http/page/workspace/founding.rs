@@ -19,7 +19,7 @@ use super::{
     sign_in::{Goal, Progress},
 };
 use crate::{
-    api::{Code, Error, Exit, hub::console::GetInvitedName, workspace::IsEmployerCode},
+    api::{Code, Error, Exit, hub::GetInvitedName, workspace::IsEmployerCode},
     client::{
         partial::Partial,
         workspace::{self, AccountState, Founding},

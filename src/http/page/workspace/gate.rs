@@ -26,7 +26,7 @@ use super::{
     uploads,
 };
 use crate::{
-    api::{Code, Error, Exit, hiring::methods::JobOfInquiry, hub::health::WORKSPACES_PROBE_PATH},
+    api::{Code, Error, Exit, hiring::JobOfInquiry, hub::health::WORKSPACES_PROBE_PATH},
     client::workspace::{AccountState, Hosting, Subject},
     page::{
         access::{Access, Mark},

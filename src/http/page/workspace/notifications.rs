@@ -8,8 +8,7 @@ use tracing::debug;
 use super::server::{Server, Workspace};
 use crate::{
     api::{
-        Error, hub::console::GetDesk, privacy::ListErasureRequests, team::ListWaitingInContracts,
-        workspace::ListUnread,
+        Error, hub::GetDesk, inquiry::ListUnread, issuer::ListErasureRequests, team::ListWaitingInContracts,
     },
     client::{
         console::CaseKind,

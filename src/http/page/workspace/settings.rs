@@ -11,10 +11,7 @@ use maud::{Markup, html};
 
 use super::{provider, team::PLACE};
 use crate::{
-    api::{
-        Code, Error, Exit,
-        workspace::{ChangeHosted, ConfirmRestore},
-    },
+    api::{Code, Error, Exit, hub::ChangeHosted, workspace::ConfirmRestore},
     client::workspace::{HostedChange, Provider, Team},
     page::{
         dates,

@@ -13,9 +13,8 @@ use knackmesh_protocol::{
 use super::{Settings, failed};
 use crate::{
     api::{
-        Error, ImportOrder, IssueOrder, ProfileOrder,
-        issuer::IssueCredential,
-        wallet::{ChangeProfile, ImportCredential},
+        Error, ImportOrder, IssueOrder, ProfileOrder, issuer::IssueCredential, publication::ChangeProfile,
+        wallet::ImportCredential,
     },
     client::{Client, publication::Publish},
     home::{Config, Home},

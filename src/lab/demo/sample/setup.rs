@@ -18,7 +18,7 @@ use super::{
     replies,
 };
 use crate::{
-    api::{Error, InquiryState, ProfileOrder, ProofsOrder, hiring::methods::MarkSeen, place::Place},
+    api::{Error, InquiryState, ProfileOrder, ProofsOrder, hiring::MarkSeen, place::Place},
     client::{
         hiring::Contact,
         inquiry::OrganisationProfile,

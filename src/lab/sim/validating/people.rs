@@ -46,10 +46,10 @@ use crate::{
     api::{
         ClaimsOrder, Error, Exit, ImportOrder, ProfileOrder, QueryOrder,
         method::Method,
-        publication::{PublishSummary, WithdrawSummary},
-        search::candidate::{RunSearch, SearchReport},
+        publication::{ChangeProfile, PublishSummary, WithdrawSummary},
+        search::{RunSearch, candidate::SearchReport},
         trust::AddTrusted,
-        wallet::{ChangeProfile, ImportCredential},
+        wallet::ImportCredential,
     },
     client::{Client, Connection},
     clock::now,

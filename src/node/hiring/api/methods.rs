@@ -10,19 +10,6 @@ pub struct ListCandidates {
     pub selection: Selection,
 }
 
-pub use crate::hiring::{
-    AcknowledgeMatchEvent, DeleteJob, GetJob, JobOfInquiry, LinkPosting, ListJobs, ListMatchEvents, MarkSeen,
-    ReplaceJob, SaveJob, ShortlistViews,
-    applications::{
-        ContactMatches, FillPosition, GetCvReading, MoveCandidates, PutCvReading, ReopenJob, SetShortlisted,
-        TurnDown,
-    },
-    candidates::ListUnreadCvs,
-    exports::{ForgetExports, GetBackgrounds, ListExports, RecordCopy, RecordExport},
-    marks::{RateCandidates, SetNote},
-    node::{CountLeads, SearchJob, TendJobs},
-};
-
 #[derive(Serialize, Deserialize)]
 pub struct Activity {
     pub open_jobs: Vec<u64>,

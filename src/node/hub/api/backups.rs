@@ -49,7 +49,3 @@ pub struct EndingsState {
     /// Since when it cannot be written, and why.
     pub failure: Option<(Timestamp, String)>,
 }
-
-pub use crate::hub::backups::{
-    BeginBackup, BeginDailyBackup, ConfigureReplica, GetEndingsState, GetReplica, IsBackupDone,
-};

@@ -185,15 +185,6 @@ pub mod unchecked {
     }
 }
 
-pub use crate::{
-    hub::{
-        confirmations::{ListBadgeIssuers, ListConfirmations, SetBadgeIssuer, SetConfirmation},
-        directory::ListCheckers,
-        node::console::{GetRequester, ListLicenceCases},
-    },
-    wallet::import::ListHeldBadges,
-};
-
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]

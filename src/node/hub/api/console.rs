@@ -281,12 +281,3 @@ pub enum Visit {
         website: String,
     },
 }
-
-pub use crate::hub::{
-    directory::{GetAppearance, SetAppearance},
-    node::console::{
-        AddressInvitation, FindMembers, GetCase, GetDesk, GetDirectoryDue, GetInvitedAddress, GetInvitedName,
-        GetLog, GetPassedPosting, GetVisitorCase, ListPassedPostings, NameInvitation, NoteDomain,
-        OpenVisitorCase, Rule, TendDirectory,
-    },
-};

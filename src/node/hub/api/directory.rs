@@ -146,9 +146,3 @@ pub struct TakeExcerpts {
     pub prefixes: Vec<u16>,
     pub excerpts: Vec<Cbor<Excerpt>>,
 }
-
-pub use crate::hub::{
-    directory::{ListAssociations, ListFollowedSuccessions, ListOverrides},
-    following::TakeLists,
-    node::directory::{ChangeAssociation, GetReported, HearAnybody, ListMissingExcerpts, SetOutsideHubs},
-};

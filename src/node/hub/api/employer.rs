@@ -99,8 +99,3 @@ impl From<Admission> for JoinedHub {
         }
     }
 }
-
-pub use crate::hub::{
-    employer::{ListAllJoinedHubs, ListJoinedHubs, SetSubscription},
-    node::audience::{AddJoinedHub, RemoveJoinedHub},
-};

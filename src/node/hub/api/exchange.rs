@@ -79,10 +79,3 @@ pub struct TakeMessages {
     pub inquiry: Option<Id>,
     pub messages: Cbor<Vec<Stored>>,
 }
-
-pub use crate::{
-    hub::node::exchange::{
-        AwaitSignals, FetchNow, ListChannels, NoteFetched, NoteParcel, TakeChannelChanges,
-    },
-    inquiry::routing::NoteDenial,
-};

@@ -149,7 +149,3 @@ pub struct OutsideDraft {
     pub region: Option<Region>,
     pub advert: Advert,
 }
-
-pub use crate::hub::node::feeds::{
-    CloseOutsideJob, ListFeeds, ListOutsideJobs, PutOutsideJob, RenewOutsideJob, RetireSource, SaveFeed,
-};

@@ -36,5 +36,3 @@ impl Health {
         self.checks.iter().all(|row| row.state != State::Wrong)
     }
 }
-
-pub use crate::admin::node::{GetHealth, NoteHealth};

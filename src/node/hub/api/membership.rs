@@ -194,11 +194,6 @@ pub fn domain_of(hub: &HubAddress) -> Option<&str> {
     Some(hub.url.as_deref()?.split_once("://")?.1)
 }
 
-pub use crate::hub::{
-    membership::{AddMembership, ChangeMembership, ListMemberships},
-    node::client_mode::{ApplyMemberships, AwaitSought, TellLocation, VisitCorrespondents},
-};
-
 /// What happens to a membership.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub enum Change {

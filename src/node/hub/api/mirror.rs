@@ -8,9 +8,3 @@ pub struct MirrorLists {
     pub sender: PublicKey,
     pub lists: Vec<String>,
 }
-
-pub use crate::{
-    hub::node::mirror::{CountStatusChanges, GetMirroredTags, ListEndingStatuses},
-    search::proofs::ListMirrors,
-    wallet::status::ListStaleCredentials,
-};

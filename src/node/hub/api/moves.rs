@@ -17,5 +17,3 @@ pub struct UnconfirmedMove {
     /// Its open conversations, as the key of the searcher and that of the conversation.
     pub open: Vec<(PublicKey, PublicKey)>,
 }
-
-pub use crate::inquiry::moves::{ConfirmMove, FollowSummaries, ListUnconfirmedMoves, ListViewsAtHub};

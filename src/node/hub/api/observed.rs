@@ -56,5 +56,3 @@ impl Observed {
         self.other_computer.filter(|at| now.since_ms(*at) < OTHER_COMPUTER_MS)
     }
 }
-
-pub use crate::hub::observed::{GetCheckInToken, IsForeignToken};

@@ -225,13 +225,6 @@ pub enum HideState {
     Hidden,
 }
 
-pub use crate::hub::node::{
-    mails::{CheckHideToken, HasMailRecovery, ListDueMails, SettleMail, TestMail, Unsubscribe, UseHideToken},
-    operation::{CreateInvitation, GetHubStatus, ReloadHub, RemoveMailbox},
-    server::AnswerRequest,
-    trial::{ProveBackup, ProveMail},
-};
-
 impl From<StorageError> for Error {
     fn from(error: StorageError) -> Self {
         Error::new(Exit::Failed, error.to_string(), "check the hub's disk with `knack doctor`")

@@ -14,8 +14,3 @@ pub enum PartnerChange {
     Exclude { hub: PublicKey, keeps_partners: bool },
     Readmit { hub: PublicKey },
 }
-
-pub use crate::hub::node::partners::{
-    BeginGreetings, ChangePartner, GetGreeting, ListKnownHubs, NotePartnerAlarm, NotePartnerVersion,
-    TakeUpdate,
-};

@@ -11,10 +11,3 @@ pub struct OtherProfile {
     pub hub: Option<String>,
     pub is_hidden: bool,
 }
-
-pub use crate::hub::node::{
-    bars::IsStopped,
-    hidden::FindProfiles,
-    passes::LacksPass,
-    reports::{ListReferrals, NoteReferral},
-};

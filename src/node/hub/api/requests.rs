@@ -46,8 +46,3 @@ pub fn node_and_hub(text: &str) -> Option<(NodeId, Option<NodeId>)> {
         None => Some((text.parse().ok()?, None)),
     }
 }
-
-pub use crate::hub::{
-    node::requests::{AnswerRequests, GetRequest, ListUnanswered, NoteResponse},
-    nodes::{GetNodeHubs, NoteNodeHub},
-};

@@ -90,5 +90,3 @@ pub struct PreparedSearch {
     /// What each hub has sent for a saved job, and need not send again.
     pub known: Vec<(NodeId, BTreeSet<Tag>)>,
 }
-
-pub use crate::hub::node::searching::PrepareHubSearch;

@@ -127,11 +127,6 @@ pub struct NoteMailbox {
     pub mailbox: Mailbox,
 }
 
-pub use crate::hub::node::{
-    series::{GetDeposit, GetDuties, NoteWithdrawn, SignAnew},
-    validity::DropEndedClaims,
-};
-
 impl HubReceipt {
     #[doc(hidden)]
     pub fn of(hub: &Membership, confirmed: &[NodeId]) -> Self {

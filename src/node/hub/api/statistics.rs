@@ -32,8 +32,3 @@ impl MonthlyTotals {
         [self.members, self.visitors, self.jobs, self.views, self.applications, self.hires]
     }
 }
-
-pub use crate::{
-    hiring::GetHiringTotals,
-    hub::node::statistics::{CountJobView, GetStatistics, ReportHiringTotals},
-};

@@ -30,8 +30,9 @@ use crate::{
         party::{Party, PartyStanding},
     },
     clock::now,
-    node::Node,
-    service::{hiring::fit::holdings, jobs::index::Hit},
+    hiring::fit::holdings,
+    jobs::index::Hit,
+    runtime::Node,
 };
 
 /// Alerts in one list.

@@ -9,7 +9,7 @@ use tracing::warn;
 use crate::{
     api::{Error, hub::employer::Admission},
     network,
-    node::Node,
+    runtime::Node,
 };
 
 /// Lets a members-only peer answer the search in `input`, if `take_find` finds its sender admitted and within the daily budget.

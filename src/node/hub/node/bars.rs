@@ -12,7 +12,7 @@ use knackmesh_protocol::{
     request::{Request, TypedRequest},
 };
 
-use crate::{api::Error, node::Node};
+use crate::{api::Error, runtime::Node};
 
 #[knackmesh_macros::operations]
 impl Node {

@@ -3,13 +3,12 @@
 use knackmesh_protocol::{id::NodeId, message::Replica, peer::Keeping};
 use tracing::debug;
 
-use crate::api::method::Sender;
 use crate::{
-    api::{Error, hub::membership::Membership},
+    api::{Error, hub::membership::Membership, method::Sender},
     home::Config,
     network::{Contact, NetworkError, Role},
-    node::{Node, NodeError},
-    service::OpenHome,
+    open_home::OpenHome,
+    runtime::{Node, NodeError},
     socket,
     store::StoreError,
 };

@@ -35,7 +35,7 @@ use crate::{
         search::number::person,
     },
     clock::now,
-    node::Node,
+    runtime::Node,
     store::Mailboxes,
 };
 

@@ -17,8 +17,8 @@ use crate::{
         hub::directory::{AssociationChange, Complaint, TakeDirectories, TakeExcerpts},
     },
     clock::now,
-    node::Node,
-    service::OpenHome,
+    open_home::OpenHome,
+    runtime::Node,
 };
 
 #[knackmesh_macros::operations]

@@ -16,7 +16,7 @@ use knackmesh_protocol::{
 use tracing::warn;
 
 use super::operation::by_command;
-use crate::{api::Error, clock::now, node::Node, service::workspace::erased_members::Lookup};
+use crate::{api::Error, clock::now, runtime::Node, workspace::erased_members::Lookup};
 
 fn busy(error: &Error) -> Response {
     warn!(%error, "a member's erasure did not reach the workspaces; she will repeat it");

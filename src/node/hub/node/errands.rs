@@ -11,7 +11,7 @@ use crate::{
     api::{carried::Cbor, jobs::selection::Selection},
     fetch::{FetchConfig, FetchError, Fetcher, Freshness, Kind},
     network::Command,
-    node::Node,
+    runtime::Node,
 };
 
 impl Node {

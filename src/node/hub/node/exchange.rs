@@ -23,7 +23,6 @@ use knackmesh_protocol::{
 use tokio::time::Instant;
 use tracing::warn;
 
-use crate::{api::method::Sender, hub::contacts::HTTPS_CONTACT};
 use crate::{
     api::{
         Code, Error, Exit,
@@ -32,14 +31,14 @@ use crate::{
             exchange::{Channel, ChannelChanges, SealParcel, Signals},
             membership::Membership,
         },
+        method::Sender,
     },
     clock::now,
+    hub::contacts::HTTPS_CONTACT,
+    inquiry::{delivery::waits_until, routing::Way},
     network,
-    node::{Node, NodeError, outbox::TOO_LARGE},
-    service::{
-        OpenHome,
-        inquiry::{delivery::waits_until, routing::Way},
-    },
+    open_home::OpenHome,
+    runtime::{Node, NodeError, outbox::TOO_LARGE},
     socket::Handle,
     store::{Parcel, hub::routes::SearcherRoute},
     system::is_browser,

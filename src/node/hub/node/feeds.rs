@@ -22,8 +22,8 @@ use crate::{
         lifetimes::{Ending, Kind},
     },
     clock::now,
-    node::Node,
-    service::jobs::postings::stated_details,
+    jobs::postings::stated_details,
+    runtime::Node,
     store::{
         Store, StoreError,
         records::{self, Prefix},

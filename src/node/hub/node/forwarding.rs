@@ -23,7 +23,7 @@ use super::server::Requester;
 use crate::{
     clock::now,
     network::{self, RequestFailure},
-    node::Node,
+    runtime::Node,
 };
 
 /// The highest bit that is set in the tokens of these requests.

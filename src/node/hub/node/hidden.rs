@@ -8,7 +8,7 @@ use knackmesh_protocol::{
 use crate::{
     api::{Error, hub::referrals::OtherProfile, search::number::person},
     clock::now,
-    node::Node,
+    runtime::Node,
 };
 
 #[knackmesh_macros::operations]

@@ -24,8 +24,9 @@ use tracing::debug;
 use crate::{
     api::{Error, Exit, carried::Cbor, hub::exchange::TakeMessages},
     clock::now,
-    node::Node,
-    service::{OpenHome, inquiry::routing::Way},
+    inquiry::routing::Way,
+    open_home::OpenHome,
+    runtime::Node,
     store::{
         Deletion,
         hub::routes::{MemberRoute, SearcherRoute},

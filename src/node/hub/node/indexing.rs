@@ -8,7 +8,6 @@ use knackmesh_protocol::{
 };
 use tracing::warn;
 
-use crate::node::{Node, NodeError};
 use crate::{
     api::hub::{
         index::{IndexHubRow, IndexHubState, IndexStatus},
@@ -17,6 +16,7 @@ use crate::{
     clock::now,
     hub_settings::IndexSettings,
     network::node_at,
+    runtime::{Node, NodeError},
     system::is_browser,
 };
 

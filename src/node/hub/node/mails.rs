@@ -15,17 +15,17 @@ use knackmesh_protocol::{
 use tokio::time::Instant;
 
 use super::server::Requester;
-use crate::api::method::Sender;
 use crate::{
     api::{
         Error, Exit,
         hub::operation::{DueMail, HideState, MailKind, MailOutcome},
+        method::Sender,
     },
     clock::now,
     home::Home,
     hub_settings::HubSettings,
     mail::{Mailer, Outbox},
-    node::{Node, NodeError},
+    runtime::{Node, NodeError},
 };
 
 /// How long a member waits for the relay to take a confirmation code: less than a request may take.

@@ -18,7 +18,7 @@ use crate::{
     api::{Error, Exit, hub::operation::HubStatus},
     clock::{now, shown},
     network::{self, Audience},
-    node::Node,
+    runtime::Node,
     store::records,
 };
 

@@ -6,7 +6,7 @@ use crate::{
     api::{Error, carried::Cbor, hub::mirror::MirrorLists},
     clock::now,
     fetch::share_mirrored_list,
-    node::Node,
+    runtime::Node,
 };
 
 #[knackmesh_macros::operations]

@@ -11,7 +11,7 @@ use knackmesh_protocol::{
     request::TypedRequest,
 };
 
-use crate::node::Node;
+use crate::runtime::Node;
 
 impl Node {
     /// The response is the same whether or not there is a conversation with the sender.

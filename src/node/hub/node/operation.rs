@@ -17,7 +17,7 @@ use crate::{
     clock::now,
     home::HomeError,
     hub_settings::{Audience, HubSettings},
-    node::Node,
+    runtime::Node,
     socket,
     store::Store,
 };

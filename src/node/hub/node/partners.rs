@@ -14,7 +14,7 @@ use crate::{
     api::{Error, carried::Cbor, hub::partners::PartnerChange},
     clock::now,
     network::Command,
-    node::Node,
+    runtime::Node,
 };
 
 #[knackmesh_macros::operations]

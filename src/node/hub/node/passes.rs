@@ -4,7 +4,7 @@
 
 use knackmesh_protocol::{id::NodeId, key::PublicKey, message::Refusal, request::Request, signed::Statement};
 
-use crate::{api::Error, node::Node};
+use crate::{api::Error, runtime::Node};
 
 #[knackmesh_macros::operations]
 impl Node {

@@ -27,7 +27,7 @@ use crate::{
         },
     },
     clock::now,
-    node::Node,
+    runtime::Node,
     store::Store,
 };
 

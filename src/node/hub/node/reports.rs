@@ -18,7 +18,7 @@ use knackmesh_protocol::{
     time::Timestamp,
 };
 
-use crate::{api::Error, node::Node};
+use crate::{api::Error, runtime::Node};
 
 const UNPLACED: &str = "their computer does not know this conversation, or has closed it; they may have restored a backup, or \
                         use two computers";

@@ -27,8 +27,9 @@ use crate::{
         hub::requests::{Subject, Unanswered},
     },
     clock::now,
-    node::Node,
-    service::{OpenHome, inquiry::routing::Way},
+    inquiry::routing::Way,
+    open_home::OpenHome,
+    runtime::Node,
 };
 
 /// The hub's name for a sender's party, as a group for the rate limits.

@@ -20,7 +20,7 @@ use crate::{
         },
     },
     clock::now,
-    node::{
+    runtime::{
         Node, read_query,
         requests::{Searcher, Wait},
     },

@@ -16,7 +16,6 @@ use knackmesh_protocol::{
 };
 use tokio::sync::oneshot;
 
-use crate::api::method::Sender;
 use crate::{
     api::{
         ClaimsOrder, ClockRow, Error, Exit, ProofsOrder,
@@ -28,11 +27,12 @@ use crate::{
                 publishing_hubs,
             },
         },
+        method::Sender,
         publication::report::{PublishReport, WithdrawReport},
     },
     clock::now,
-    node::{Node, requests::Wait},
-    service::publication::validity::Expiries,
+    publication::validity::Expiries,
+    runtime::{Node, requests::Wait},
     store::{Deletion, StoreError},
 };
 

@@ -31,20 +31,19 @@ use tokio::{sync::Semaphore, time::Instant};
 use tracing::{debug, info, warn};
 
 use super::{audience::gate, forwarding::Outgoing, mails::Mails};
-use crate::api::method::Sender;
 use crate::{
     api::{
         Error,
         carried::{Bytes, Cbor},
         hub::operation::HubStatus,
-        method::not_understood,
+        method::{Sender, not_understood},
     },
     clock::now,
     home::HomeError,
     hub_settings::{Audience, HubSettings, Members, Senders},
     network,
-    node::{Node, NodeError},
-    service::OpenHome,
+    open_home::OpenHome,
+    runtime::{Node, NodeError},
     store::{Mailboxes, Store, replica::Replica},
     system,
 };

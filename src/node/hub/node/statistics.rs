@@ -16,7 +16,7 @@ use crate::{
         hub::{site::job_code, statistics::MonthlyTotals},
     },
     clock::now,
-    node::Node,
+    runtime::Node,
     store::{
         hiring_totals::{HiringTotals, month_of},
         records::{self, Key},

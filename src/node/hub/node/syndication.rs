@@ -12,7 +12,7 @@ use crate::{
     },
     clock::now,
     hub_settings::is_origin,
-    node::Node,
+    runtime::Node,
 };
 
 /// Jobs in one answer.

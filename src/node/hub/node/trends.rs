@@ -27,8 +27,8 @@ use crate::{
         party::Party,
     },
     clock::{now, today},
-    node::Node,
-    service::hiring::fit::holdings,
+    hiring::fit::holdings,
+    runtime::Node,
 };
 
 /// Jobs in one transaction, which holds up the event loop.

@@ -6,7 +6,7 @@ use tracing::info;
 use super::server::{Decision, Server};
 use crate::{
     api::{Code, Error, Exit},
-    node::Node,
+    runtime::Node,
     store::Store,
 };
 

@@ -6,12 +6,11 @@ use knackmesh_protocol::{
 };
 use tokio::sync::oneshot;
 
-use crate::api::method::Sender;
 use crate::{
-    api::{Error, hub::membership::Membership},
+    api::{Error, hub::membership::Membership, method::Sender},
     clock::now,
-    node::{Node, requests::Wait},
-    service::publication::revision::{Pause, Revision, Scope},
+    publication::revision::{Pause, Revision, Scope},
+    runtime::{Node, requests::Wait},
 };
 
 #[knackmesh_macros::operations]

@@ -24,7 +24,7 @@ use crate::{
     api::Error,
     clock::now,
     network::{self, RequestFailure},
-    node::{Node, NodeError},
+    runtime::{Node, NodeError},
     store::{Items, Store, StoreError, records::WITHDRAWALS},
 };
 

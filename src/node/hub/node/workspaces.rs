@@ -18,19 +18,19 @@ use knackmesh_protocol::{
 };
 
 use super::server::Requester;
-use crate::api::method::Sender;
 use crate::{
     api::{
         Error,
         carried::{Bytes, Cbor},
+        method::Sender,
         workspace::{Arrivals, Hosted, HostedChange},
     },
     clock::now,
-    node::{
+    open_home::OpenHome,
+    runtime::{
         Node, NodeError,
         summary_store::{Snapshot, stored},
     },
-    service::OpenHome,
     shared_index::{IndexReader, SharedIndex},
     socket::Handle,
     store::{ItemReader, StoreError},

@@ -105,14 +105,6 @@ impl fmt::Display for HubRefusal {
 #[derive(Default, Serialize, Deserialize)]
 pub struct ErasuresAtHub(pub BTreeMap<String, Timestamp>);
 
-pub use crate::{
-    inquiry::{
-        delivery::{AcknowledgeEvent, ListEvents, Track},
-        routing::ListErasuresAtHub,
-    },
-    publication::consent::GetRecordGap,
-};
-
 impl DeletionRow {
     /// The `node` of the request to those whom a restored home does not know.
     pub const UNKNOWN_NODE: &str = "unknown";

@@ -388,13 +388,6 @@ impl Directory {
     }
 }
 
-pub use crate::inquiry::{
-    organisation::{GetDirectory, GetOrganisation, RecordWebsiteCheck, SetOrganisation},
-    presented::GetIssuerNames,
-    reply::{GetCv, SendReply},
-    request::{CloseInquiries, GetStandings, SendRequests},
-};
-
 #[cfg(test)]
 mod tests {
     use super::*;

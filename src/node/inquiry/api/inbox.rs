@@ -171,11 +171,6 @@ impl Template {
     }
 }
 
-pub use crate::inquiry::{
-    inbox::{GetConversation, ListConversations, ListTemplates, SetTemplate},
-    listing::{ListPeopleOutside, PageConversations},
-};
-
 #[cfg(test)]
 mod tests {
     use super::*;

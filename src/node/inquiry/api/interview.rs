@@ -87,5 +87,3 @@ impl Proposal {
         })
     }
 }
-
-pub use crate::inquiry::interview::{AnswerInterview, GetCalendar, ProposeInterview};

@@ -11,5 +11,3 @@ pub struct KeptReply {
     pub contact: String,
     pub cv: Option<Attachment>,
 }
-
-pub use crate::inquiry::kept_reply::{ForgetReply, GetKeptReply, KeepReply};

@@ -153,12 +153,3 @@ pub struct SettleApplicantMail {
     pub letters: usize,
     pub mail: ApplicantMail,
 }
-
-pub use crate::{
-    inquiry::{
-        retention::{AgreeToExtension, ListExpiring, RequestExtension, SetKeepDays},
-        unreached::ListUnreached,
-        unread::{GetUnannouncedReply, IsNotified, NoteAnnounced},
-    },
-    publication::renewal::GetLastRetention,
-};

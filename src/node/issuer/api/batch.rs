@@ -126,5 +126,3 @@ pub struct Rejection {
     /// The order's skill that the error is about.
     pub skill: Option<String>,
 }
-
-pub use crate::issuer::issuance::CheckBadges;

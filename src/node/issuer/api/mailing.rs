@@ -126,12 +126,3 @@ pub struct QueueMails {
     pub is_german: MailLanguage,
     pub again: bool,
 }
-
-pub use crate::issuer::{
-    addresses::{
-        CountLinkCode, FinishAddressTask, FinishTying, GetLinkRecipient, GetPickupRecipient, ListCodeHubs,
-        TakeAddressTask, TieEarlierLinks,
-    },
-    mailing::{GetMailDue, GetRelay, NextMail, QueueExpiryMails, SetRelay, SettlePickupMail},
-    notices::{ListNotices, SettleNotice},
-};

@@ -10,5 +10,3 @@ pub struct NamedCredential {
     /// The credential, if the register has it.
     pub text: Option<String>,
 }
-
-pub use crate::issuer::once::{FindSigned, SignOnce};

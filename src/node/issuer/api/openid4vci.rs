@@ -97,11 +97,3 @@ pub struct KeyProof {
     pub nonce: Option<String>,
     pub client_id: Option<String>,
 }
-
-pub use crate::{
-    issuer::{
-        openid4vci::{AskForAddressCode, CheckPin, GetOffered, HandOverToWallet},
-        register::ListTokenStatusLists,
-    },
-    wallet::openid::SignKeyProof,
-};

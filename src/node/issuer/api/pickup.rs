@@ -494,12 +494,3 @@ pub struct SetCollection {
     pub id: String,
     pub kept: Option<KeptCollection>,
 }
-
-pub use crate::issuer::{
-    check_links::AddCheckLinks,
-    collections::{ListCollections, NoteCollectionAtHub},
-    issuance::SetStatusUrl,
-    pickups::{CheckPickups, ErasePickup, ListClasses, ListPickups, RevokePickup},
-    register::{GetStatusUrl, ListIssuedDirectly},
-    versions::CorrectName,
-};

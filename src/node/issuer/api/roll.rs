@@ -77,7 +77,3 @@ pub struct RollSummary {
     /// For each subject: how many are confirmed, have collected that, have ended, and wait to be signed or suspended.
     pub totals: Vec<(String, [u64; 4])>,
 }
-
-pub use crate::issuer::roll::{
-    AdoptConfirmations, FindInRoll, GetRollSummary, ListLapses, ListRoll, ReconcileRoll, WriteRoll,
-};

@@ -6,7 +6,7 @@ use super::{Record, STUDENTS, Stage, key_of};
 use crate::{
     api::{Error, privacy::ErasedMember},
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{events::EventKind, records},
 };
 

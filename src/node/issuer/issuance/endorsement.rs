@@ -20,7 +20,7 @@ use crate::{
     api::{Code, Error, IssuedRow},
     clock::now,
     home::IssuerSettings,
-    service::profiles::require_main,
+    profiles::require_main,
     store::Registered,
 };
 

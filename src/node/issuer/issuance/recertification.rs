@@ -15,12 +15,9 @@ use super::{Extras, add_status, id_of, refusal};
 use crate::{
     api::{Error, Exit, key_replacement::Replacement},
     clock::now,
-    service::{
-        OpenHome,
-        issuer::{copies::slots_setting, pickups::order},
-        key_replacement::REPLACEMENT,
-        random_id,
-    },
+    issuer::{copies::slots_setting, pickups::order},
+    key_replacement::REPLACEMENT,
+    open_home::{OpenHome, random_id},
     store::{
         IssuedRecord, Mark,
         mails::{MailLanguage, MailRecord, MailStage},

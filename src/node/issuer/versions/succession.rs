@@ -11,7 +11,7 @@ use knackmesh_protocol::{
 use crate::{
     api::Error,
     clock::now,
-    service::{OpenHome, random_id},
+    open_home::{OpenHome, random_id},
     store::pickups::PickupRecord,
 };
 

@@ -49,8 +49,3 @@ pub struct DueAlerts {
     /// When the earliest alert is due.
     pub next: Option<Timestamp>,
 }
-
-pub use crate::{
-    hub::node::alerts::{ListDueAlerts, SettleAlert, StopAlert},
-    jobs::node::postings::TakePostings,
-};

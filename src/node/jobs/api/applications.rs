@@ -173,15 +173,6 @@ pub struct SettleApplication {
     pub has_cv: bool,
 }
 
-pub use crate::jobs::{
-    applicants::ListApplicants,
-    applications::{
-        CancelApplication, ListApplications, PrepareApplication, PreviewApplication, QueueApplication,
-        RecordAttempt,
-    },
-    index::stored::GetAdvertised,
-};
-
 /// Whether the inquiry that answers an application is still accepted. Employers listen for twice as long.
 pub fn is_in_time(inquiry: &Inquiry) -> bool {
     crate::clock::now() < inquiry.reply_by().plus_ms(LATE_REPLY_MS / 2)

@@ -139,8 +139,3 @@ pub struct ChangeEnrolment {
     pub from: EnrolmentState,
     pub to: Option<Enrolment>,
 }
-
-pub use crate::{
-    issuer::classes::{CountOpenEnrolments, ListEnrolledClasses, MarkResults, RecordResults},
-    jobs::enrolments::{AddEnrolment, ListEnrolments},
-};

@@ -299,14 +299,3 @@ pub struct ListCursor {
     /// Whether the hub did not answer.
     pub has_failed: bool,
 }
-
-pub use crate::{
-    hub::node::{
-        postings::{GetBoardJob, GetBoardPage, GetBoardRevision, ListHostedPostings, RemoveHostedPosting},
-        syndication::{GetPartnerJobs, ListPartnerBoards, NotePartnerBoard},
-    },
-    jobs::{
-        hosting::{ListCursors, ListHostingDuties, NoteHosting, SetOnBoard, SignHostings, SignUnhosting},
-        node::postings::TakeListed,
-    },
-};

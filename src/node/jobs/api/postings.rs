@@ -243,9 +243,3 @@ impl Listing {
         }
     }
 }
-
-pub use crate::jobs::{
-    hosting::ListOwnPostings,
-    node::postings::{ListPostings, Post, RenewPostings, WithdrawPosting},
-    postings::{GetStoredAdvert, StoreAdvert},
-};

@@ -121,5 +121,3 @@ pub struct SelectPostings {
     pub skip: usize,
     pub most: usize,
 }
-
-pub use crate::jobs::{index::stored::CountDemand, node::postings::ListJobDigests};

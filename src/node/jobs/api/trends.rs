@@ -246,8 +246,3 @@ pub struct GetTrends {
     pub source: Option<TrendSource>,
     pub top: usize,
 }
-
-pub use crate::{
-    hub::node::trends::GetHubTrends,
-    jobs::trends::{CountImported, ForgetImported},
-};

@@ -31,7 +31,7 @@ use crate::{
         },
     },
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     taxonomies,
 };
 

@@ -24,7 +24,7 @@ use crate::{
         },
     },
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
     store::{KeptPosting, StoreError},
 };
 

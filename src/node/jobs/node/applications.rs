@@ -8,10 +8,10 @@ use knackmesh_protocol::{
 };
 use tracing::warn;
 
-use crate::node::Node;
 use crate::{
     api::{Error, jobs::enrolments::ChangeEnrolment},
     clock::now,
+    runtime::Node,
 };
 
 #[knackmesh_macros::operations]

@@ -20,21 +20,19 @@ use knackmesh_protocol::{
 use tracing::warn;
 
 use crate::{
-    api::jobs::hosting::ListCursor,
-    node::{Node, NodeError},
-};
-use crate::{
     api::{
         Code, Error, Exit, NoticeRow,
         carried::Bytes,
         jobs::{
             Posted,
+            hosting::ListCursor,
             postings::{Listing, PostingOptions},
         },
     },
     clock::now,
+    jobs::postings::{Own, OwnNotice, SETTING, naming_hub, retention_terms},
     network,
-    service::jobs::postings::{Own, OwnNotice, SETTING, naming_hub, retention_terms},
+    runtime::{Node, NodeError},
     store::StoreError,
 };
 
@@ -261,7 +259,7 @@ impl Node {
         lease_ms: u64,
         at: Timestamp,
     ) -> Result<Signed<Notice>, Error> {
-        crate::service::profiles::require_main(&self.own.home, "post jobs and courses")?;
+        crate::profiles::require_main(&self.own.home, "post jobs and courses")?;
         let title = shown(posting.content.title());
         // Applications for a posting that a restore has lost must not reach another under the same key.
         let lost_tails = self.own.store.lost_tail()?.count;

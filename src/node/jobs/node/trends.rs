@@ -3,8 +3,7 @@
 use knackmesh_protocol::{key::PublicKey, notice::NoticeItem};
 use tracing::warn;
 
-use crate::clock::today;
-use crate::node::Node;
+use crate::{clock::today, runtime::Node};
 
 /// Postings in one transaction, which holds up the event loop.
 const BATCH: usize = 2000;

@@ -27,7 +27,7 @@ use crate::{
         jobs::{postings::Listing, trends::Counted},
         party::Party,
     },
-    service::OpenHome,
+    open_home::OpenHome,
     store::Origin,
 };
 

@@ -17,7 +17,7 @@ use proptest::{
 use serde_json::json;
 
 use super::{week::monday_of, *};
-use crate::{api::jobs::trends::Trend, home::Home, service::names::resolve};
+use crate::{api::jobs::trends::Trend, home::Home, names::resolve};
 
 /// The week of 2026-01-05.
 const START: u32 = 2923;

@@ -51,5 +51,3 @@ pub(crate) fn title_among<'t>(claim: &SkillId, titles: impl IntoIterator<Item = 
         .flat_map(|title| std::iter::once(title).chain(badge(title)))
         .find(|title| is_named && licence::credential_id(title).as_ref() == Some(claim))
 }
-
-pub use crate::publication::certified::{GetLevelChoices, GetOwnLevels, GetTitles};

@@ -114,8 +114,3 @@ pub struct DeletionRow {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub trouble: Option<String>,
 }
-
-pub use crate::publication::{
-    consent::{GetConsent, ListConsents, ListDeletions, RequestErasure},
-    node::RequestUnrecordedErasure,
-};

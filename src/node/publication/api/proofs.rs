@@ -86,12 +86,3 @@ pub struct Uncopied {
     /// Whether its issuer may learn this node's peer id: it knows it from the collection, or the owner chose it.
     pub may_dial: bool,
 }
-
-pub use crate::{
-    issuer::copies::GetIssuesCopies,
-    publication::{
-        draft::PreviewProofs,
-        offers::{AddIssuer, ChooseIssuers},
-    },
-    wallet::copies::{KeepCopies, ListUncopied, NoteSource},
-};

@@ -173,12 +173,3 @@ pub struct Renewal {
     /// Whether the last series can be signed again without a review.
     pub is_possible: bool,
 }
-
-pub use crate::{
-    hub::node::series::{PreviewRenewal, Renew},
-    publication::{
-        draft::ListOverLimit,
-        renewal::{GetRenewal, RenewAtEveryVisit},
-        state::GetPublication,
-    },
-};

@@ -2,9 +2,9 @@
 
 use knackmesh_protocol::hub::rules::TrustedTime;
 
-use crate::service::OpenHome;
 use crate::{
     api::{Error, Exit},
+    open_home::OpenHome,
     store::StoreError,
 };
 

@@ -12,11 +12,11 @@ use crate::{
     api::{
         StatusReport,
         admin::GetStatus,
-        hub::series::GetDuties,
-        publication::{WithdrawSummary, state::GetPublication},
+        hub::GetDuties,
+        publication::{GetPublication, WithdrawSummary},
     },
     home::Home,
-    node::Opened,
+    runtime::Opened,
     store::Published,
 };
 

@@ -159,8 +159,6 @@ pub struct Distance {
     pub from: String,
 }
 
-pub use crate::runtime::requests::RunSearch;
-
 /// Whether a line of a score shows that somebody does the work, or meets another part of the query.
 fn shows_fit(line: &ScoreLine) -> bool {
     match line.reason {

@@ -49,5 +49,3 @@ pub struct Resorted {
     /// Points for being like the liked, less those for being like the disliked; 0 for a judged result.
     pub adjustment: i64,
 }
-
-pub use crate::search::feedback::GiveFeedback;

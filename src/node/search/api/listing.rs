@@ -48,11 +48,3 @@ pub enum Presence {
 pub struct ListPresence {
     pub views: Vec<String>,
 }
-
-pub use crate::{
-    runtime::{
-        obtaining::{RefreshResults, RefreshShortlist},
-        requests::{ListLeads, ListResults},
-    },
-    search::{last_query::RememberAdvert, listing::ExplainResults},
-};

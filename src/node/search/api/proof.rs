@@ -104,5 +104,3 @@ impl ClaimProof {
         self.issuer_name.as_deref().map_or_else(unnamed, shown)
     }
 }
-
-pub use crate::{runtime::obtaining::RefreshProofs, search::proofs::HasPresentations};

@@ -63,5 +63,3 @@ pub struct ScoreFile {
     /// The holder's signed summary, hexadecimal CBOR.
     pub summary: String,
 }
-
-pub use crate::search::node::{ListShortlist, RemoveFromShortlist, ShortlistAccepted, ShortlistRanks};

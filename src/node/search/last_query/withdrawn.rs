@@ -3,7 +3,7 @@
 use knackmesh_protocol::{key::PublicKey, wire};
 
 use super::{Row, named, row_name};
-use crate::{service::OpenHome, store::StoreError};
+use crate::{open_home::OpenHome, store::StoreError};
 
 impl OpenHome {
     pub(crate) fn queried_views(&self) -> Result<Vec<PublicKey>, StoreError> {

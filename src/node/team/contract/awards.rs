@@ -13,7 +13,8 @@ use knackmesh_protocol::{
 use crate::{
     api::{Error, Standing},
     clock::now,
-    service::{OpenHome, issuer::issuance::id_of},
+    issuer::issuance::id_of,
+    open_home::OpenHome,
     store::{IssuedRecord, KeptCredential, records},
 };
 

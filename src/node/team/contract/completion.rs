@@ -12,7 +12,7 @@ use knackmesh_protocol::{
 use crate::{
     api::{Code, ContractReport, Error, Exit, team::ResultOrder},
     clock::now,
-    service::OpenHome,
+    open_home::OpenHome,
 };
 
 fn refused(message: impl Into<String>, hint: &str) -> Error {

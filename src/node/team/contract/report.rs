@@ -22,7 +22,8 @@ use crate::{
         team::{AwardRow, Completion, Staffing, StatedResult},
     },
     clock::now,
-    service::{OpenHome, issuer::issuance::id_of},
+    issuer::issuance::id_of,
+    open_home::OpenHome,
 };
 
 /// Why a seat does not hold, or that it does.
@@ -211,7 +212,7 @@ impl OpenHome {
             let found = own.iter().find(|credential| {
                 let is_listed = credential.issuer_did().is_some_and(|did| contract.issuers().contains(did));
                 is_listed
-                    && crate::service::team::contract::proves(credential, need).is_some()
+                    && crate::team::contract::proves(credential, need).is_some()
                     && (*credential).clone().verified(&self.verifier()).is_ok()
             });
             found.map(Credential::title)

@@ -13,8 +13,8 @@ use super::{HEAD, OpenHome, damaged, frontier_of, goes_on, now, policy_of, usage
 use crate::{
     api::{Error, Exit},
     home::write_new,
-    service::tlog::split_view::Source,
     store::{OwnLog, Placed},
+    tlog::split_view::Source,
 };
 
 #[knackmesh_macros::operations]

@@ -19,8 +19,8 @@ use super::{OpenHome, damaged, now, random, usage};
 use crate::{
     api::{Error, Exit},
     home::{HomeError, private_dir},
-    service::tlog::split_view::Source,
     store::Cosigned,
+    tlog::split_view::Source,
 };
 
 /// The file with its key and its name, in the folder of the log.

@@ -30,5 +30,3 @@ impl PresentedReport {
         self.checks.iter().filter(|row| !row.verified).map(|row| row.unrevoked_as_of()).min()?
     }
 }
-
-pub use crate::inquiry::presented::{GetPresented, GetPublishedBeside};

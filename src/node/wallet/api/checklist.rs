@@ -20,5 +20,3 @@ pub struct SaveAnswers {
     pub no: Vec<Question>,
     pub drops_claims: bool,
 }
-
-pub use crate::jobs::checklist::ListAnswered;

@@ -38,5 +38,3 @@ pub struct PaperRow {
     /// Whether it has expired, so that its claim is neither published nor matched.
     pub expired: bool,
 }
-
-pub use crate::wallet::paper::DeclarePapers;

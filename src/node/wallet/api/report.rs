@@ -97,5 +97,3 @@ impl CredentialRow {
         }
     }
 }
-
-pub use crate::wallet::export::GetCredentialText;

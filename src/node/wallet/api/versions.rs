@@ -32,5 +32,3 @@ pub struct OwnName {
     pub id: Id,
     pub credential: String,
 }
-
-pub use crate::wallet::versions::{KeepUpdates, ListOwnNames, ListVersionChecks};

@@ -50,10 +50,6 @@ pub struct ReviewCv {
     pub vocabulary: Id,
 }
 
-pub use crate::publication::words::{
-    GetDeclined, GetIntroduction, GetOwnWords, SetDeclined, SetIntroduction, SetOwnWords,
-};
-
 impl From<IntroductionError> for Error {
     fn from(error: IntroductionError) -> Error {
         Error::new(Exit::Usage, error.to_string(), "see `knack profile --help`")

@@ -13,7 +13,7 @@ use crate::{
         issuer::pickup::{Certificate, CreatePickups},
     },
     home::Home,
-    service::issuer::collections::find_code,
+    issuer::collections::find_code,
 };
 
 fn open(dir: &TempDir, name: &str) -> OpenHome {

@@ -118,11 +118,3 @@ impl Participation {
         !self.is_ended && self.receipt != Some(Receipt::Refused)
     }
 }
-
-pub use crate::workforce::{
-    staff_consents::{
-        EndStaffConsent, GetCountable, GiveStaffConsent, HasStaffConsents, ListStaffConsents,
-        NoteStaffReceipt, RefreshStaffConsents,
-    },
-    staff_map::{ChangeStaffMap, CountStaff, EraseExpiredStaff, GetStaffCode, ListDueTickets, NoteTickets},
-};

@@ -6,7 +6,7 @@ use serde_json::json;
 
 use super::RELEASES;
 use crate::harness::{records::assert_declared, text, world};
-use knackmesh_node::api::hub::console::GetDesk;
+use knackmesh_node::api::hub::GetDesk;
 
 const SCHOOL: &str = "did:key:z6MkuNcf9V87kzuK21GPyyDo4HBDWQ4Lj19po7aoyEFPhK7U";
 

@@ -8,7 +8,7 @@ use knackmesh_client::{
     readers::posting_files::{PostingFiles, day, region},
 };
 use knackmesh_node::{
-    api::jobs::trends::{DatedJob, ForgetImported},
+    api::jobs::{ForgetImported, trends::DatedJob},
     clock::today,
     files::document::listing::{Address, Listing},
 };

@@ -11,7 +11,7 @@ use knackmesh_protocol::hub::{
 };
 
 use super::*;
-use knackmesh_node::api::hub::{console::GetDesk, directory::ListAssociations};
+use knackmesh_node::api::hub::{GetDesk, ListAssociations};
 
 const ROWS: [&str; 5] =
     ["directory", "report", "outcome of a report", "reason of a warning", "job for an employer"];

@@ -4,8 +4,8 @@ use std::iter::from_fn;
 
 use knackmesh_client::internals::observed;
 use knackmesh_node::api::{
-    hiring::methods::{ListJobs, SaveJob, TurnDown},
-    inquiry::details::GetCv,
+    hiring::{ListJobs, SaveJob, TurnDown},
+    inquiry::GetCv,
     workspace::{AccountState, GetAuthors, ListActivity, Roles, Subject, Topic},
 };
 

@@ -2,12 +2,12 @@
 
 use knackmesh::client::hiring::Verification;
 use knackmesh_node::api::{
-    jobs::enrolments::{
-        CountOpenEnrolments,
-        EnrolmentState::{Enrolled, Failed, Published},
-        ListEnrolledClasses, ListEnrolments,
+    issuer::{CountOpenEnrolments, ListEnrolledClasses},
+    jobs::{
+        ListEnrolments,
+        enrolments::EnrolmentState::{Enrolled, Failed, Published},
     },
-    publication::state::GetPublication,
+    publication::GetPublication,
 };
 
 use super::*;

@@ -5,11 +5,8 @@ use knackmesh::client::{
     wallet::{File, Import},
 };
 use knackmesh_node::api::{
-    inquiry::{
-        delivery::{Delivery, Track},
-        details::GetCv,
-    },
-    publication::state::GetPublication,
+    inquiry::{GetCv, Track, delivery::Delivery},
+    publication::GetPublication,
 };
 
 use super::*;

@@ -18,7 +18,7 @@ use tokio::time::sleep;
 use tracing_subscriber::util::SubscriberInitExt;
 
 use super::*;
-use knackmesh_node::api::hiring::methods::RateCandidates;
+use knackmesh_node::api::hiring::RateCandidates;
 
 const MINUTE: Duration = Duration::from_secs(60);
 /// The job requires the first, and prefers the others.

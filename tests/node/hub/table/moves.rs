@@ -2,8 +2,8 @@
 
 use super::*;
 use knackmesh_node::api::{
-    inquiry::details::{GetCv, GetStandings},
-    publication::consent::ListDeletions,
+    inquiry::{GetCv, GetStandings},
+    publication::ListDeletions,
 };
 
 const ROWS: [&str; 7] = [

@@ -1,7 +1,7 @@
 //! A home of the delivery table, and its node.
 
 use super::*;
-use knackmesh_node::api::{hub::backups::GetReplica, share::GetHostedStatusList};
+use knackmesh_node::api::{hub::GetReplica, share::GetHostedStatusList};
 
 pub(super) struct Party {
     pub dir: TempDir,

@@ -8,7 +8,7 @@ use knackmesh::client::{
 };
 
 use super::*;
-use knackmesh_node::api::{inquiry::details::GetCv, privacy::ListRecipients, wallet::ForgetCredentials};
+use knackmesh_node::api::{inquiry::GetCv, privacy::ListRecipients, wallet::ForgetCredentials};
 
 const ROWS: [&str; 9] = [
     "discreet profile",

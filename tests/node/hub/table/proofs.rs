@@ -8,7 +8,7 @@ use knackmesh::client::{
 };
 
 use super::*;
-use knackmesh_node::api::publication::state::GetPublication;
+use knackmesh_node::api::publication::GetPublication;
 
 const ROWS: [&str; 5] = [
     "copies of a collected certificate",

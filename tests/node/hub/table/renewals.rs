@@ -3,7 +3,7 @@
 use knackmesh::{client::hiring::Verification, home::Home};
 use knackmesh_client::console::roll::{RollOptions, licence_named};
 use knackmesh_node::{
-    api::publication::state::GetPublication,
+    api::publication::GetPublication,
     clock::now,
     language::{Language, Translate},
 };

@@ -1,7 +1,7 @@
 //! The rows of the delivery table for an organisation that is restored from a backup which is older than its replies.
 
 use super::*;
-use knackmesh_node::api::inquiry::{delivery::Track, details::GetCv, kept_reply::KeepReply};
+use knackmesh_node::api::inquiry::{GetCv, KeepReply, Track};
 
 const ROWS: [&str; 3] = ["lost acceptance with CV", "lost message", "lost acceptance whose CV was replaced"];
 

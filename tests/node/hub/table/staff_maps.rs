@@ -3,7 +3,7 @@
 use knackmesh_protocol::staff_map::Receipt;
 
 use super::*;
-use knackmesh_node::api::staff_map::{EndStaffConsent, GiveStaffConsent, ListStaffConsents};
+use knackmesh_node::api::workforce::{EndStaffConsent, GiveStaffConsent, ListStaffConsents};
 
 /// The employer's screens show no single consent, so its receipt is the evidence.
 async fn is_recorded(person: &Client) -> Result<bool, Error> {

@@ -11,7 +11,7 @@ use knackmesh::{
 };
 
 use super::*;
-use knackmesh_node::api::{publication::state::GetPublication, team::AgreeToResult};
+use knackmesh_node::api::{publication::GetPublication, team::AgreeToResult};
 
 const ROWS: [&str; 8] = [
     "contract in the first visit",

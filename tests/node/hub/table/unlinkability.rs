@@ -9,7 +9,7 @@ use super::{
     profiles::{ask, award, named},
     *,
 };
-use knackmesh_node::api::wallet::CreateSingleUseKeys;
+use knackmesh_node::api::publication::CreateSingleUseKeys;
 
 /// Every byte string, text and large number in a CBOR value, and in the values that are encoded in its byte strings.
 fn collect(value: &Value, found: &mut BTreeSet<Vec<u8>>) {

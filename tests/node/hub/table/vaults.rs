@@ -2,7 +2,7 @@
 //! rows need a browser, and are in `tests/page/phone`.
 
 use knackmesh_node::{
-    api::inquiry::details::GetCv,
+    api::inquiry::GetCv,
     fetch::Reply,
     vault::{Vault, VaultError},
 };

@@ -5,8 +5,7 @@ use knackmesh::{
     client::{hiring::Verification, share::Validity},
 };
 use knackmesh_node::api::{
-    inquiry::delivery::Track, issuer::SetStatus, publication::state::GetPublication,
-    wallet::versions::ListOwnNames,
+    inquiry::Track, issuer::SetStatus, publication::GetPublication, wallet::ListOwnNames,
 };
 use knackmesh_protocol::credential::status::Purpose;
 

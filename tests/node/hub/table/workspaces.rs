@@ -5,11 +5,8 @@ use knackmesh_client::workspace::{Founding, Host};
 
 use super::*;
 use knackmesh_node::api::{
-    inquiry::{
-        delivery::Track,
-        details::{GetCv, GetStandings},
-    },
-    publication::consent::ListDeletions,
+    inquiry::{GetCv, GetStandings, Track},
+    publication::ListDeletions,
 };
 
 const ROWS: [&str; 10] = [

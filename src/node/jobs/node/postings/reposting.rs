@@ -14,8 +14,8 @@ use crate::{
         jobs::hosting::{HostingState, WithdrawnPosting},
     },
     clock::now,
-    node::Node,
-    service::jobs::postings::Own,
+    jobs::postings::Own,
+    runtime::Node,
     system::IS_BROWSER_BUILD,
 };
 
