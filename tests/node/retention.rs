@@ -150,11 +150,12 @@ fn a_typed_sentence_is_only_a_message() {
     for sentence in &typed {
         firm.json(&["inquiry", "message", "1", sentence]);
     }
-    assert_eq!(hiring.status(), "applied");
+    // A message leaves with its writer's next command. A decision would have started the period of 30 days today.
+    assert_eq!((hiring.ends(), hiring.status()), (date(40), "applied".into()));
     typed.push(format!("I agree that you keep my application until {}.", date(300)));
     welder.json(&["inquiry", "message", "1", &typed[5]]);
 
-    for home in [firm, welder] {
+    for home in [welder, firm] {
         let shown = home.json(&["inquiry", "show", "1"]);
         let letters = shown["letters"].as_array().expect("letters");
         assert_eq!(letters[0]["name"], NAME);
@@ -162,10 +163,10 @@ fn a_typed_sentence_is_only_a_message() {
         assert!(letters.iter().all(|letter| letter["matter"].is_null()), "{shown:#}");
         assert!(shown["interview"].is_null() && shown["retention"]["requested"].is_null(), "{shown:#}");
     }
-    // A decision would have started the period of 30 days today.
     assert_eq!((hiring.ends(), hiring.status()), (date(40), "applied".into()));
 
     firm.json(&["inquiry", "extend", "1", "--until", &date(300)]);
+    assert_eq!(hiring.ends(), date(40));
     let asked = welder.json(&["inquiry", "show", "1"])["letters"][7].take();
     assert_eq!((text(&asked["text"]), &asked["message"]), (typed[3].clone(), &"".into()));
     assert_eq!(asked["matter"]["kind"], "extension_requested");
@@ -183,6 +184,7 @@ fn a_message_invites_to_the_project_that_it_names() {
     let (id, code) = (text(&contract["id"]), text(&contract["invitation"]));
     assert!(firm.run(&["inquiry", "message", "1", "--project", "none"]).stderr.contains("no contract"));
     firm.json(&["inquiry", "message", "1", "Join us.", "--project", &id[..8]]);
+    firm.json(&["inquiry", "list"]);
 
     let letter = welder.json(&["inquiry", "show", "1"])["letters"][1].take();
     let project = serde_json::json!({"contract": id, "title": "Payroll", "invitation": code});
