@@ -271,9 +271,10 @@ mod tests {
 
     #[test]
     fn a_claim_was_crowded_out_only_of_a_full_summary() {
-        let lifted = content(&IDS, "").lift().unwrap();
+        let ids = [IDS[0], IDS[1], IDS[4], IDS[5]];
+        let lifted = content(&ids, "").lift().unwrap();
         let own = |count: usize| (0..count).map(|n| SkillId::known(format!("urn:skill:{n}"))).collect();
-        let room = CLAIMS_MAX - IDS.len();
+        let room = CLAIMS_MAX - ids.len();
         assert_eq!([room, room + 1].map(|count| crowded_out(&lifted, own(count)).len()), [0, room + 1]);
     }
 
