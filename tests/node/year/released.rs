@@ -181,7 +181,7 @@ fn what_waits_at_a_hub_arrives_and_absent_members_and_postings_stay() {
     });
     world::sleep(Duration::from_secs(60));
     assert!(!own().starts_with("747e122c"));
-    drop((bakery, jon));
+    drop((bakery, jon, kim));
     world::advance(9);
     assert_baker_is_whole();
 }

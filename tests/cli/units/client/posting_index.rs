@@ -197,16 +197,16 @@ async fn a_course_with_a_long_link_takes_enrolments() {
     let client = Client::init(dir.path().join("home")).unwrap();
     let school = json!({ "name": "Sample School", "contact": "office@school.example" });
     client.inquiry().set_organisation(serde_json::from_value(school).unwrap()).await.unwrap();
-    let post = async |bytes: usize| {
-        let link = format!("{:a<bytes$}", "https://school.example/#knack=1&o=");
-        let (gains, cost) =
-            (json!([{ "skill": "urn:a", "level": 3 }]), json!({ "amount": 0, "currency": "EUR" }));
-        let offer = json!({ "offer": { "title": "Bread", "gains": gains, "cost": cost, "days": 5, "register": link } });
-        let options = PostingOptions { takes_enrolments: true, ..PostingOptions::default() };
-        client.jobs().post_with(vec![serde_json::from_value(offer).unwrap()], options).await.map(|_| link)
-    };
-    let link = post(2000).await.unwrap();
-    assert_eq!(post(2049).await.unwrap_err().code, Code::POSTING_URL_INVALID);
+    let link = format!("{:a<2000}", "https://school.example/#knack=1&o=");
+    let (gains, cost) =
+        (json!([{ "skill": "urn:a", "level": 3 }]), json!({ "amount": 0, "currency": "EUR" }));
+    let offer = json!({ "title": "Bread", "gains": gains, "cost": cost, "days": 5, "register": link });
+    let courses: Vec<Announced> = vec![serde_json::from_value(json!({ "offer": offer })).unwrap()];
+    let options = PostingOptions { takes_enrolments: true, ..PostingOptions::default() };
+    client.jobs().post_with(courses.clone(), options).await.unwrap();
+    let too_long = PostingOptions { apply_url: Some(link.repeat(2)), ..PostingOptions::default() };
+    let refusal = client.jobs().post_with(courses, too_long).await.unwrap_err();
+    assert_eq!(refusal.code, Code::POSTING_URL_INVALID);
 
     let board = client.jobs().board_of_courses().await.unwrap();
     let (course, details) = (&board.notices[0], board.details(&board.notices[0]));
