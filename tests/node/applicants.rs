@@ -60,10 +60,11 @@ fn counts(firm: &Knack) -> Value {
 }
 
 fn ending(home: &Knack, number: &str) -> String {
-    until("the end arrives", || {
+    let shown = until("the end arrives", || {
         Some(home.json(&["inquiry", "show", number])).filter(|one| one["state"] == "ended")
-    })
-    .to_string()
+    });
+    let letters = shown["letters"].as_array().into_iter().flatten();
+    Vec::from_iter(letters.filter_map(|letter| letter["text"].as_str())).join("\n")
 }
 
 #[test]
