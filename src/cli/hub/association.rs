@@ -10,8 +10,8 @@ use serde_json::json;
 use crate::{
     Outcome, Screen,
     api::{Code, Error, Exit, hub::ListAssociations, wallet::ListHeldBadges},
+    client,
     client::{
-        self,
         association::{CheckState, Choice, Complaint},
         console::decision_text,
         lifetimes,

@@ -9,10 +9,8 @@ use super::moderation::BY;
 use crate::{
     Outcome, Screen, announced,
     api::{Error, Exit, hub::ListFeeds, place},
-    client::{
-        self,
-        console::feeds::{EmployerJob, Feed},
-    },
+    client,
+    client::console::feeds::{EmployerJob, Feed},
     home::Home,
     language::{Language, Translate},
     screen::{instant, table},

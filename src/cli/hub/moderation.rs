@@ -17,10 +17,8 @@ use crate::{
         Error, Exit,
         hub::{GetDesk, GetLog},
     },
-    client::{
-        self,
-        console::{CaseKind, CaseRow, Decided, Method, named},
-    },
+    client,
+    client::console::{CaseKind, CaseRow, Decided, Method, named},
     clock::now,
     home::Home,
     language::Language,

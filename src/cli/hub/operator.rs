@@ -20,10 +20,8 @@ use crate::{
         hub::{GetDesk, site::InvitationLink},
         share::EndShare,
     },
-    client::{
-        self,
-        console::{Desk, named},
-    },
+    client,
+    client::console::{Desk, named},
     home::Home,
     hub_settings::HubSettings,
     invite::qr_code,

@@ -7,11 +7,7 @@ use serde_json::json;
 
 use super::moderation::BY;
 use crate::{
-    Outcome, Screen,
-    api::hub::GetAppearance,
-    client::{self, wallet::File},
-    home::Home,
-    hub_settings::Senders,
+    Outcome, Screen, api::hub::GetAppearance, client, client::wallet::File, home::Home, hub_settings::Senders,
 };
 
 /// Print an invitation to your hub's console

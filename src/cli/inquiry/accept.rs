@@ -11,7 +11,8 @@ use crate::{
         DisclosedRow, Occasion,
         wallet::{ListDisclosures, ListOwnNames, versions::OwnName},
     },
-    client::{self, inquiry::Acceptance},
+    client,
+    client::inquiry::Acceptance,
     home::Home,
 };
 

@@ -4,12 +4,7 @@ use std::{path::PathBuf, process::ExitCode};
 
 use serde_json::json;
 
-use crate::{
-    Outcome, Screen,
-    api::inquiry::GetCv,
-    client::{self, writing::write_new},
-    home::Home,
-};
+use crate::{Outcome, Screen, api::inquiry::GetCv, client, client::writing::write_new, home::Home};
 
 /// Save the CV that came with a candidate's answer
 ///

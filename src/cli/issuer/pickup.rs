@@ -14,8 +14,9 @@ use serde::Serialize;
 use crate::{
     Outcome, Screen,
     api::{Error, Exit, Standing, issuer::ListErasureRequests},
+    client,
     client::{
-        self, Client,
+        Client,
         issuer::{MailState, PaperLanguage, Pickup, PickupFilter, PickupRow, PickupState},
         share::LinkState,
     },

@@ -12,10 +12,8 @@ use serde::Serialize;
 use crate::{
     Outcome, Screen, announced,
     api::{Error, Exit, jobs::ListHoldings},
-    client::{
-        self,
-        jobs::checklist::{Question, SaveAnswers},
-    },
+    client,
+    client::jobs::checklist::{Question, SaveAnswers},
     home::Home,
     screen::table,
     taxonomies,

@@ -9,7 +9,8 @@ use knackmesh_protocol::terms::Region;
 use crate::{
     Outcome, Screen, announced,
     api::jobs::{ForgetImported, trends::TrendSource},
-    client::{self, jobs::DemandReport},
+    client,
+    client::jobs::DemandReport,
     having::Having,
     home::Home,
     screen::{STRONG, WEAK, counted, table, yes},

@@ -15,8 +15,9 @@ use crate::{
         hiring::{MarkSeen, MoveCandidates, RateCandidates},
         place,
     },
+    client,
     client::{
-        self, Client,
+        Client,
         hiring::{
             self, Candidate, CandidatePage, Filter, JobDraft, Milestone, Order, SavedJob, Selection, Stage,
             Step, Support,
