@@ -68,7 +68,7 @@ fn every_message_that_rust_names_exists() {
     // The ids of documents and public pages are also recognised by their first word, where they are not an argument.
     let own = messages(&CATALOGUES[..2], Language::English);
     let prefixes: BTreeSet<&str> = own.keys().filter_map(|id| Some(id.split_once('-')?.0)).collect();
-    let (mut used, mut missing) = (0, Vec::new());
+    let (mut used, mut missing, all) = (0, Vec::new(), messages(&CATALOGUES, Language::English));
     for (dir, catalogues) in [("src/node", 1), ("src/client", 1), ("src/http", 3)] {
         let known = messages(&CATALOGUES[..catalogues], Language::English);
         for file in source::load(&root().join(dir)).into_iter().map(|source| format!("{dir}/{}", source.file))
@@ -76,6 +76,12 @@ fn every_message_that_rust_names_exists() {
             let text = read(&file);
             let translates = text.contains("Translate");
             for pair in text.split('"').collect::<Vec<_>>().windows(2) {
+                // An operation's entry in the activity log.
+                if pair[0].ends_with("logs = ") {
+                    let id = format!("activity-{}", pair[1]);
+                    missing.extend((!all.contains_key(&id)).then(|| format!("{file}: {id}")));
+                    continue;
+                }
                 let is_argument = [".say(", ".with("].iter().any(|call| pair[0].trim_end().ends_with(call));
                 let is_like_id = pair[1].bytes().all(|b| b.is_ascii_lowercase() || b == b'-')
                     && pair[1].split_once('-').is_some_and(|(first, _)| prefixes.contains(first));
