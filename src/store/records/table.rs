@@ -194,7 +194,7 @@ records! {
         /// Up to 0.4.0: the whole report, and the summaries of all ranks.
         EARLIER_REPORT: Key<String> = "last_query", By("convert_earlier_query"), OnRequest(CANDIDATE), Keep;
         EARLIER_SUMMARIES: Key<Vec<Envelope>> = "last_found", By("convert_earlier_query"), Internal, Keep;
-        SHORTLIST_EXPORTS: Key = "shortlist_exports", By("forget_export"), OnRequest(CANDIDATE), Keep;
+        SHORTLIST_EXPORTS: Key = "shortlist_exports", By("forget_exports"), OnRequest(CANDIDATE), Keep;
         /// JSON.
         PRESENTATION_REQUESTS: Key<String> = "presentation_requests", By("erase_ended_asks"), OnRequest("asks"), Keep;
         HIRING_TOTALS: Key<HiringTotals> = "hiring_totals", WithHome, Internal, Keep;
