@@ -313,6 +313,7 @@ proptest! {
         let typed = format!("job:\"title={title} words={list}\"");
         let summary = person(&claims(&["software developer"]), words(&["Java Developer"], &["Spring"]));
         let score = ranking::score(&query(&typed), &summary, &ranking::stated_for_anyone(&summary), &VOCABULARY, NOW);
-        prop_assert!((0..=154_000).contains(&score.points));
+        // What version 6 gives for the title, the same words and like words.
+        prop_assert!((0..=70_000 + 45_000 + 45_000).contains(&score.points));
     }
 }

@@ -183,7 +183,7 @@ fn a_role_is_drafted_changed_and_read_again() {
     assert!(labels.contains(&"order supplies".to_owned()) && !labels.contains(&"manage budgets".to_owned()));
     assert_eq!(ada.json(&["job", "show", &role]), changed);
     let asked = ada.json(&["query", "--role", &role, "--explain"]);
-    assert!(text(&asked["canonical"]).contains("urn:knackmesh:role:"), "{asked}");
+    assert!(text(&asked["canonical"]).contains("job:\""), "{asked}");
     let other = ada.run(&["job", "new", "--from", &job, "--out", &role]);
     assert_eq!(other.code, Some(1), "a role that is there is not replaced by another: {other:?}");
 }
