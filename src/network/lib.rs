@@ -51,7 +51,6 @@ mod names;
 #[cfg(not(target_os = "wasi"))]
 mod near;
 #[cfg(not(target_os = "wasi"))]
-#[cfg(not(target_os = "wasi"))]
 mod peers;
 #[cfg(not(target_os = "wasi"))]
 mod reachability;
@@ -383,6 +382,13 @@ pub enum Event {
         /// What it took.
         effort: Effort,
     },
+}
+
+impl Event {
+    /// A request of ours got no response.
+    fn failed(token: u64, failure: RequestFailure) -> Event {
+        Event::Response { token, group: peer::Group::UNGROUPED, result: Err(failure) }
+    }
 }
 
 /// What a look-up took.

@@ -12,7 +12,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-use knackmesh_protocol::{limits, peer::Group};
+use knackmesh_protocol::limits;
 use libp2p::{
     Multiaddr, PeerId,
     core::upgrade::NegotiationError,
@@ -109,13 +109,6 @@ impl Requests {
 
     fn waiting(&self) -> usize {
         self.waiting.values().map(|waiting| waiting.requests.len()).sum()
-    }
-}
-
-impl Event {
-    /// A request of ours got no response.
-    pub(super) fn failed(token: u64, failure: RequestFailure) -> Event {
-        Event::Response { token, group: Group::UNGROUPED, result: Err(failure) }
     }
 }
 
