@@ -196,7 +196,7 @@ fn parse(arguments: &[OsString]) -> Result<(Cli, Screen), ExitCode> {
         .or_else(|_| groups::grouped(Cli::command()).try_get_matches_from(arguments));
     let cli = read
         .and_then(|matches| Cli::from_arg_matches(&matches))
-        .map_err(|e| misunderstood(&e, arguments.iter().any(|arg| arg == "--json")))?;
+        .map_err(|e| misunderstood(&with_nouns(e), arguments.iter().any(|arg| arg == "--json")))?;
     if cli.command.name == groups::VERSION {
         data!("{}", Cli::command().render_version().trim_end());
         return Err(ExitCode::SUCCESS);
@@ -215,6 +215,21 @@ fn refused(screen: &Screen, error: &Error) -> ExitCode {
 pub fn named_in(arguments: &[OsString]) -> clap::Command {
     let knack = <Globals as clap::Args>::augment_args(clap::Command::new("knack")).subcommand_required(true);
     groups::with_commands(knack, |name| arguments.iter().any(|argument| argument == name))
+}
+
+/// For a verb that was typed without its noun, suggests the commands that have it.
+fn with_nouns(mut error: clap::Error) -> clap::Error {
+    use clap::error::{ContextKind, ContextValue};
+
+    let Some(ContextValue::String(verb)) = error.get(ContextKind::InvalidSubcommand) else { return error };
+    let knack = groups::grouped(Cli::command());
+    let nouns =
+        knack.get_subcommands().filter(|noun| !noun.is_hide_set() && noun.find_subcommand(verb).is_some());
+    let commands = Vec::from_iter(nouns.map(|noun| format!("knack {} {verb}", noun.get_name())));
+    if error.kind() == clap::error::ErrorKind::InvalidSubcommand && !commands.is_empty() {
+        error.insert(ContextKind::SuggestedSubcommand, ContextValue::Strings(commands));
+    }
+    error
 }
 
 /// Help, the version, or a usage error, in the form that was asked for as far as that can be told.

@@ -25,6 +25,7 @@ fn check(home: &Knack, args: &[&str], code: i32, said: &str) {
 fn usage_errors_exit_2_and_say_what_was_expected() {
     let home = Knack::new("home");
     check(&home, &["qurey", "rust"], 2, "query");
+    check(&home, &["backup", "file"], 2, "knack node backup");
     check(&home, &["query"], 2, "QUERY");
     check(&home, &["status", "--bogus"], 2, "--bogus");
     check(&home, &["publish", "--for", "soon"], 2, "24h");
