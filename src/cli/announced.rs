@@ -245,7 +245,7 @@ fn print(rows: &[NoticeRow], facts: impl Fn(&NoticeRow) -> (String, Option<Avail
             shown(row.content.title()),
             by,
             closes.map_or_else(|| instant(row.expires), |day| day.to_string()),
-            row.page().map(shown).unwrap_or_default(),
+            row.page().unwrap_or_default().to_owned(),
             row.short_id(),
         ]);
     }

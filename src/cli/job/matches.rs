@@ -82,7 +82,7 @@ impl Args {
                         (false, 0) => labels.join(", "),
                         (false, more) => format!("{}, and {more} more", labels.join(", ")),
                     },
-                    notice.page().map(shown).unwrap_or_default(),
+                    notice.page().unwrap_or_default().to_owned(),
                     notice.short_id(),
                 ]);
             }

@@ -201,7 +201,10 @@ impl Jobs<'_> {
         self.client.hub().fetch_postings_for(&Selection::Key(posting)).await?;
         let mut advertised = self.client.call(GetAdvertised { posting }).await?.ok_or_else(closed)?;
         let vacancy = advertised.vacancy.take().ok_or_else(|| {
-            let hint = "write the application with --out FILE, and submit it as the posting says";
+            let hint = match &advertised.page {
+                Some(page) => format!("apply at {page}"),
+                None => "write the application with --out FILE, and submit it as the posting says".to_owned(),
+            };
             Error::new(Exit::Refused, "this posting takes no application from you through the network", hint)
                 .with_code(Code::POSTING_EXTERNAL)
         })?;

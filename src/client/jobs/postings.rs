@@ -289,7 +289,12 @@ impl<'b> Job<'b> {
         proves.dedup();
         if skills.is_empty() {
             let message = "no credential of yours proves a skill that the job asks for";
-            let hint = "see what you lack, and which courses give it: `knack job gap ROLE`; `--send` applies without one";
+            let without = match self.notice.page() {
+                Some(page) => format!("or apply without one at {page}"),
+                None => "`--send` applies without one".to_owned(),
+            };
+            let hint =
+                format!("see what you lack, and which courses give it: `knack job gap ROLE`; {without}");
             return Err(Error::new(Exit::Refused, message, hint));
         }
         let label = |id: &SkillId| vocabulary.label(id).to_owned();

@@ -49,6 +49,7 @@ fn a_long_link_costs_a_posting_nothing_and_its_fragment_means_nothing() {
     board.follow("Accountant").sees("Sample Books").sees("Leeds").sees("from £40,000 a year");
     assert_eq!(board.target("Apply"), link);
     assert!(!board.text().contains("a pie"), "{}", board.text());
+    assert!(guild.hub.run(&["job", "list"]).ok().stdout.contains(&link), "a cut link looks like a whole one");
 }
 
 #[test]

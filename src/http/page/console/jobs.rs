@@ -58,7 +58,7 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
                     h2 { (state(&page, &one)) }
                     div.pad.flow {
                         @if text.is_empty() { p.soft { (page.say("console-no-advert")) } } @else { blockquote { (quoted(&text)) } }
-                        @for line in row.page().into_iter().chain(details.contact.as_deref()) { p { code { (shown(line)) } } }
+                        @for line in row.page().map(str::to_owned).into_iter().chain(details.contact.as_deref().map(shown)) { p { code { (line) } } }
                     }
                 }
                 section.box {

@@ -84,7 +84,7 @@ fn line(language: Language, own: &Listing) -> Markup {
             true => language.say("hosting-not-posted"),
             false => language.with("announce-until", [("day", day.into())]),
         }),
-        own.row.page().map(shown),
+        own.row.page().map(str::to_owned),
     ];
     let need = hosting::board_need(own);
     let lacking = need.map(|need| hosting::lacking(language, need, &format!("{PLACE}#new-job")));

@@ -89,7 +89,7 @@ fn listed(
                     p { (cards::author(language, names, notice.by.as_str(), details.organisation.as_deref(), (notice.own, notice.vouched))) }
                     ul.skills { @for gain in offer.gains() { li { (skill(language, &labels.of(&gain.skill), gain.level)) } } }
                     @if let Some(also) = offer.also() { p.soft { (shown(also)) } }
-                    (conditions(language, labels, &needs, (details.town(), offer.terms()), notice.page().or(details.contact.as_deref())))
+                    (conditions(language, labels, &needs, (details.town(), offer.terms()), notice.page().or(details.contact.as_deref().map(shown).as_deref())))
                     @if let Some(day) = details.closes { p.hint { (language.with("announce-until", [("day", facts::day_text(day, language).into())])) } }
                     (student.link(language, board, notice))
                     @if notice.vouched && !board.recognises(notice) {
@@ -289,6 +289,6 @@ fn conditions(
         @if !needs.is_empty() { p.soft { (language.with("courses-needs", [("skills", needs.join(", ").into())])) } }
         @if !place.is_empty() { p.soft { (place.join(" · ")) } }
         // Schools write it, so it is a text and no link.
-        @if let Some(page) = register { p.hint { (language.say("grow-register")) " " (shown(page)) } }
+        @if let Some(page) = register { p.hint { (language.say("grow-register")) " " (page) } }
     }
 }

@@ -403,7 +403,7 @@ pub(super) fn way(
                                 _ => "grow-why-listed",
                             })) }
                             // Schools write it, so it is a text and no link.
-                            @if let Some(register) = &step.register { p.hint { (language.say("grow-register")) " " (shown(register)) } }
+                            @if let Some(register) = &step.register { p.hint { (language.say("grow-register")) " " (register) } }
                             (enrol(step))
                         }
                     }

@@ -175,7 +175,7 @@ fn compute(
         id: job.notice.id.to_string(),
         key: row.key,
         text: details.text,
-        page: job.notice.page().filter(|_| outside.is_none()).map(shown),
+        page: job.notice.page().filter(|_| outside.is_none()).map(str::to_owned),
         takes_applications: takes_applications || outside.is_some(),
         head: html! {
             @if application.is_some_and(applying::is_just_sent) { (applying::confirmation(language)) }
@@ -185,7 +185,7 @@ fn compute(
                 @if details.text.is_none() {
                     p.soft {
                         (language.say("job-full-advert"))
-                        @if let Some(page) = job.notice.page().map(shown) { " " code { (page) } }
+                        @if let Some(page) = job.notice.page() { " " code { (page) } }
                     }
                 }
                 @if let Some(application) = application { hr; (applying::standing(language, application)) }

@@ -127,6 +127,8 @@ pub struct Advertised {
     /// `None` if the job takes no application from this home through the network.
     pub vacancy: Option<Vacancy>,
     pub role: Role,
+    /// Where people apply on the web.
+    pub page: Option<String>,
     /// The employer's hub.
     pub hub: Option<HubAddress>,
     pub own_hubs: OwnHubs,

@@ -57,6 +57,7 @@ impl<'a> PostingSource<'a> {
         let asked = SelectPostings { selection: Selection::Key(posting), skip: 0, most: 1 };
         let listing = postings.select(home, &asked)?.and_then(|mut page| page.listings.pop());
         let Some(Listing { row, details, .. }) = listing else { return Ok(None) };
+        let page = row.page().map(str::to_owned);
         let Announced::Role(role) = row.content else { return Ok(None) };
         let terms = details.application_terms().filter(|_| row.vouched && !row.own);
         let vacancy = terms.map(|(node, terms)| Vacancy {
@@ -69,7 +70,7 @@ impl<'a> PostingSource<'a> {
             offer: job_of_posting(&role, &details),
         });
         let (own_hubs, is_discreet) = (home.own_hubs()?, home.is_discreet()?);
-        Ok(Some(Advertised { vacancy, role: *role, hub: details.hub(), own_hubs, is_discreet }))
+        Ok(Some(Advertised { vacancy, role: *role, page, hub: details.hub(), own_hubs, is_discreet }))
     }
 
     fn open(self, seeker: Option<&Seeker>) -> Result<(&'a OpenHome, Postings<'a>), StoreError> {
