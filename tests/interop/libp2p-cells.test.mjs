@@ -48,7 +48,7 @@ function holder(claimed, {terms = {}, issued = Date.now(), expires = issued + HO
   const secret = newSecret();
   const view = publicKey(secret);
   const envelope = sign(domain, {
-    view, sequence: issued, issued, expires,
+    format: 2, view, sequence: issued, issued, expires,
     content: {claims: claimed.map(skill => ({skill, level: 3, tier: 'claimed'})), headline: 'Cells', terms},
     reach: {direct: base58(keeper.id)}, present: 'ask', consent: new Uint8Array(32)
   }, secret);

@@ -66,7 +66,7 @@ function newView() {
 function stated(secret, fields = {}) {
   const issued = Date.now();
   return {
-    view: publicKey(secret), sequence: issued, issued, expires: issued + HOUR_MS,
+    format: 2, view: publicKey(secret), sequence: issued, issued, expires: issued + HOUR_MS,
     content: {claims: [{skill: RUST, level: 3, tier: 'claimed'}], headline: 'Rust', terms: {}},
     reach: {direct: base58(watcher.id)}, present: 'ask', consent: new Uint8Array(32), ...fields
   };
@@ -119,7 +119,7 @@ const UNFIT = {
   'an item with an unknown field': encode({summary: {body: new Uint8Array(), signature: new Uint8Array(64), more: 1}}),
   'a signed body that is not canonical': (() => {
     const secret = newView();
-    return item('summary', sign('summary', Buffer.concat([Buffer.from('b808', 'hex'), encode(stated(secret)).subarray(1)]), secret));
+    return item('summary', sign('summary', Buffer.concat([Buffer.from('b809', 'hex'), encode(stated(secret)).subarray(1)]), secret));
   })(),
   'a signed body with a name': item('summary', signed({name: 'Ada'})),
   'a changed signature': changed(good(), -1),

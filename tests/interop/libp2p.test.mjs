@@ -39,7 +39,7 @@ const request = async(peer, address, content) => {
 function announcement(secret, node, {level = 3, issued = Date.now()} = {}) {
   const view = publicKey(secret);
   const envelope = sign('summary', {
-    view, sequence: issued, issued, expires: issued + HOUR_MS,
+    format: 2, view, sequence: issued, issued, expires: issued + HOUR_MS,
     content: {claims: [{skill: RUST, level, tier: 'claimed'}], headline: 'Rust', terms: {languages: ['de']}},
     reach: {direct: node}, present: 'ask', consent: new Uint8Array(32)
   }, secret);

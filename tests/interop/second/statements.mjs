@@ -84,7 +84,31 @@ const claim = value => {
   return read;
 };
 
-const content = record({
+const area = value => {
+  const [row, column] = text(3, 8, /^(0|[1-9]\d*)-(0|[1-9]\d*)$/)(value).split('-').map(Number);
+  const edge = Math.max(Math.abs(20 * row - 9000), Math.abs(20 * row - 8980));
+  const columns = Math.max(1, Math.floor(1900 * (18000 ** 2 - 4 * edge ** 2) / (18000 ** 2 + edge ** 2)));
+  return legal(row < 900 && column < columns, 'no cell of the grid') && value;
+};
+
+const WORD = "[\\p{L}\\p{N}\\p{M}+#./&'’()-]+";
+/** Own titles or keywords, which differ in more than case and accents. */
+const ownWords = (most, longest, further) => list(
+  text(1, longest, new RegExp(`^(?=\\.?[\\p{L}\\p{N}])${WORD}( ${WORD})${further}$`, 'u')), 1, most,
+  entry => entry.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase());
+
+/** The fields that format 1 lacks. */
+const DETAILS = {
+  'area?': area,
+  'hours?': text(6, 9, /^(full-time|part-time|either)$/),
+  'career?': text(5, 11, /^(training|entry|experienced|senior)$/),
+  'introduction?': text(1, 4 * 280, /^(?=.{1,280}$)[^\p{Cc}\s]+( [^\p{Cc}\s]+)*$/u),
+  'titles?': ownWords(3, 64, '*'),
+  'keywords?': ownWords(12, 32, '{0,2}')
+};
+
+const content = details => record({
+  ...details,
   claims: list(claim, 1, 32, ({skill}) => skill),
   headline: text(0, 200, /^\P{Cc}*$/u),
   terms: record({
@@ -97,10 +121,13 @@ const content = record({
 
 const summary = value => {
   const read = record({
-    view: key, sequence: uint(0, 2n ** 64n - 1n), issued: instant, expires: instant, content,
+    'format?': uint(2, 2), view: key, sequence: uint(0, 2n ** 64n - 1n), issued: instant, expires: instant,
+    content: content(value instanceof Map && value.has('format') ? DETAILS : {}),
     reach: choice({direct: bytes(1, 64)}), present: text(3, 12, /^(ask|verified_org|anyone)$/), consent: id
   })(value);
   legal(within(read.expires - read.issued, 1, LEASE_MAX_MS), 'the lease');
+  const {titles = [], keywords = []} = read.content;
+  legal(Buffer.byteLength(`[${titles.join('; ')}|${keywords.join('; ')}]`) <= 200, 'too many own words');
   return read;
 };
 
