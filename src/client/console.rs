@@ -202,7 +202,10 @@ impl Console<'_> {
     pub async fn export_member(&self, query: &str) -> Result<Value, Error> {
         let (confirmations, roll) = self.issued_to(query).await?;
         let (member, subject) = match self.member(query).await {
-            Err(_) if !confirmations.is_empty() || !roll.is_empty() => {
+            Err(error)
+                if error.code == Code::MODERATION_UNKNOWN
+                    && !(confirmations.is_empty() && roll.is_empty()) =>
+            {
                 self.record("export", "").await?;
                 return Ok(
                     json!({ "hub": self.settings()?.name, "licence_confirmations": confirmations, "roll": roll }),

@@ -35,7 +35,7 @@ fn first_credential(home: &Knack) -> String {
     text(&home.json(&["credential", "list"])[0]["id"])
 }
 
-fn unpacked(file: &str, name: &str) -> String {
+pub fn unpacked(file: &str, name: &str) -> String {
     let (mut archive, mut text) =
         (zip::ZipArchive::new(fs::File::open(file).expect("saved")).expect("ZIP"), String::new());
     archive.by_name(name).and_then(|mut entry| Ok(entry.read_to_string(&mut text)?)).expect(name);

@@ -101,7 +101,7 @@ fn what_an_employer_types_stays_text() {
 
 #[test]
 #[virtual_time]
-fn a_backup_names_the_cv_that_it_leaves_out() {
+fn a_backup_and_an_export_name_the_cv_that_they_leave_out() {
     let [firm, candidate] = asked("");
     fs::write(candidate.file("cv.txt"), "A CV").expect("written");
     candidate.json(&["inquiry", "accept", "1", "--cv", &candidate.file("cv.txt")]);
@@ -116,6 +116,11 @@ fn a_backup_names_the_cv_that_it_leaves_out() {
     let [_, said] = [back_up(), back_up()];
     assert!(fs::read(format!("{backup}.before-cv-loss-1")).expect("kept") == whole);
     assert!(said.contains(&format!("left out: the CV of inquiry 1, since {} is", cv.display())), "{said}");
+
+    let export = firm.file("export.zip");
+    firm.json(&["inquiry", "export", "1", "--out", &export]);
+    let page = crate::profiles::unpacked(&export, "index.html");
+    assert!(page.contains("It lacks the CV of conversation 1"), "{page}");
 }
 
 #[test]

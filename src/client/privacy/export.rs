@@ -181,9 +181,17 @@ impl Privacy<'_> {
             let texts = client.call(GetPresented { inquiry: number }).await?;
             let named = |(at, text)| export.add_document(format!("credentials/inquiry-{number}-{at}"), text);
             let mut files: Vec<String> = (1..).zip(texts).map(named).collect();
-            if let Ok(cv) = client.call(GetCv { number }).await {
-                files.push(format!("cv/inquiry-{number}-{}", cv.name));
-                export.files.push(Attachment::new(files[files.len() - 1].clone(), cv.bytes));
+            match client.call(GetCv { number }).await {
+                Ok(cv) => {
+                    files.push(format!("cv/inquiry-{number}-{}", cv.name));
+                    export.files.push(Attachment::new(files[files.len() - 1].clone(), cv.bytes));
+                }
+                Err(error) if error.code == Code::CV_NOT_FOUND => {}
+                // A lost file must not keep her from the rest of her data.
+                Err(error) if error.code == Code::CV_DAMAGED => export.scope.push_str(&format!(
+                    " It lacks the CV of conversation {number}, whose file is damaged or missing."
+                )),
+                Err(error) => return Err(error),
             }
             shown["files"] = json!(files);
             conversations.push(shown);
@@ -370,8 +378,11 @@ async fn add_applications(export: &mut DataExport, client: &Client) -> Result<()
 async fn add_portfolios(export: &mut DataExport, client: &Client) -> Result<(), Error> {
     let portfolios = client.shares().portfolios().await?;
     for one in &portfolios {
-        if let Ok(text) = client.call(GetPortfolio { id: one.id.clone() }).await {
-            export.add_document(format!("portfolios/{}", one.id), text);
+        match client.call(GetPortfolio { id: one.id.clone() }).await {
+            Ok(text) => _ = export.add_document(format!("portfolios/{}", one.id), text),
+            // It has ended, so its text is deleted.
+            Err(error) if error.code == Code::SHARE_NOT_FOUND => {}
+            Err(error) => return Err(error),
         }
     }
     export.add("Portfolios", portfolios)
