@@ -198,6 +198,10 @@ impl Console<'_> {
         Ok((member, subject))
     }
 
+    async fn has_member(&self, view: &str) -> Result<bool, Error> {
+        Ok(!self.client.call(FindMembers { query: view.to_owned() }).await?.is_empty())
+    }
+
     /// All that the hub holds about a member, for her data request.
     pub async fn export_member(&self, query: &str) -> Result<Value, Error> {
         let (confirmations, roll) = self.issued_to(query).await?;
@@ -380,7 +384,7 @@ impl Console<'_> {
                         .then_some(("bar", Measure::Bar(did))),
                 );
             }
-            Some(Target::Member(view)) if self.member(&view.to_string()).await.is_ok() => {
+            Some(Target::Member(view)) if self.has_member(&view.to_string()).await? => {
                 all.extend([
                     ("warn", Measure::Warn(Target::Member(view))),
                     ("remove", Measure::Remove(view)),

@@ -384,10 +384,8 @@ impl Member {
             return Ok(ExitCode::SUCCESS);
         }
         let (member, subject) = match console.member(&self.which).await {
-            Err(error)
-                if error.code == crate::api::Code::MODERATION_UNKNOWN
-                    && console.other_profile(&self.which).await.is_ok() =>
-            {
+            Err(error) if error.code == crate::api::Code::MODERATION_UNKNOWN => {
+                console.other_profile(&self.which).await?;
                 let hint = "hide it from your recruiters with --hide, and tell its hub with --tell-hub";
                 return Err(Error::new(error.exit, "that profile is no member of this hub", hint)
                     .with_code(error.code));
@@ -518,8 +516,7 @@ impl Licences {
             .map(|(_, kind)| kind);
         let (name, own) = (shown(&file.check.name), shown(&file.check.number));
         let is_visitor = file.requester.as_ref().is_some_and(|one| one.is_visitor);
-        // A bundle is no badge to examine.
-        let badge = if file.has_badge() { console.examine_badge(&file).await.ok() } else { None };
+        let badge = console.examine_if_badge(&file).await;
         let addresses = badge.iter().flat_map(|one| one.addresses.clone());
         let issued_to = Vec::from_iter(file.recipient().into_iter().chain(addresses));
         let before = console.confirmed_before(&file).await?;

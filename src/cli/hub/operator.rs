@@ -21,7 +21,10 @@ use crate::{
         share::EndShare,
     },
     client,
-    client::console::{Desk, named},
+    client::{
+        console::{Desk, named},
+        partial::Partial,
+    },
     home::Home,
     hub_settings::HubSettings,
     invite::qr_code,
@@ -207,7 +210,7 @@ pub(crate) async fn warn(home: &Home, screen: &Screen) {
     let mut said = Vec::new();
     loop {
         if HubSettings::path(home).exists()
-            && let Ok(status) = client(home).hub().status().await
+            && let Some(status) = client(home).hub().status().await.or_log("the hub's state")
         {
             let notices = status.notices();
             notices.iter().filter(|notice| !said.contains(*notice)).for_each(|notice| screen.say(notice));
@@ -288,6 +291,11 @@ impl EndLink {
                 .console(BY)
                 .decide_plainly(Measure::EndLink(self.link.to_string()), &self.why.reason, "")
                 .await
+                .inspect_err(|error| {
+                    if error.code != Code::MODERATION_UNKNOWN {
+                        screen.say(&format!("this is not entered in the hub's log: {}", error.message));
+                    }
+                })
                 .is_ok();
         if !is_logged && !knack.call(EndShare { key: self.link.to_string() }).await? {
             let error = Error::new(

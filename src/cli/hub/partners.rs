@@ -7,7 +7,7 @@ use knackmesh_protocol::hub::moderation::{Partner, Relation};
 use serde_json::{Value, json};
 
 use super::moderation::BY;
-use crate::{Outcome, Screen, client, client::console::partners::StatedTerms, home::Home};
+use crate::{Outcome, Screen, api::Code, client, client::console::partners::StatedTerms, home::Home};
 
 /// List your hub's partners, or add or remove one
 ///
@@ -67,6 +67,7 @@ impl Partners {
                 Ok(Some(known)) if known.address.node.to_string() == *hub => {
                     console.admit_partner(known, stated).await?
                 }
+                Err(error) if error.code != Code::MEMBER_AMBIGUOUS => return Err(error),
                 _ => console.add_partner(hub, stated).await?,
             },
             None => {}

@@ -35,6 +35,7 @@ use crate::{
     fetch::{FetchConfig, Fetcher},
     hub_settings::HubSettings,
     language::{Language, Translate},
+    partial::Partial,
     verify::{Asker, Award, Badge},
     wallet::source::not_fetched,
 };
@@ -177,6 +178,18 @@ impl Console<'_> {
                 Ok((badge.row(text, &badge.verify(&verifier)), None))
             }
             (Err(_), _) => Err(unverified("the file is not a single badge")),
+        }
+    }
+
+    /// For a person who decides a licence check, also while the badge cannot be fetched.
+    pub async fn examine_if_badge(&self, file: &LicenceFile) -> Option<BadgeCheck> {
+        if !file.has_badge() {
+            return None;
+        }
+        match self.examine_badge(file).await {
+            // A bundle, or a credential without an achievement.
+            Err(error) if error.code == Code::BADGE_UNVERIFIED => None,
+            examined => examined.or_log("a badge"),
         }
     }
 

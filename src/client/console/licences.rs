@@ -293,9 +293,8 @@ impl Console<'_> {
                 Error::new(Exit::Refused, message, "compare the licence with the sender's identity document");
             return Err(error.with_code(Code::LICENCE_SENDER_UNKNOWN));
         }
-        let badge = if matches!(method, Method::Badge | Method::Person) && file.has_badge() {
-            // A bundle, or a credential without an achievement, is no badge to examine.
-            self.examine_badge(&file).await.ok()
+        let badge = if matches!(method, Method::Badge | Method::Person) {
+            self.examine_if_badge(&file).await
         } else {
             None
         };

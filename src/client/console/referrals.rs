@@ -43,7 +43,7 @@ impl Console<'_> {
         };
         let OtherProfile { summary, hub, .. } = self.other_profile(query).await?;
         let view = summary.body().view().to_string();
-        if self.member(&view).await.is_ok() {
+        if self.has_member(&view).await? {
             return Err(invalid("that is a member of this hub", "warn or remove the member instead"));
         }
         if tells_hub && hub.is_none() {
@@ -62,7 +62,7 @@ impl Console<'_> {
         let has_hub = !file.other_hubs.is_empty();
         let mut all = Vec::from_iter(has_hub.then_some(("pass_on", Measure::PassOn(case.number))));
         if let Some(summary) = file.summary
-            && self.member(&summary.body().view().to_string()).await.is_err()
+            && !self.has_member(&summary.body().view().to_string()).await?
         {
             let hide = |tells_hub| Measure::Hide { profile: Box::new(summary.clone()), tells_hub };
             all.push(("hide", hide(false)));

@@ -30,7 +30,7 @@ pub(super) async fn rows(page: &Page) -> Result<Vec<Markup>, Error> {
     let (hosting, mut rows) = (page.hub.hosting(), Vec::new());
     for (hosted, request) in hosting.key_requests().await? {
         // The health checks report a workspace whose keys cannot be read.
-        if let Ok(did) = hosting.did_of(&hosted.id).await {
+        if let Some(did) = hosting.did_of(&hosted.id).await.or_log("a workspace's keys") {
             rows.push(page.row(&hosted.name, summary(page, &request), Some(request.at), &address(&did)));
         }
     }

@@ -119,7 +119,7 @@ async fn evidence(page: &Page, number: u64, file: &LicenceFile) -> Result<Markup
     let (language, register) = (page.language, page.hub.call(GetAppearance {}).await?.register);
     let before = page.console().confirmed_before(file).await?;
     let is_unknown = !file.check.number.is_empty() && !page.console().knows_sender(file).await?;
-    let examined = if file.has_badge() { page.console().examine_badge(file).await.ok() } else { None };
+    let examined = page.console().examine_if_badge(file).await;
     // A bundle, or a credential without an achievement.
     let badge = if file.has_badge() && examined.is_none() {
         Some(page.console().verify_badge(file).await)

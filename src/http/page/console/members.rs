@@ -93,7 +93,12 @@ pub(super) async fn act(page: Page, mut form: Form) -> Outcome {
     };
     let (member, subject) = match console.member(&query).await {
         Ok(found) => found,
-        Err(_) if !confirmations.is_empty() => return draw(&page, &form, issued(true)).await,
+        Err(error)
+            if !confirmations.is_empty()
+                && [Code::MODERATION_UNKNOWN, Code::MEMBER_AMBIGUOUS].contains(&error.code) =>
+        {
+            return draw(&page, &form, issued(true)).await;
+        }
         Err(error) if error.code == Code::MODERATION_UNKNOWN => {
             return other_profile(&page, form, hidden.clone()).await;
         }
