@@ -27,7 +27,9 @@ impl Args {
         let stopped = client(home).admin().stop().await;
         // The nodes of further profiles end with it.
         for profile in home.profiles().unwrap_or_default().iter().skip(1).filter(|_| !home.is_profile()) {
-            let _ = client(profile).admin().stop().await;
+            if let Err(error) = client(profile).admin().stop().await {
+                tracing::warn!(%error, "the node of a further profile was not stopped");
+            }
         }
         progress.finish_and_clear();
         let report = Report { stopped: stopped? };

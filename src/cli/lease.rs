@@ -10,6 +10,7 @@ use crate::{
         hub::{membership::Membership, series::HubReceipt},
         publication::{GetPublication, state::PublicationState},
     },
+    client::partial::Partial,
     home::Home,
 };
 
@@ -82,9 +83,9 @@ pub(super) async fn announce(home: &Home, node: knackmesh_node::socket::Handle, 
     let mut last = None;
     loop {
         // A node that cannot answer now is asked again.
-        let state = client(home).call(GetPublication).await;
-        let is_unpublished = state.as_ref().is_ok_and(|state| state.published.is_none());
-        if let Ok(state) = state {
+        let state = client(home).call(GetPublication).await.or_log("the publication");
+        let is_unpublished = state.as_ref().is_some_and(|state| state.published.is_none());
+        if let Some(state) = state {
             let current = notice(&state);
             current.iter().filter(|_| current != last).for_each(|line| screen.say(line));
             last = current;

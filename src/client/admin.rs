@@ -89,8 +89,9 @@ impl Admin<'_> {
             });
             Box::pin(self.client.hub().diagnose_membership(&mut checks)).await?;
         }
-        // A store that does not answer has its own row.
-        if let Ok(time) = self.client.call(GetTrustedTime {}).await {
+        if checks[0].state != State::Wrong
+            && let Some(time) = self.client.call(GetTrustedTime {}).await.or_log("the trusted time")
+        {
             diagnosis::note_clock_jump(&mut checks, time);
         }
         let healthy = checks.iter().all(|check| check.state != State::Wrong);

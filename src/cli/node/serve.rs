@@ -159,16 +159,12 @@ impl Wallets {
             return tell_ready(home, &settings, screen).map(|()| ExitCode::SUCCESS);
         }
         announce(&settings, screen);
-        if client
-            .issuer()
-            .require_current_status()
-            .await
-            .is_err_and(|error| error.code == Code::STATUS_OUTDATED)
-        {
-            screen.say(
+        match client.issuer().require_current_status().await {
+            Err(error) if error.code == Code::STATUS_OUTDATED => screen.say(
                 "warning: this home was restored, so its status lists are withheld: revoke again what you revoked since \
                  the backup, then run `knack issuer status-list export --out DIR --allow-missing`",
-            );
+            ),
+            current => _ = screen.part("the state of the status lists", current),
         }
         client.release().await;
         crate::warnings::enable();

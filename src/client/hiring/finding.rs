@@ -239,7 +239,9 @@ impl Hiring<'_> {
         vocabulary: &Vocabulary,
     ) -> Vec<CandidateProfile> {
         // If the disk refuses, the query is still answered.
-        let _ = self.client.call(RememberAdvert { advert: advert.clone() }).await;
+        if let Err(error) = self.client.call(RememberAdvert { advert: advert.clone() }).await {
+            tracing::warn!(%error, "the query's advert was not saved");
+        }
         compare(rows, advert, vocabulary)
     }
 

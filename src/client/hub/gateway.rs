@@ -183,7 +183,9 @@ impl Hubs<'_> {
             self.note_of_hub(hub, Some(note)).await;
         } else if let Some(node) = self.running_node() {
             // Without a running node nobody needs to know.
-            let _ = node.call(NoteHubs { notes: vec![(hub.clone(), note)] }).await;
+            if let Err(error) = node.call(NoteHubs { notes: vec![(hub.clone(), note)] }).await {
+                tracing::debug!(%error, "no node has noted a contact with a hub");
+            }
         }
     }
 }

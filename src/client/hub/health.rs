@@ -21,6 +21,7 @@ use crate::{
     },
     clock::{self, now},
     hub_settings::HubSettings,
+    partial::Partial,
 };
 
 /// The web server and the workspaces start after the duties.
@@ -77,7 +78,7 @@ impl Hubs<'_> {
     async fn examine(self, diagnosis: &mut Diagnosis) -> Health {
         let checks = self.client.admin().checks(diagnosis).await;
         let mut health = Health { figures: diagnosis.figures, ..Health::default() };
-        if let Ok(Some(replica)) = self.client.call(GetReplica {}).await {
+        if let Some(replica) = self.client.call(GetReplica {}).await.or_log("the replica").flatten() {
             let failing_since = replica.failure.map(|(since, _)| since).or(replica.busy_since);
             let since = failing_since.or(replica.replicated.filter(|_| replica.has_second_copy));
             health.figures.has_second_copy = replica.has_second_copy;

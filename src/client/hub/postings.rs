@@ -181,7 +181,7 @@ impl Hubs<'_> {
 
     /// An advert from a hub that the node is connected to. A node that is no hub does not learn what is wanted.
     pub(crate) async fn advert_at_neighbours(&self, request: GetAdvert) -> Option<String> {
-        let Ok(mut peers) = self.client.call(ListPeers {}).await else { return None };
+        let mut peers = self.client.call(ListPeers {}).await.or_log("peers")?;
         // The nodes that it dialled include those that its owner chose.
         peers.sort_by_key(|peer| !peer.outbound);
         let hubs: Vec<HubAddress> = peers

@@ -18,6 +18,7 @@ use crate::{
     },
     clock::now,
     home::HomeError,
+    partial::Partial,
     verify::{Asker, Examination, Logs, Question, Wanted, listed, prefetch, shared_in, trust_list},
     wallet::{
         File,
@@ -119,7 +120,7 @@ impl Trust<'_> {
                 let Some(state) = logs.state_of(&row.key) else { continue };
                 let seen = NoteCheckpoint { log: row.key.clone(), state };
                 // A home that cannot be written to remembers nothing, and the verification stands.
-                if let Ok(forked) = self.client.call(seen).await {
+                if let Some(forked) = self.client.call(seen).await.or_log("a log's earlier states") {
                     row.forked = forked;
                 }
             }

@@ -234,8 +234,13 @@ impl Workforce<'_> {
             }
         }
         let is_complete = answers.len() == due.len();
-        let is_saved = answers.is_empty() || self.client.call(NoteTickets { answers }).await.is_ok();
-        Ok(is_complete && is_saved)
+        if !answers.is_empty()
+            && let Err(error) = self.client.call(NoteTickets { answers }).await
+        {
+            tracing::warn!(%error, "the hub's answers about revocations were not saved");
+            return Ok(false);
+        }
+        Ok(is_complete)
     }
 
     async fn ask_about(&self, some: &[(Id, StatusTicket)]) -> Result<Vec<(Id, Option<bool>)>, Error> {

@@ -94,7 +94,12 @@ impl Hosting<'_> {
         let own = Client::open(self.home_of(&hosted.id).ok()?.dir()).ok()?;
         let downloads = own.call(ListDownloads {}).await;
         own.release().await;
-        let downloaded = downloads.ok()?.iter().map(|one| one.at).max().filter(|at| *at >= since)?;
+        let downloaded = downloads
+            .or_log("a workspace's downloads")?
+            .iter()
+            .map(|one| one.at)
+            .max()
+            .filter(|at| *at >= since)?;
         Some(downloaded.max(arrived).plus_ms(WORKSPACE_LEAVING_MS))
     }
 

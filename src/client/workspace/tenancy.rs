@@ -306,8 +306,9 @@ impl Workspace<'_> {
         let listening = async {
             loop {
                 tenancy.bell.notify.notified().await;
-                // It fails only if the node has stopped.
-                let _ = self.client.call(tenancy.take_arrivals()).await;
+                if let Err(error) = self.client.call(tenancy.take_arrivals()).await {
+                    tracing::debug!(%error, "the workspace's node was not told of arrivals");
+                }
             }
         };
         tokio::select! {
