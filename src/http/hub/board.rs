@@ -43,7 +43,10 @@ use crate::{
         },
         party::{Party, PartyStanding},
     },
-    client::jobs::{Advert, PayBound, read_pay_bound},
+    client::{
+        jobs::{Advert, PayBound, read_pay_bound},
+        partial::Partial,
+    },
     hub_settings::{Audience, HubSettings},
     page::{day_text, stated_pay},
     public::ClientAddress,
@@ -95,14 +98,17 @@ async fn job(
             Err(_) => return unavailable(&state, language),
         },
     };
-    let Ok(found) = state.client.call(GetBoardJob { posting: key }).await else {
+    let Some(found) = state.client.call(GetBoardJob { posting: key }).await.or_log("a job") else {
         return unavailable(&state, language);
     };
     let Some(BoardJob { listing, text, party, partner }) = &found else { return gone(&state, language) };
     let Some(job) = Job::of(listing, party, partner.as_ref()) else { return gone(&state, language) };
-    if method == Method::GET && state.views.is_new(&key, from.ok().map(|from| from.0), &headers) {
+    if method == Method::GET
+        && state.views.is_new(&key, from.ok().map(|from| from.0), &headers)
+        && let Err(error) = state.client.call(CountJobView {}).await
+    {
         // The page matters more than its count.
-        let _ = state.client.call(CountJobView {}).await;
+        tracing::debug!(%error, "a view of a job was not counted");
     }
     let (title, url) = (shown(job.role.title()), job.url(&state));
     let button = job.apply_button(language, state.app.is_some());

@@ -15,7 +15,11 @@ use base64::{Engine, engine::general_purpose::STANDARD};
 use tokio::time::Instant;
 
 use super::State;
-use crate::{api::hub::GetAppearance, client::console::Appearance, public::frame::STYLE};
+use crate::{
+    api::hub::GetAppearance,
+    client::{console::Appearance, partial::Partial},
+    public::frame::STYLE,
+};
 
 /// For how long a reading serves visitors.
 const FRESH: Duration = Duration::from_millis(500);
@@ -44,8 +48,8 @@ pub(super) async fn refresh(
 ) -> Response {
     if request.method() == Method::GET && state.looks.get().read.is_none_or(|at| at.elapsed() > FRESH) {
         let console = state.client.console("");
-        if let (Ok(appearance), Ok(settings)) =
-            (state.client.call(GetAppearance {}).await, console.settings())
+        if let (Some(appearance), Ok(settings)) =
+            (state.client.call(GetAppearance {}).await.or_log("the hub's appearance"), console.settings())
         {
             let look = Look { name: settings.name, appearance, read: Some(Instant::now()) };
             *state.looks.0.write().unwrap_or_else(PoisonError::into_inner) = Arc::new(look);

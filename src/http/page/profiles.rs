@@ -18,6 +18,7 @@ use crate::{
     api::{Code, CredentialRow, Error, Exit},
     client::{
         Client,
+        partial::Partial,
         privacy::Recipient,
         profiles::{CreatedProfile, NewProfile, ProfileRow, Profiles},
     },
@@ -47,7 +48,7 @@ pub(super) async fn switcher(site: &Site, language: Language, here: &str) -> (Ma
         if here == "/inbox" {
             client.hub().start_fetching().await;
         }
-        let status = client.admin().status().await;
+        let status = client.admin().node_status().await.or_log("another profile's news").flatten();
         others.push((home.profile_file().name, status.map_or(0, |status| status.news)));
     }
     if others.is_empty() {

@@ -8,8 +8,15 @@ use std::path::PathBuf;
 use knackmesh_protocol::id::Id;
 use serde::{Deserialize, Serialize};
 
+use crate::api::Code;
+
 crate::api::method::operations! {
     tlog::node, tlog::own, tlog::own::audit, tlog::own::recovery, tlog::own::witness, tlog::split_view,
+}
+
+impl Code {
+    /// The home keeps no transparency log.
+    pub const LOG_NONE: Code = Code::new("log_none");
 }
 
 /// How a log stands.

@@ -23,7 +23,7 @@ use knackmesh_protocol::{
 };
 
 use crate::{
-    api::{Error, Exit, LogState, OpeningRow, tlog::outcome::StartReport},
+    api::{Code, Error, Exit, LogState, OpeningRow, tlog::outcome::StartReport},
     backup,
     clock::now,
     home::{HomeError, private_dir, write_new},
@@ -68,6 +68,7 @@ impl OpenHome {
                 "this home keeps no log",
                 "start one: `knack issuer log start NAME --cosigner VKEY`",
             )
+            .with_code(Code::LOG_NONE)
         })
     }
 

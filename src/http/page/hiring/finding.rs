@@ -26,13 +26,14 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::Error,
+    api::{Error, Exit},
     client::{
         hiring::{
             JobDraft,
             finding::{Find, Findings},
         },
         jobs::Input,
+        partial::Partial,
     },
 };
 
@@ -235,8 +236,12 @@ async fn run(site: &Site, number: u64, find: &Find, later: Vec<Reading>) -> Resu
         return Ok(findings);
     }
     for reading in later {
-        // Not every title of a certificate is a valid phrase.
-        if let Ok(found) = client.hiring().find(&reading.find, vocabulary).await
+        let found = match client.hiring().find(&reading.find, vocabulary).await {
+            // Not every title of a certificate is a valid phrase.
+            Err(error) if error.exit == Exit::Usage => None,
+            found => found.or_log("another reading of a search"),
+        };
+        if let Some(found) = found
             && found.listing.matches() > 0
         {
             site.searches().reread(number, reading);

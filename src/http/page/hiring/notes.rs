@@ -10,7 +10,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Error, inquiry::GetConversation},
+    api::{Code, Error, inquiry::GetConversation},
     client::{hiring::Selection, inquiry::normalised, workspace::Topic},
 };
 
@@ -21,11 +21,11 @@ pub(super) async fn saved(site: &Site, job: Option<u64>, sent: &Sent) -> Result<
         let one = site.client().call(GetConversation { number }).await?;
         (job, view, note) = (one.saved_job, one.inquiry.with, one.note);
     }
-    if let Some(job) = job.filter(|_| note.is_none())
-        && let Ok(mut page) =
-            site.client().hiring().candidates(job, &Selection::people(vec![view.clone()])).await
-    {
-        note = page.candidates.pop().and_then(|one| one.note);
+    if let Some(job) = job.filter(|_| note.is_none()) {
+        note = match site.client().hiring().candidates(job, &Selection::people(vec![view.clone()])).await {
+            Err(error) if [Code::NOT_A_CANDIDATE, Code::SAVED_JOB_NOT_FOUND].contains(&error.code) => None,
+            page => page?.candidates.pop().and_then(|one| one.note),
+        };
     }
     Ok((Topic::Note { view, job }, note.unwrap_or_default()))
 }

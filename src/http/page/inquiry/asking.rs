@@ -38,6 +38,7 @@ use crate::{
     client::{
         hiring::{CandidateState, Selection},
         inquiry::{self, JobDetails},
+        partial::Partial,
     },
     clock::now,
 };
@@ -74,7 +75,7 @@ pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outco
     form.sent.set("keep", KEEP_DAYS[1].to_string());
     let search = asked.get("search").parse().unwrap_or(0);
     if let Some((project, position)) = crate::page::hiring::finding::position_of(site, search)
-        && let Ok(report) = site.client().team().status(&project).await
+        && let Some(report) = site.client().team().get(&project).await.or_log("a project").flatten()
     {
         // The conversation has the member's name, so it is to last as long as the project.
         let keep =

@@ -15,8 +15,8 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Error, Exit, IssuedRow, Standing, issuer::ListIssuedDirectly, tlog::GetLogState},
-    client::issuer::status_lists::Health,
+    api::{Code, Error, Exit, IssuedRow, Standing, issuer::ListIssuedDirectly, tlog::GetLogState},
+    client::{issuer::status_lists::Health, partial::Partial},
 };
 
 const ROWS_A_PAGE: usize = 50;
@@ -44,8 +44,10 @@ pub(super) async fn issued(site: &Site, language: Language, asked: &Sent) -> Res
 
 /// The status lists and the transparency log, if the issuer has any.
 pub(super) async fn publication(site: &Site, language: Language, health: &[Health]) -> Result<Markup, Error> {
-    // Most issuers have no log, which is an error for a command.
-    let log = site.client().call(GetLogState {}).await.ok();
+    let log = match site.client().call(GetLogState {}).await {
+        Err(error) if error.code == Code::LOG_NONE => None,
+        log => log.or_log("the transparency log"),
+    };
     let check = html! {
         form.actions method="post" action="/awarded/look" { (check_button(language)) }
         p { a href={ "/revocation?back=" (PLACE) } { (language.say("revocation-change")) } }

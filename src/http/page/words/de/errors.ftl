@@ -65,6 +65,7 @@ error-no-course-to-post = Keiner der Kurse kann veröffentlicht werden.
 advice-no-course-to-post = Jeder Kurs braucht eine Kenntnis und eine Webseite zur Anmeldung.
 error-job-unproven = Keiner Ihrer Nachweise deckt eine Anforderung dieser Stelle ab.
 advice-job-unproven = Öffnen Sie die Stelle, um zu sehen, was fehlt und welche Kurse es vermitteln.
+error-log-none = Sie führen kein Transparenzprotokoll.
 error-posting-not-found = Diese Anzeige ist abgelaufen oder wurde zurückgezogen.
 error-contract-not-found = Dieses Projekt wurde nicht gefunden.
 advice-contract-not-found = Wählen Sie eines aus der Liste, oder öffnen Sie Ihre Einladung.

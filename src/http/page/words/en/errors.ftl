@@ -65,6 +65,7 @@ error-no-course-to-post = None of the courses can be posted.
 advice-no-course-to-post = Each course needs a skill and a web page for registration.
 error-job-unproven = None of your certificates covers a requirement of this job.
 advice-job-unproven = Open the job to see what is missing and which courses teach it.
+error-log-none = You keep no transparency log.
 error-posting-not-found = This posting has ended or was withdrawn.
 error-contract-not-found = This project was not found.
 advice-contract-not-found = Choose one from the list, or open your invitation.
