@@ -35,6 +35,10 @@ fn a_recruiter_finds_the_nurse_of_the_next_town_and_learns_only_her_area() {
     assert_eq!(clinic.finds("\"wound care\" hours:full-time"), views(&[]));
 
     assert!(near.json(&["preview"]).to_string().contains("urn:knackmesh:area:"));
+    let export = near.file("export.zip");
+    near.json(&["node", "export", "--out", &export]);
+    let page = crate::profiles::unpacked(&export, "index.html");
+    assert!(page.contains("(grid cell ") && !page.contains("urn:knackmesh:area:"), "{page}");
     near.run(&["profile", "--publish-area", "no", "--hours", "none"]).ok();
     assert!(!near.json(&["preview"]).to_string().contains("urn:knackmesh:area:"));
     assert_eq!(near.json(&["profile"])["place"]["town"], "Delmenhorst, Germany");

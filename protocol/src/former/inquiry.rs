@@ -81,7 +81,7 @@ pub(crate) fn lift(bytes: &[u8]) -> Option<Inquiry> {
         Some(FormerInvitation { node, role, text, organisation }) => {
             let plain = Invitation { node, role, job: Job::default(), text, project: None, organisation };
             plain.check().ok()?;
-            skills.retain(|skill| skill.as_str() != NO_PROFILE);
+            skills.retain(|skill| skill.as_str() != NO_PROFILE && !super::summary::is_detail_claim(skill));
             let (job, message) = job_in(&plain.text);
             let (project, rest) = super::letter::project_in(message).unzip();
             let text = rest.unwrap_or(message).to_owned();
@@ -326,6 +326,13 @@ mod tests {
     }
 
     #[test]
+    fn a_detail_of_a_summary_is_no_skill_of_an_invitation() {
+        for detail in ["urn:knackmesh:area:715-595", "urn:knackmesh:career:senior"] {
+            assert!(signed(detail, "").0.body().skills().is_empty());
+        }
+    }
+
+    #[test]
     fn the_code_of_a_project_becomes_a_field() {
         let code = format!("{}@{}", Id([7; 32]), NodeId::of(&SecretKey::from_seed([1; 32]).public()));
         let text = format!("{HEADED}\n\nJoin us:\n{code}");
@@ -360,7 +367,7 @@ mod tests {
             seeker: old.seeker(),
             view: old.view(),
             summary: old.summary(),
-            skills: old.skills().to_vec(),
+            skills: vec!["urn:knackmesh:area:715-595".parse().unwrap()],
             undertaking,
             nonce: old.nonce(),
             log_proofs: false,

@@ -129,7 +129,7 @@ pub fn crowded_out(content: &Content, mut own: BTreeSet<SkillId>) -> BTreeSet<Sk
 }
 
 /// Whether an id stood for a part of an introduction, an area or hours. Some inquiries name these among their skills.
-pub fn is_detail_claim(id: &SkillId) -> bool {
+pub(super) fn is_detail_claim(id: &SkillId) -> bool {
     is_of_introduction(id) || Area::of_id(id).is_some() || Hours::of_id(id).is_some()
 }
 

@@ -1,12 +1,7 @@
 //! An export as one HTML page, without script or outside files.
 
 use knackmesh_protocol::{
-    former::summary::is_detail_claim,
-    place::{Area, Hours},
-    skill::SkillId,
-    terms::Availability,
-    time::Timestamp,
-    vocabulary::{Vocabulary, licence},
+    skill::SkillId, summary::Content, terms::Availability, time::Timestamp, vocabulary::licence,
 };
 use maud::{Markup, html};
 use serde::Deserialize;
@@ -23,19 +18,8 @@ const STYLE: &str = "body{font:1rem/1.5 system-ui,sans-serif;margin:1rem auto;pa
 /// The members that a reader looks for, in this order. The others are folded away.
 const FIRST: &str = "candidate_number role title job name credential known_as with to by held_by act label skill level issuer verified \
     state from at until kept_until valid_from valid_until purpose text answer contact mail note sought points \
-    score cv headline town travel_km hours region languages modes available terms place own_words introduction career \
+    score cv headline town area travel_km hours region languages modes available terms place own_words introduction career \
     paper_certificates summary claims skills shown letters files";
-
-/// What a claim is called.
-pub(super) fn label(id: &SkillId, vocabulary: &Vocabulary) -> String {
-    let hours = Hours::ALL.into_iter().find(|hours| hours.id() == *id).map(|hours| hours.to_string());
-    let area = id.as_str().rsplit(':').next().and_then(|cell| cell.parse().ok());
-    area.filter(|area: &Area| area.id() == *id)
-        .map(place::described)
-        .or(hours)
-        .or_else(|| is_detail_claim(id).then(|| "a part of the introduction".to_owned()))
-        .unwrap_or_else(|| vocabulary.display_name(id).into_owned())
-}
 
 pub(super) fn html(export: &DataExport) -> String {
     let sections = export.sections.iter().filter(|section| !is_empty(&section.data));
@@ -80,10 +64,23 @@ fn shown(value: &Value, export: &DataExport) -> Markup {
             (None, _) => text.clone(),
         },
         Value::Array(items) => return html! { ul { @for item in items { li { (shown(item, export)) } } } },
-        Value::Object(members) => return claim(members, export).unwrap_or_else(|| record(members, export)),
+        Value::Object(members) => {
+            let content = content(value);
+            return claim(members, export)
+                .unwrap_or_else(|| record(content.as_ref().unwrap_or(members), export));
+        }
         Value::Null | Value::Number(_) => value.to_string(),
     };
     html! { (text) }
+}
+
+/// The members of a summary's content, with its area in words, and without the claims that only repeat fields for scripts.
+fn content(value: &Value) -> Option<Map<String, Value>> {
+    let mut members = value.as_object().filter(|members| members.contains_key("headline"))?.clone();
+    let content = Content::deserialize(value).ok()?;
+    members.get_mut("claims")?.as_array_mut()?.truncate(content.claims().len());
+    members.extend(content.area().map(|area| ("area".to_owned(), Value::String(place::described(area)))));
+    Some(members)
 }
 
 /// A claim or a skill in one line, unless more is stated about it.
@@ -94,10 +91,7 @@ fn claim(members: &Map<String, Value>, export: &DataExport) -> Option<Markup> {
         .get("label")
         .and_then(Value::as_str)
         .or(export.labels.get(id.as_str()).map(String::as_str))?;
-    let level = members
-        .get("level")
-        .and_then(Value::as_u64)
-        .filter(|_| !licence::is_exact(&id) && !is_detail_claim(&id));
+    let level = members.get("level").and_then(Value::as_u64).filter(|_| !licence::is_exact(&id));
     let backing = members.get("backing").filter(|backing| backing.is_object());
     members.keys().all(|name| known.contains(&name.as_str())).then(|| html! {
         (name)

@@ -125,7 +125,7 @@ impl DataExport {
             if let Some(id) =
                 value.get("skill").and_then(Value::as_str).and_then(|id| id.parse::<SkillId>().ok())
             {
-                self.labels.insert(id.to_string(), document::label(&id, &vocabulary));
+                self.labels.insert(id.to_string(), vocabulary.display_name(&id).into_owned());
             }
         }
         Ok(self)

@@ -5,7 +5,6 @@
 use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
-    former::summary::is_detail_claim,
     inquiry::{Inquiry, contact_line},
     key::{Did, PublicKey, SecretKey},
     letter::{Letter, LetterError, Tidings},
@@ -104,7 +103,7 @@ impl OpenHome {
         let role = asked.invitation().map(|invitation| invitation.role.as_str()).unwrap_or_default();
         // They are the claims of her profile.
         let is_erased = thread.sent && self.store.inquiries.journal(number)?.erased.is_some();
-        let skills = (asked.skills().iter()).filter(|skill| !is_erased && !is_detail_claim(skill));
+        let skills = asked.skills().iter().filter(|_| !is_erased);
         Ok(InquiryRow {
             number,
             sent: thread.sent,
