@@ -314,7 +314,39 @@ fn a_posting_whose_lease_ran_out_while_its_node_was_stopped_is_renewed() {
     until("she knows its next lease", || posting().filter(|next| next["id"] != first["id"]));
     let refused = nurse.run(&APPLY);
     assert!(
-        refused.stderr.contains("takes no application") || refused.stderr.contains("posted"),
+        refused.stderr.contains("apply at https://hospital.example/7") || refused.stderr.contains("posted"),
         "{refused:?}"
     );
+}
+
+#[test]
+#[virtual_time]
+fn a_refusal_names_each_way_to_apply_that_the_posting_has() {
+    const PAGE: &str = "https://hospital.example/7";
+    let [mut agency, mut hospital, mut nurse] = Knack::cast(["agency", "hospital", "nurse"]);
+    // Without a contact it takes no applications through the network.
+    post(&agency, &["--apply", PAGE]);
+    name(&hospital, "jobs@rolandpark.example");
+    for (title, page) in [("Ward manager", Some(PAGE)), ("Bursar", None)] {
+        let role =
+            serde_json::json!({ "title": title, "must": [{ "skill": "manage budgets" }], "apply": page });
+        let file = hospital.file("role.json");
+        fs::write(&file, role.to_string()).expect("written");
+        hospital.json(&["job", "publish", &file]);
+    }
+    nurse.json(&["profile", "--claim", "carry out wound care=4"]);
+    nurse.up(&[]);
+    hospital.up(nurse.listen());
+    agency.up(nurse.listen());
+    until("the nurse knows the jobs", || (titles(&nurse, "role").len() == 3).then_some(()));
+
+    for (command, hint) in [
+        (&["job", "apply", JOB][..], format!("apply without one at {PAGE}")),
+        (&["job", "apply", "Ward manager"][..], format!("apply without one, with `--send` or at {PAGE}")),
+        (&["job", "apply", "Bursar"][..], "apply without one, with `--send`".to_owned()),
+        (&APPLY[..], format!("apply at {PAGE}")),
+    ] {
+        let refused = nurse.run(command);
+        assert!(refused.stderr.lines().any(|line| line.ends_with(&hint)), "{refused:?}");
+    }
 }

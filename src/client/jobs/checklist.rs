@@ -164,7 +164,7 @@ impl Jobs<'_> {
 fn most_required(market: &Market) -> Vec<(&Need, Job<'_>)> {
     let (board, mut found) = (&market.board, BTreeMap::new());
     for job in board.jobs(market.place.country().as_ref()) {
-        let Job { notice, role } = job;
+        let Job { notice, role, .. } = job;
         if !notice.vouched || market.names.poster_of(notice, &board.details(notice)).is_apart {
             continue;
         }

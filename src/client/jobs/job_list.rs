@@ -171,7 +171,7 @@ impl Market {
         rows
     }
 
-    pub fn row(&self, Job { notice, role }: Job<'_>, coverage: &Coverage<'_>) -> Option<JobRow> {
+    pub fn row(&self, Job { notice, role, .. }: Job<'_>, coverage: &Coverage<'_>) -> Option<JobRow> {
         let particulars = self.board.particulars(notice)?;
         let (key, details, posted) = (particulars.key, &*particulars.details, particulars.posted());
         let lines = coverage.readiness(role.must(), |_| 0).gap.0;

@@ -69,6 +69,7 @@ pub struct Job<'b> {
     pub notice: &'b NoticeRow,
     /// What it says.
     pub role: &'b Role,
+    details: Option<&'b Details>,
 }
 
 /// A job, and how it fits.
@@ -149,7 +150,9 @@ impl Board {
     /// The roles, of a region if one is named. A role that names no region is of every one.
     pub fn jobs(&self, region: Option<&Region>) -> Vec<Job<'_>> {
         let jobs = self.notices.iter().filter_map(|notice| match &notice.content {
-            Announced::Role(role) => Some(Job { notice, role }),
+            Announced::Role(role) => {
+                Some(Job { notice, role, details: self.particulars(notice).map(|one| &*one.details) })
+            }
             Announced::Offer(_) => None,
         });
         let is_there = |job: &Job<'_>| {
@@ -289,12 +292,16 @@ impl<'b> Job<'b> {
         proves.dedup();
         if skills.is_empty() {
             let message = "no credential of yours proves a skill that the job asks for";
-            let without = match self.notice.page() {
-                Some(page) => format!("or apply without one at {page}"),
-                None => "`--send` applies without one".to_owned(),
+            let can_send = self.notice.vouched
+                && !self.notice.own
+                && self.details.and_then(Details::application_terms).is_some();
+            let without = match (can_send, self.notice.page()) {
+                (true, Some(page)) => format!("; or apply without one, with `--send` or at {page}"),
+                (true, None) => "; or apply without one, with `--send`".to_owned(),
+                (false, Some(page)) => format!("; or apply without one at {page}"),
+                (false, None) => String::new(),
             };
-            let hint =
-                format!("see what you lack, and which courses give it: `knack job gap ROLE`; {without}");
+            let hint = format!("see what you lack, and which courses give it: `knack job gap ROLE`{without}");
             return Err(Error::new(Exit::Refused, message, hint));
         }
         let label = |id: &SkillId| vocabulary.label(id).to_owned();

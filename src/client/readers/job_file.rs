@@ -145,7 +145,7 @@ impl RoleFile {
     }
 
     /// An announced role as it is written.
-    pub fn announced(Job { notice, role }: Job<'_>, vocabulary: &Vocabulary) -> Self {
+    pub fn announced(Job { notice, role, .. }: Job<'_>, vocabulary: &Vocabulary) -> Self {
         let lines = |needs: &[Need]| needs.iter().map(|need| NeedLine::of(need, None, vocabulary)).collect();
         RoleFile {
             title: role.title().to_owned(),
