@@ -516,7 +516,7 @@ impl Licences {
             .map(|(_, kind)| kind);
         let (name, own) = (shown(&file.check.name), shown(&file.check.number));
         let is_visitor = file.requester.as_ref().is_some_and(|one| one.is_visitor);
-        let badge = console.examine_if_badge(&file).await;
+        let badge = screen.part("the badge", console.examine_if_badge(&file).await).flatten();
         let addresses = badge.iter().flat_map(|one| one.addresses.clone());
         let issued_to = Vec::from_iter(file.recipient().into_iter().chain(addresses));
         let before = console.confirmed_before(&file).await?;

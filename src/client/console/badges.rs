@@ -35,7 +35,6 @@ use crate::{
     fetch::{FetchConfig, Fetcher},
     hub_settings::HubSettings,
     language::{Language, Translate},
-    partial::Partial,
     verify::{Asker, Award, Badge},
     wallet::source::not_fetched,
 };
@@ -181,15 +180,15 @@ impl Console<'_> {
         }
     }
 
-    /// For a person who decides a licence check, also while the badge cannot be fetched.
-    pub async fn examine_if_badge(&self, file: &LicenceFile) -> Option<BadgeCheck> {
+    /// `None` for a licence check without a single badge.
+    pub async fn examine_if_badge(&self, file: &LicenceFile) -> Result<Option<BadgeCheck>, Error> {
         if !file.has_badge() {
-            return None;
+            return Ok(None);
         }
         match self.examine_badge(file).await {
             // A bundle, or a credential without an achievement.
-            Err(error) if error.code == Code::BADGE_UNVERIFIED => None,
-            examined => examined.or_log("a badge"),
+            Err(error) if error.code == Code::BADGE_UNVERIFIED => Ok(None),
+            examined => examined.map(Some),
         }
     }
 

@@ -293,10 +293,11 @@ impl Console<'_> {
                 Error::new(Exit::Refused, message, "compare the licence with the sender's identity document");
             return Err(error.with_code(Code::LICENCE_SENDER_UNKNOWN));
         }
-        let badge = if matches!(method, Method::Badge | Method::Person) {
-            self.examine_if_badge(&file).await
-        } else {
-            None
+        let badge = match method {
+            // One that cannot be examined may be revoked.
+            Method::Badge => self.examine_if_badge(&file).await?,
+            Method::Person => self.examine_if_badge(&file).await.or_log("a badge").flatten(),
+            _ => None,
         };
         if method == Method::Badge && badge.as_ref().is_some_and(|badge| is_void(&badge.checks)) {
             return Err(unverified("the badge is revoked, expired or forged"));

@@ -287,3 +287,18 @@ fn a_member_is_warned_and_renews_and_a_visitor_with_her_name_stands_out() {
     assert!(found.contains("Verified by Sample Guild"), "{found}");
     assert_eq!(guild.days_of(&address(1), "renew your confirmation"), [0]);
 }
+
+#[test]
+#[virtual_time]
+fn a_badge_that_cannot_be_examined_is_not_confirmed() {
+    let (site, (guild, _console)) = (BadgeSite::start(), Association::found());
+    let (home, link) = (guild.member_at_home(""), site.award(CLOUD, VENDOR, &address(0), None));
+    home.json(&["hub", "confirm-licence", CLOUD, "--name", "Sample A", "--file", &link]);
+    world::sleep(MINUTE);
+    let waiting = || guild.hub.json(&["hub", "licences"]);
+    let number = waiting()[0]["number"].to_string();
+    site.serve(&link, 410, "");
+    let refused = guild.hub.run(&["hub", "licences", &number, "--confirm", "badge"]);
+    assert!(refused.code != Some(0) && refused.code != Some(2), "{refused:?}");
+    assert_eq!(waiting()[0]["number"].to_string(), number);
+}

@@ -13,6 +13,7 @@ use crate::{
     client::{
         console::{CaseKind, Desk, LicenceFile, Method, Obstacle},
         issuer::PickupState,
+        partial::Partial,
         trust::Examined,
     },
     clock::now,
@@ -119,7 +120,7 @@ async fn evidence(page: &Page, number: u64, file: &LicenceFile) -> Result<Markup
     let (language, register) = (page.language, page.hub.call(GetAppearance {}).await?.register);
     let before = page.console().confirmed_before(file).await?;
     let is_unknown = !file.check.number.is_empty() && !page.console().knows_sender(file).await?;
-    let examined = page.console().examine_if_badge(file).await;
+    let examined = page.console().examine_if_badge(file).await.or_log("a badge").flatten();
     // A bundle, or a credential without an achievement.
     let badge = if file.has_badge() && examined.is_none() {
         Some(page.console().verify_badge(file).await)
