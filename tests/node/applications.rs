@@ -332,7 +332,13 @@ fn a_refusal_names_each_way_to_apply_that_the_posting_has() {
             serde_json::json!({ "title": title, "must": [{ "skill": "manage budgets" }], "apply": page });
         let file = hospital.file("role.json");
         fs::write(&file, role.to_string()).expect("written");
-        hospital.json(&["job", "publish", &file]);
+        hospital.json(&[
+            "job",
+            "publish",
+            &file,
+            "--until",
+            &Availability::from_now(now().plus_ms(86_400_000)).to_string(),
+        ]);
     }
     nurse.json(&["profile", "--claim", "carry out wound care=4"]);
     nurse.up(&[]);
