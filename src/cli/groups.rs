@@ -29,7 +29,7 @@ const HIDDEN_VERBS: &[(&str, &str)] = &[("credential", "import"), ("node", "stat
 /// The hidden command that does what `--version` does.
 pub(super) const VERSION: &str = "version";
 
-/// A command by its [`Definition::name`], however it was spelled, and its arguments.
+/// A command by its name, and its arguments.
 #[derive(Debug)]
 pub struct Invocation {
     pub name: String,

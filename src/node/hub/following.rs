@@ -239,7 +239,7 @@ impl OpenHome {
         self.store_lists((hub, state), &lists, manifest, true)
     }
 
-    /// Stores a signed `Federation` and an `Update`, which the next [`TakeDirectories`] applies.
+    /// Stores a signed `Federation` and an `Update`, which the next `TakeDirectories` applies.
     #[operation(name = TakeLists)]
     pub(crate) fn take_followed_lists(
         &self,

@@ -458,7 +458,7 @@ impl Node {
         }
     }
 
-    /// Asks for the [`job_digest`] of each job that others posted.
+    /// Asks for the `job_digest` of each job that others posted.
     #[operation(WithoutIndex)]
     fn list_job_digests(&mut self) -> Result<Vec<u64>, Error> {
         self.posting_index.of(&self.notices).job_digests(&self.own)
