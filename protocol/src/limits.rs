@@ -232,6 +232,18 @@ limits! {
     PAGE_BODY_BYTES_MAX: usize = 64 * 1024 * 1024;
     /// Fields and files in one form of the page.
     PAGE_FIELDS_MAX: usize = 1_000;
+    /// How long the files of a refused form are kept.
+    FORM_FILES_KEPT_MS: u64 = 60 * 60 * 1000;
+    /// How long the answer to a form, which may hold a secret, is kept for a repeat.
+    FORM_ANSWER_KEPT_MS: u64 = 10 * 60 * 1000;
+    /// Submissions that a home, a workspace or a hub's site remembers as done.
+    FORM_SUBMISSIONS_MAX: usize = 2_048;
+    /// The answers to them that it keeps.
+    FORM_ANSWERS_BYTES_MAX: usize = 4 * 1024 * 1024;
+    /// The files of refused forms that one process keeps.
+    FORM_FILES_BYTES_MAX: usize = 128 * 1024 * 1024;
+    /// How long a form's action makes those of colleagues wait.
+    FORM_TURN_MS: u64 = 10_000;
     /// Jobs, skills and words that a home remembers as removed from its profile.
     PROFILE_DECLINED_MAX: usize = 256;
     /// How long a link that opens the page waits for its one use.

@@ -12,8 +12,9 @@ pub enum Mark {
     LogsAt(&'static str, &'static str),
     /// It needs a recent sign-in.
     Recent,
-    /// It compares what it changes with what its form showed, so one such request runs at a time.
-    Exclusive,
+    /// It only adds something new, computes, or sets the reader's own preference, and relies on nothing that its page showed. Every
+    /// other POST compares with what its form showed, so these run one at a time.
+    Independent,
     /// It fetches from other sites, and is rate-limited.
     Fetches,
     /// It ends or deletes something, so a full workspace takes it.

@@ -127,7 +127,7 @@ operations! {
     POST "/pickups/{number}/revoke", Issue, Issuer [Ending, Logs("certificate")] => pickups::revoke, "Revoke a pickup, as `knack issuer pickup revoke`";
     GET "/collections", Read, Local => pickups::collections, "What became of the collection codes that this home was given";
     GET "/roll", Read, Owner => roll::list, "One page of the member roll";
-    POST "/roll", Issue, Owner [Exclusive, Logs("issued")] => roll::upload, "Preview or apply a member list, as `knack hub licences --members`";
+    POST "/roll", Issue, Owner [Logs("issued")] => roll::upload, "Preview or apply a member list, as `knack hub licences --members`";
     POST "/collect", Publish, Local => pickups::collect, "Collect a certificate, as `knack import CODE`";
 
     GET "/preview", Read, Local => publication::preview, "The publication as a stranger would see it, as `knack preview`";
@@ -202,20 +202,20 @@ operations! {
 
     GET "/saved-jobs", Read, Recruiter => hiring::list, "Saved jobs, as `knack job saved`";
     POST "/saved-jobs", Query, Recruiter => hiring::save, "Save a job from its advert and search for it, as `knack job save`";
-    POST "/saved-jobs/{number}", Publish, Recruiter [Exclusive] => hiring::edit,
+    POST "/saved-jobs/{number}", Publish, Recruiter => hiring::edit,
         "Replace a saved job and its posting, as `knack job save --replace N`";
-    POST "/saved-jobs/{number}/settle", Publish, Recruiter [Exclusive] => hiring::settle,
+    POST "/saved-jobs/{number}/settle", Publish, Recruiter => hiring::settle,
         "Settle a requirement that was not compared, as `knack job saved settle`";
     POST "/saved-jobs/{number}/search", Query, Recruiter => hiring::search, "Search for a saved job now";
     GET "/saved-jobs/{number}/candidates", Read, Recruiter => hiring::candidates,
         "At most 256 candidates of one stage, as `knack job candidates`; new matches stay new";
-    POST "/saved-jobs/{number}/contact", Inquire, Recruiter [Exclusive] => hiring::contact, "Contact matches, as `knack job contact`";
-    POST "/saved-jobs/{number}/shortlist", Inquire, Recruiter [Exclusive] => hiring::shortlist, "Shortlist a candidate, or remove one";
+    POST "/saved-jobs/{number}/contact", Inquire, Recruiter => hiring::contact, "Contact matches, as `knack job contact`";
+    POST "/saved-jobs/{number}/shortlist", Inquire, Recruiter => hiring::shortlist, "Shortlist a candidate, or remove one";
     POST "/saved-jobs/{number}/rate", Inquire, Recruiter => hiring::rate, "Mark candidates as a good fit or not a fit, as `knack job rate`";
-    POST "/saved-jobs/{number}/note", Inquire, Recruiter [Exclusive] => hiring::note, "Replace the note on a candidate, as `knack job rate --note`";
-    POST "/saved-jobs/{number}/move", Inquire, Recruiter [Exclusive] => hiring::move_to, "Move applicants, as `knack job move`";
-    POST "/saved-jobs/{number}/turn-down", Inquire, Recruiter [Exclusive, Ending] => pass_on::<TurnDown>, "Turn down applicants, as `knack job turn-down`";
-    POST "/saved-jobs/{number}/reopen", Query, Recruiter [Exclusive] => hiring::reopen, "Open a filled job again, as `knack job saved reopen`";
+    POST "/saved-jobs/{number}/note", Inquire, Recruiter => hiring::note, "Replace the note on a candidate, as `knack job rate --note`";
+    POST "/saved-jobs/{number}/move", Inquire, Recruiter => hiring::move_to, "Move applicants, as `knack job move`";
+    POST "/saved-jobs/{number}/turn-down", Inquire, Recruiter [Ending] => pass_on::<TurnDown>, "Turn down applicants, as `knack job turn-down`";
+    POST "/saved-jobs/{number}/reopen", Query, Recruiter => hiring::reopen, "Open a filled job again, as `knack job saved reopen`";
     POST "/saved-jobs/{number}/copy", Query, Recruiter => hiring::copy, "Save a new job with the same advert, as `knack job saved copy`";
     POST "/saved-jobs/{number}/posting", Publish, Recruiter [Logs("job-posted")] => hiring::posting, "Post a saved job, as `knack job saved post`";
     POST "/saved-jobs/{number}/fill", Inquire, Recruiter [Ending] => hiring::fill, "Mark the position as filled, as `knack job fill`";
@@ -248,7 +248,7 @@ operations! {
     GET "/templates", Read, Recruiter => conversations::templates, "Templates for messages, as `knack inquiry template`";
     POST "/templates", Inquire, Recruiter => conversations::change_template, "Add, replace or delete a template";
     GET "/rules", Read, Local => inquiring::rules, "The rules for incoming inquiries, as `knack inquiry rules`";
-    POST "/inquire", Inquire, Recruiter [Exclusive, Logs("contacted")] => inquiring::inquire, "Send inquiries to results of the last query, as `knack inquiry send`";
+    POST "/inquire", Inquire, Recruiter [Logs("contacted")] => inquiring::inquire, "Send inquiries to results of the last query, as `knack inquiry send`";
     POST "/message", Inquire, Recruiter => inquiring::message, "Send a message in an accepted inquiry, as `knack inquiry message`";
     POST "/end", Inquire, Recruiter [Ending, Logs("ended")] => inquiring::end, "End an inquiry, as `knack inquiry end`";
     POST "/extend", Inquire, Recruiter => inquiring::extend, "Ask to keep an application longer, as `knack inquiry extend`";
@@ -258,7 +258,7 @@ operations! {
     POST "/block", Publish, Local => inquiring::block, "Block a sender, as `knack inquiry block`";
     GET "/inquiries/{number}/cv", Read, Recruiter [Logs("cv")] => inquiring::cv, "The CV that came with an answer, as `knack inquiry cv N`";
     GET "/organisation", Read, Staff => inquiring::organisation, "The organisation's profile, as `knack inquiry organisation`";
-    POST "/organisation", Publish, Staff [Exclusive] => inquiring::set_organisation, "Replace the organisation's profile";
+    POST "/organisation", Publish, Staff => inquiring::set_organisation, "Replace the organisation's profile";
     POST "/organisation/verification", Publish, Staff [Logs("verification")] => inquiring::verification_file,
         "Sign the file that verifies the organisation's website";
     POST "/check-website", Publish, Recruiter [Fetches] => inquiring::check_website, "Check a website, as `knack inquiry check-website`";

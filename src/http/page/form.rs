@@ -5,6 +5,7 @@ use maud::{Markup, Render, html};
 use super::{
     frame,
     sent::Sent,
+    shown::Shown,
     words::{Language, Translate},
 };
 use crate::api::Error;
@@ -47,6 +48,14 @@ impl Form {
     pub fn error(&mut self, field: &str, error: &Error) {
         let (sentence, detail) = frame::explained(self.language, error);
         self.faults.push(Fault { field: field.to_owned(), sentence, detail });
+    }
+
+    /// Marks the form with each fact that has changed since it was shown.
+    pub(crate) fn check(&mut self, shown: &Shown) {
+        let changes = shown.changes(&self.sent, self.language);
+        if !changes.is_empty() {
+            self.fault("", format!("{} {}", self.language.say("error-form-stale"), changes.join(" ")));
+        }
     }
 
     /// Holds the form back with a note at a field. It is heeded once the same value is sent again.

@@ -289,6 +289,10 @@ pub(super) fn fault(language: Language, error: &Error) -> Markup {
 
 /// An error and its advice in the reader's language, and the program's own message unless that is the same.
 pub(super) fn explained(language: Language, error: &Error) -> (String, Option<String>) {
+    if error.code == Code::FORM_STALE {
+        // What has changed is in the reader's language already.
+        return (format!("{} {}", language.say("error-form-stale"), error.message), None);
+    }
     let general = Code::from(error.exit);
     let own = language.of_code("error", &error.code).filter(|_| error.code != general);
     let message = error.message.lines().next().unwrap_or_default();

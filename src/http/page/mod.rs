@@ -40,6 +40,7 @@ mod preferences;
 mod privacy;
 mod profile;
 mod profiles;
+mod question;
 mod revision;
 #[cfg_attr(target_os = "wasi", path = "sample/none.rs")]
 pub mod sample;
@@ -47,6 +48,7 @@ mod seat;
 pub(crate) mod sent;
 #[cfg(not(target_os = "wasi"))]
 mod server;
+pub(crate) mod shown;
 mod site;
 mod staff;
 mod suggesting;

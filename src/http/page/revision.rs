@@ -2,32 +2,31 @@
 
 use maud::{Markup, html};
 
-use super::{form::Form, sent::Sent, site::Site, words::Translate};
+use super::{form::Form, sent::Sent, shown::Digests, site::Site, words::Translate};
 use crate::{api::Error, client::workspace::Topic};
 
-const SHOWN: &str = "shown-";
+/// The field of the digests.
+pub(crate) const VALUES: &str = "as-shown-values";
 
-fn digest(sent: &Sent, field: &str) -> String {
-    let values: Vec<&str> = sent.all(field).filter(|value| !value.is_empty()).collect();
-    blake3::hash(values.join("\n").replace("\r\n", "\n").as_bytes()).to_hex()[..16].to_owned()
+/// A field's values, whichever line ends the browser sends.
+fn values(sent: &Sent, field: &str) -> Vec<String> {
+    sent.all(field).filter(|value| !value.is_empty()).map(|value| value.replace("\r\n", "\n")).collect()
 }
 
-/// Notes what a form of a workspace shows in `fields`.
-pub(super) fn stamp(site: &Site, form: &mut Form, fields: &[&str]) {
-    if site.seat().is_some() {
-        stamp_any(form, fields);
-    }
+/// Notes what a form shows in `fields`.
+pub(super) fn stamp(_site: &Site, form: &mut Form, fields: &[&str]) {
+    stamp_any(form, fields);
 }
 
-/// The same for any form.
+/// The same without a site.
 pub(super) fn stamp_any(form: &mut Form, fields: &[&str]) {
-    for field in fields {
-        form.sent.set(&format!("{SHOWN}{field}"), digest(&form.sent, field));
-    }
+    let mut shown = Digests::read(&form.sent, VALUES).unwrap_or_default();
+    fields.iter().for_each(|field| shown.set(field, &values(&form.sent, field)));
+    form.sent.set(VALUES, shown.text());
 }
 
 pub(super) fn hidden(form: &Form) -> Markup {
-    html! { @for (field, digest) in form.sent.prefixed(SHOWN) { input type="hidden" name={ (SHOWN) (field) } value=(digest); } }
+    html! { @for digests in form.sent.all(VALUES) { input type="hidden" name=(VALUES) value=(digests); } }
 }
 
 /// Takes over what a colleague has saved in the fields that were not edited here. A field that both changed gets a fault with the
@@ -40,8 +39,14 @@ pub(super) async fn merge(
     topic: Topic,
 ) -> Result<(), Error> {
     for field in conflicts(form, saved, fields) {
-        let who = site.author(form.language, topic.clone()).await?;
-        form.fault(field, form.language.with("colleague-changed", [("who", who.into())]));
+        let sentence = match site.seat() {
+            Some(_) => {
+                let who = site.author(form.language, topic.clone()).await?;
+                form.language.with("colleague-changed", [("who", who.into())])
+            }
+            None => form.language.say("form-edited-elsewhere"),
+        };
+        form.fault(field, sentence);
         form.beside.push((field.to_owned(), saved.get(field).to_owned()));
     }
     Ok(())
@@ -49,21 +54,21 @@ pub(super) async fn merge(
 
 /// Takes over what was saved in the fields that were not edited here, and returns those that both changed.
 pub(super) fn conflicts<'f>(form: &mut Form, saved: &Sent, fields: &[&'f str]) -> Vec<&'f str> {
+    let Some(mut shown) = Digests::read(&form.sent, VALUES) else { return Vec::new() };
     let mut both = Vec::new();
     for field in fields {
-        let name = format!("{SHOWN}{field}");
-        let (shown, current, own) =
-            (form.sent.get(&name).to_owned(), digest(saved, field), digest(&form.sent, field));
-        if shown.is_empty() || shown == current {
+        let (current, own) = (values(saved, field), values(&form.sent, field));
+        if shown.had(field, &current) != Some(false) {
             continue;
         }
-        if own == shown {
+        if shown.had(field, &own) == Some(true) {
             form.sent.remove(field);
             saved.all(field).for_each(|value| form.sent.push(field, value));
         } else if own != current {
             both.push(*field);
         }
-        form.sent.set(&name, current);
+        shown.set(field, &current);
     }
+    form.sent.set(VALUES, shown.text());
     both
 }

@@ -96,10 +96,10 @@ macro_rules! screens {
 
 screens! { v:
     get "/suggest" Staff => suggesting::suggest(&v.site, v.language, &v.sent).await,
-    post "/prepare" Local => super::profile::upload::prepare(&v.site).await,
+    post "/prepare" Local [Independent] => super::profile::upload::prepare(&v.site).await,
     ; computer:
     get "/" Anyone => navigation::first(&v.site, v.language).await,
-    post "/role" Local => navigation::choose(&v.site, &v.sent).await,
+    post "/role" Local [Independent] => navigation::choose(&v.site, &v.sent).await,
     get "/waiting" Anyone => super::waiting::show(&v.site, v.language, v.sent.get("for")).await,
     get "/welcome" Local => navigation::welcome(&v.site, v.language).await,
 }
@@ -234,7 +234,7 @@ pub(super) async fn framed(
             let headers = [(header::CONTENT_TYPE, kind.to_owned()), (header::CONTENT_DISPOSITION, name)];
             return (headers, bytes).into_response();
         }
-        Ok(Answer::Screen(screen)) => (StatusCode::OK, screen),
+        Ok(Answer::Screen(screen) | Answer::Asked(screen)) => (StatusCode::OK, screen),
         Ok(Answer::Refused(screen)) => (StatusCode::UNPROCESSABLE_ENTITY, screen),
         Ok(Answer::Document(screen)) => return frame::bare(language, &screen).into_response(),
         Ok(Answer::Nothing) => (StatusCode::NOT_FOUND, frame::nothing(language)),

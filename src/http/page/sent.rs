@@ -27,6 +27,8 @@ pub struct Upload {
 pub struct Sent {
     fields: Vec<(String, String)>,
     pub files: Vec<Upload>,
+    /// Where a form was sent.
+    pub(super) address: String,
 }
 
 impl Sent {
@@ -48,18 +50,19 @@ impl Sent {
             return Err(Error::new(Exit::Usage, message, "choose fewer items at once")
                 .with_code(Code::FORM_TOO_LARGE));
         }
-        Ok(Sent { fields, files: Vec::new() })
+        Ok(Sent { fields, ..Sent::default() })
     }
 
     /// Reads the body of a request.
     pub(crate) async fn read(request: Request) -> Result<Self, Error> {
+        let address = request.uri().path_and_query().map_or("/", |address| address.as_str()).to_owned();
         let kind = request.headers().get(header::CONTENT_TYPE).and_then(|kind| kind.to_str().ok());
         if !kind.unwrap_or_default().starts_with("multipart/form-data") {
             let body = Bytes::from_request(request, &()).await.map_err(|_| too_much())?;
-            return Sent::of(&body);
+            return Ok(Sent { address, ..Sent::of(&body)? });
         }
         let mut parts = Multipart::from_request(request, &()).await.map_err(|_| too_much())?;
-        let mut sent = Sent::default();
+        let mut sent = Sent { address, ..Sent::default() };
         while let Some(part) = parts.next_field().await.map_err(|_| too_much())? {
             if sent.fields.len() + sent.files.len() >= PAGE_FIELDS_MAX {
                 return Err(too_much());
@@ -127,6 +130,11 @@ impl Sent {
     /// The rest of the name and the value of every field whose name begins so.
     pub(super) fn prefixed<'s>(&'s self, start: &'s str) -> impl Iterator<Item = (&'s str, &'s str)> {
         self.fields.iter().filter_map(move |(name, value)| Some((name.strip_prefix(start)?, value.trim())))
+    }
+
+    /// Every field's name and value, as it was typed.
+    pub(super) fn fields(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.fields.iter().map(|(name, value)| (name.as_str(), value.as_str()))
     }
 
     /// Every field of a name.

@@ -66,6 +66,8 @@ pub(crate) enum Answer {
     Screen(Screen),
     /// A form that was refused, with its values and faults.
     Refused(Screen),
+    /// A question before a form is acted on.
+    Asked(Screen),
     /// A document of its own without the menu, such as one to print.
     Document(Screen),
     /// Another address of the page, which shows what became of it.

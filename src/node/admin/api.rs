@@ -46,6 +46,9 @@ impl Code {
     /// A request of the web UI is larger than it accepts.
     #[doc(hidden)]
     pub const FORM_TOO_LARGE: Code = Code::new("form_too_large");
+    /// What a form showed has changed since.
+    #[doc(hidden)]
+    pub const FORM_STALE: Code = Code::new("form_stale");
     /// A request of the web UI took too long, and goes on in the background.
     #[doc(hidden)]
     pub const TOO_SLOW: Code = Code::new("too_slow");

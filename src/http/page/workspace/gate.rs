@@ -268,7 +268,7 @@ async fn run(route: Route, asked: Asked, visit: Visit) -> Outcome {
     let answer = (route.screen)(visit).await;
     drop(turn);
     let action = route.marks.iter().find_map(|mark| match (mark, answer.as_ref().ok()?) {
-        (_, Answer::Refused(_) | Answer::Nothing) => None,
+        (_, Answer::Refused(_) | Answer::Asked(_) | Answer::Nothing) => None,
         (Mark::Logs(action), _) => Some(*action),
         (Mark::LogsAt(action, start), Answer::Go(to)) if to.starts_with(start) => Some(*action),
         _ => None,
@@ -286,7 +286,8 @@ pub(in crate::page) async fn take_turn<'s>(
     asked: Asked,
 ) -> Result<Option<tokio::sync::MutexGuard<'s, ()>>, Error> {
     let (workspace, then) = (&seat.place.workspace, &seat.account);
-    let turn = if marks.contains(&Mark::Exclusive) { Some(workspace.turn.lock().await) } else { None };
+    let compares = asked.is_change && !marks.contains(&Mark::Independent);
+    let turn = if compares { Some(workspace.turn.lock().await) } else { None };
     if asked.is_change {
         let team = workspace.team().await?;
         team.admitted(then.number)

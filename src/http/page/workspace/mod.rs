@@ -39,7 +39,7 @@ screens! { v:
     get "/account" Anyone [Basic, Recent] => account::show(seat(&v.site)?, Form::of(v.language, v.sent)).await,
     post "/account" Anyone [Basic, Recent] => account::change(seat(&v.site)?, Form::of(v.language, v.sent)).await,
     get "/account/tokens" Staff [Recent] => tokens::show(&v.site, &Form::new(v.language), None),
-    post "/account/tokens" Staff [Recent, Exclusive, Ending, Logs("tokens")] => tokens::change(&v.site, Form::of(v.language, v.sent)),
+    post "/account/tokens" Staff [Recent, Ending, Logs("tokens")] => tokens::change(&v.site, Form::of(v.language, v.sent)),
     get "/team" Owner [Recent] => team::show(seat(&v.site)?, team::blank(seat(&v.site)?, v.language), None).await,
     post "/team" Owner [Recent] => team::invite(seat(&v.site)?, Form::of(v.language, v.sent)).await,
     get "/team/{account}" Owner [Recent] => team::colleague(seat(&v.site)?, v.number(1), Form::new(v.language)).await,

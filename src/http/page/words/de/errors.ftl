@@ -15,6 +15,7 @@ error-version-mismatch = Es läuft noch eine andere Version von Knack.
 advice-version-mismatch = Beenden Sie Knack und starten Sie es neu.
 error-needs-computer = Dafür brauchen Sie Knack auf einem Computer.
 advice-needs-computer = In den Einstellungen steht, wie Sie dorthin umziehen.
+error-form-stale = Es wurde nichts ausgeführt, weil sich seit dem Öffnen der Seite etwas geändert hat.
 error-form-too-large = Die Daten sind zu groß oder unvollständig. Es wurde nichts geändert.
 advice-form-too-large = Wählen Sie weniger oder kleinere Dateien.
 error-too-slow = Das dauert länger als erwartet und läuft im Hintergrund weiter.

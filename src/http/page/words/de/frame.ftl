@@ -26,6 +26,8 @@ nav-connected = Verbunden
 nav-not-connected = Nicht verbunden
 nav-not-visible = Nicht sichtbar
 form-required = Füllen Sie dieses Feld aus.
+form-vanished = Etwas, das die Seite zeigte, ist nicht mehr da.
+form-edited-elsewhere = Das wurde inzwischen an anderer Stelle geändert. Die andere Fassung steht beim Feld. Übernehmen Sie, was Sie brauchen, und speichern Sie erneut.
 form-faults = { $n ->
     [one] Es gibt ein Problem
    *[other] Es gibt { $n } Probleme

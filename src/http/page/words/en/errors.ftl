@@ -15,6 +15,7 @@ error-version-mismatch = Another version of Knack is still running.
 advice-version-mismatch = Quit Knack and start it again.
 error-needs-computer = This needs Knack on a computer.
 advice-needs-computer = Settings say how to move there.
+error-form-stale = Nothing was done, because something has changed since you opened the page.
 error-form-too-large = The upload is too large or incomplete, so nothing was changed.
 advice-form-too-large = Choose fewer or smaller files.
 error-too-slow = This takes longer than expected and continues in the background.

@@ -26,6 +26,8 @@ nav-connected = Connected
 nav-not-connected = Not connected
 nav-not-visible = Not visible
 form-required = Fill in this field.
+form-vanished = Something that the page showed is no longer there.
+form-edited-elsewhere = This was changed elsewhere while you were editing. The other version is shown at the field. Take over what you need, and save again.
 form-faults = { $n ->
     [one] There is a problem
    *[other] There are { $n } problems
