@@ -52,9 +52,12 @@ pub struct Details {
     /// The domain of the hub that runs the organisation's home, and can read what is sent to it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub host: Option<String>,
-    /// For how many days an application is kept.
+    /// For how many days an application is kept at most.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub retention_days: Option<u32>,
+    /// For how many days after the closing day an application is kept.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub keep_days: Option<u32>,
     /// The [digest](crate::advert::digest) of the advert's text.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub text: Option<Id>,
@@ -150,6 +153,15 @@ impl Details {
             Undertaking { purpose: OrText::Value(Purpose::Application), retention_days, contact, host };
         terms.check().ok()?;
         Some((self.node.clone()?, terms))
+    }
+
+    /// The same for somebody who applies at this time. Her retention ends with the period after the closing day.
+    pub fn application_terms_at(&self, now: Timestamp) -> Option<(NodeId, Undertaking)> {
+        let (node, mut terms) = self.application_terms()?;
+        if let Some((closes, keep_days)) = self.end().zip(self.keep_days) {
+            terms.retention_days = terms.retention_days.min(crate::retention::days(now, closes, keep_days));
+        }
+        Some((node, terms))
     }
 }
 

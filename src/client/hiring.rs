@@ -32,7 +32,6 @@ use crate::{
             ContactMatches, DeleteJob, FillPosition, GetJob, LinkPosting, ListJobs, ReplaceJob, SaveJob,
             SearchJob, SetNote, SetShortlisted, methods::ListCandidates,
         },
-        inquiry::SetKeepDays,
     },
     readers::advert::requote,
     taxonomies,
@@ -194,10 +193,6 @@ impl Hiring<'_> {
         let invite =
             InviteOrder { people, text, reply_by_ms, retention_days, ..InviteOrder::new(advert.title, "") };
         let sent = self.client.call(ContactMatches { number, invite, details }).await?;
-        if is_of_job {
-            let days = advert.keep_days.unwrap_or(crate::jobs::PostingOptions::KEEP_DAYS);
-            self.client.call(SetKeepDays { numbers: sent.clone(), days }).await?;
-        }
         let mut rows = self.client.inquiry().list(true).await?;
         rows.retain(|row| sent.contains(&row.number));
         Ok(rows)

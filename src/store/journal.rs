@@ -40,12 +40,6 @@ pub struct Journal {
     /// The digest of the CV that was sent with it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub cv: Option<Id>,
-    /// For how many days the employer keeps it after the job's closing or a decision.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub keep_days: Option<u32>,
-    /// When the posting that it was an application to closes.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub closes: Option<Timestamp>,
     /// How many e-mails went to the address in the application.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mails: Option<u32>,

@@ -1,12 +1,11 @@
-//! When a conversation is erased: by its terms, sooner after the employer's period, or later by the candidate's agreement.
+//! When a conversation is erased: by its terms, or later by the candidate's agreement.
 
 use knackmesh_protocol::{
     decision::Decision,
     letter::{Letter, Tidings},
-    limits::{INVITATION_CLOCK_SKEW_MAX_MS, LETTER_DELIVERY_MS},
+    limits::INVITATION_CLOCK_SKEW_MAX_MS,
     matter::Matter,
-    posting::end_of,
-    retention::latest_day,
+    retention::{self, latest_day},
     signed::Signed,
     terms::Availability,
     time::Timestamp,
@@ -14,18 +13,21 @@ use knackmesh_protocol::{
 
 use super::{Inquiries, StoreError, Thread, journal::Journal};
 
-const DAY_MS: u64 = 24 * 3600 * 1000;
-
 impl Journal {
     fn arrival(&self, letter: &Signed<Letter>) -> Timestamp {
         self.arrived.get(&letter.id()).copied().unwrap_or(letter.body().written())
+    }
+
+    /// When a letter was written, which both parties know. A clock that is far ahead is not believed.
+    fn written(&self, letter: &Signed<Letter>) -> Timestamp {
+        letter.body().written().min(self.arrival(letter).plus_ms(INVITATION_CLOCK_SKEW_MAX_MS))
     }
 }
 
 impl Thread {
     /// The end of a retention period that begins at `start`.
     pub(super) fn retained_until(&self, start: Timestamp) -> Timestamp {
-        start.plus_ms(u64::from(self.inquiry.body().undertaking().retention_days) * DAY_MS)
+        retention::end(start, self.inquiry.body().undertaking().retention_days)
     }
 
     pub(super) fn is_employers(&self, letter: &Signed<Letter>) -> bool {
@@ -71,7 +73,7 @@ impl Thread {
         })
     }
 
-    /// The end of the last day that the candidate has agreed to, or the epoch.
+    /// The erasure on the last day that the candidate has agreed to, or the epoch.
     #[doc(hidden)]
     pub fn agreed_until(&self, journal: &Journal) -> Timestamp {
         let days = self.matters().filter_map(|(letter, matter)| {
@@ -82,34 +84,13 @@ impl Thread {
                 journal.failed.contains_key(&letter.id()) && !journal.at_hub.contains_key(&letter.id());
             (until <= latest_day(arrival) && !has_failed).then_some(until)
         });
-        days.max().map_or(Timestamp::EPOCH, end_of)
+        days.max().map_or(Timestamp::EPOCH, retention::end_on)
     }
 
-    /// In the candidate's home: the latest time at which the employer erases her acceptance. She knows only by when it
-    /// had arrived.
+    /// When the employer erases an accepted conversation. Both homes compute the same.
     #[doc(hidden)]
-    pub fn latest_retention_end(&self, journal: &Journal) -> Option<Timestamp> {
-        let acceptance = self.acceptance()?;
-        let written = acceptance.body().written();
-        let is_answer = |one: &&Signed<Letter>| {
-            self.is_employers(one) && matches!(one.body().tidings(), Tidings::Wrote { .. })
-        };
-        let answered = self.letters.iter().find(is_answer).map(|letter| letter.body().written());
-        let known = journal.arrived.get(&acceptance.id()).copied().into_iter().chain(answered);
-        let start = known.fold(written.plus_ms(LETTER_DELIVERY_MS), Timestamp::min).max(written);
-        Some(self.retained_until(start).max(self.agreed_until(journal)))
-    }
-
-    /// The end of the employer's period, which begins with the job's closing, a decision, or the conversation's end.
-    fn period_end(&self, journal: &Journal) -> Option<Timestamp> {
-        let days = u64::from(journal.keep_days?);
-        let decided = self.decisions().next().map(|(letter, _)| letter);
-        let ended = self.letters.iter().find(|letter| *letter.body().tidings() == Tidings::Ended);
-        let time = |letter: &Signed<Letter>| match self.is_employers(letter) {
-            true => letter.body().written(),
-            false => journal.arrival(letter),
-        };
-        Some(decided.into_iter().chain(ended).map(time).chain(journal.closes).min()?.plus_ms(days * DAY_MS))
+    pub fn deletion(&self, journal: &Journal) -> Option<Timestamp> {
+        Some(self.retained_until(journal.written(self.acceptance()?)).max(self.agreed_until(journal)))
     }
 }
 
@@ -122,22 +103,19 @@ impl Inquiries {
         }
         let journal = self.journal(number)?;
         let answered =
-            thread.letters.iter().find(|one| !thread.is_employers(one)).map(|one| journal.arrival(one));
+            thread.letters.iter().find(|one| !thread.is_employers(one)).map(|one| journal.written(one));
         let sql = "select at from presented where number = ?1";
         let presented = self.0.row(sql, [super::integer(number)], |row| row.get(0).map(super::natural))?;
         let Some(start) = presented.map(Timestamp::from_unix_ms).or(answered) else { return Ok(None) };
-        // However long a hub has kept her answer, the period ends when `latest_retention_end` tells her.
-        let latest = thread.acceptance().map(|one| one.body().written().plus_ms(LETTER_DELIVERY_MS));
-        let start = latest.map_or(start, |latest| start.min(latest));
-        let end = thread.period_end(&journal).into_iter().fold(thread.retained_until(start), Timestamp::min);
+        let end = thread.deletion(&journal).unwrap_or(thread.retained_until(start));
         // Earlier releases kept the letters after an erasure request.
-        Ok(Some(thread.recalled.filter(|at| *at >= start).unwrap_or(end.max(thread.agreed_until(&journal)))))
+        Ok(Some(thread.recalled.filter(|at| *at >= start).unwrap_or(end)))
     }
 
     /// After this time neither party expects anything of a conversation that is over.
     pub(super) fn last_activity(&self, number: u64, thread: &Thread) -> Result<Timestamp, StoreError> {
         let journal = self.journal(number)?;
-        let times = [journal.heard, journal.erased, thread.latest_retention_end(&journal)];
+        let times = [journal.heard, journal.erased, thread.deletion(&journal)];
         Ok(times.into_iter().flatten().fold(thread.inquiry.body().reply_by(), Timestamp::max))
     }
 }

@@ -116,7 +116,8 @@ impl Shortlist {
 
 impl Inquiries {
     /// Gives the entry that follows a conversation the present end of its retention period.
-    pub(super) fn retime_shortlisted(&self, number: u64) -> Result<(), StoreError> {
+    #[doc(hidden)]
+    pub fn retime_shortlisted(&self, number: u64) -> Result<(), StoreError> {
         let sql = "select unseal(value) from shortlist where inquiry = ?1";
         if let Some(listed) = self.0.record::<Listed>("shortlist", sql, [integer(number)])?
             && let Some(thread) = self.get(number)?

@@ -201,6 +201,7 @@ mod tests {
             contact: Some("a@b.example".to_owned()),
             host: Some("c.example".to_owned()),
             retention_days: Some(30),
+            keep_days: None,
             text: Some(digest),
             hub_node: Some(node),
             takes_enrolments: true,

@@ -232,6 +232,8 @@ impl OpenHome {
         let mut expiring = Vec::new();
         for (number, thread) in self.store.inquiries.all(true)? {
             let Some(end) = self.store.inquiries.retention_end(number, &thread)? else { continue };
+            // An earlier release computed another end.
+            self.store.inquiries.retime_shortlisted(number)?;
             let (thread, due) = self.close_if_due(number, thread, end, time)?;
             if at < end {
                 next = next.min(due);

@@ -13,6 +13,7 @@ use knackmesh_protocol::{
     peer::{Answering, Wallet},
     reissue::stated_name,
     request::{Request as PeerRequest, TypedRequest},
+    retention,
     signed::Signed,
     skill::SkillId,
     summary::Opening,
@@ -27,7 +28,7 @@ use crate::{
     },
     clock::now,
     open_home::OpenHome,
-    publication::consent::{Given, kept_until},
+    publication::consent::Given,
     store::{Act, Disclosed, Parcel, Progress, Recipient, Shared, StoreError, Thread, attachment_item},
 };
 
@@ -258,7 +259,7 @@ impl OpenHome {
             contact: undertaking.contact.clone(),
             host: undertaking.host.clone(),
             items: data,
-            until: Some(kept_until(now(), undertaking.retention_days)),
+            until: Some(retention::end(now(), undertaking.retention_days)),
             recipient: asked
                 .invitation()
                 .map(|invitation| Recipient { seeker, node: invitation.node.clone() }),

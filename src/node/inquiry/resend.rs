@@ -17,7 +17,6 @@ use crate::{
     api::{Error, Exit},
     clock::now,
     open_home::OpenHome,
-    publication::consent::kept_until,
     store::{Parcel, Progress, Thread, attachment_item, records},
 };
 
@@ -56,12 +55,9 @@ impl OpenHome {
             return Ok(());
         };
         let journal = self.store.inquiries.journal(number)?;
-        let (resends, days) =
-            (journal.resends.unwrap_or(0), thread.inquiry.body().undertaking().retention_days);
+        let resends = journal.resends.unwrap_or(0);
         if resends >= RESENDS_MAX
-            || thread.acceptance().is_some_and(|letter| {
-                kept_until(letter.body().written(), days).max(thread.agreed_until(&journal)) <= now()
-            })
+            || thread.deletion(&journal).is_some_and(|end| end <= now())
             || self.vouching().bars(thread.other().did().as_str())
             || self.tracking(number, &thread, &self.outgoing()?)?.details.erasure_requested
         {

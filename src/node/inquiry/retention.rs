@@ -1,14 +1,12 @@
-//! The retention of a conversation: the employer's period, the warning before its end, and extending it.
+//! The retention of a conversation: its deletion date, the warning before it, and extending it.
 
 use knackmesh_protocol::{
     decision::Decision,
     hub::rules::TrustedTime,
-    key::PublicKey,
     letter::Tidings,
     limits::{RETENTION_CLOSING_MS, RETENTION_DAYS_MAX},
     matter::Matter,
-    posting::end_of,
-    retention::latest_day,
+    retention::{end_on, latest_day},
     terms::Availability,
     text::shown,
     time::Timestamp,
@@ -33,32 +31,16 @@ impl OpenHome {
             true => {
                 self.store.inquiries.retention_end(number, thread)?.filter(|_| thread.acceptance().is_some())
             }
-            false => thread.latest_retention_end(&journal),
+            false => thread.deletion(&journal),
         };
         Ok(until.map(|until| {
             let is_open = thread.state == Progress::Accepted && now() < until;
             let agreed = thread.agreed_until(&journal).max(now());
             Retention {
                 until,
-                requested: thread.requested_until().filter(|day| is_open && agreed < end_of(*day)),
+                requested: thread.requested_until().filter(|day| is_open && agreed < end_on(*day)),
             }
         }))
-    }
-
-    /// Sets the employer's period for requests about a job.
-    #[operation(Computer)]
-    pub(crate) fn set_keep_days(&self, numbers: &[u64], days: u32) -> Result<(), StoreError> {
-        numbers
-            .iter()
-            .try_for_each(|one| self.store.inquiries.record(*one, |journal| journal.keep_days = Some(days)))
-    }
-
-    /// Moves the start of the employer's period for the applicants of an open posting, and tells its saved job.
-    pub(crate) fn set_closing(&self, posting: &PublicKey, closes: Timestamp) -> Result<(), Error> {
-        for (number, _) in self.store.answers(Some(posting))? {
-            self.store.inquiries.record(number, |journal| journal.closes = Some(closes))?;
-        }
-        self.set_posting_end(posting, closes)
     }
 
     #[operation(Computer, role = Recruiter, logs = "wrote", conversation = number)]
@@ -74,8 +56,8 @@ impl OpenHome {
                 .with_code(Code::CONVERSATION_CLOSED)
         })?;
         let until = until.unwrap_or(retention.usual_extension());
-        if end_of(until) <= retention.until || latest_day(now()) < until {
-            let end = Availability::from_now(retention.until);
+        let end = retention.day();
+        if until <= end || latest_day(now()) < until {
             let message = format!("the day must be after {end}, and at most {RETENTION_DAYS_MAX} days ahead");
             return Err(
                 Error::new(Exit::Usage, message, "nothing was sent").with_code(Code::RETENTION_INVALID)
@@ -90,7 +72,7 @@ impl OpenHome {
         let (thread, needed) = (self.thread(number)?, kept_until(start, 1));
         let Some(retention) = self.retention(number, &thread)?.filter(|_| thread.sent) else { return Ok(()) };
         let until = Retention { until: start, ..retention }.usual_extension();
-        if retention.requested.map_or(retention.until, end_of) < needed && needed <= end_of(until) {
+        if retention.requested.map_or(retention.until, end_on) < needed && needed <= end_on(until) {
             self.request_extension(number, Some(until))?;
             // The interview follows, and causes the one e-mail about both.
             let request = self.thread(number)?.letters.last().map(|letter| letter.id());
@@ -143,7 +125,7 @@ impl OpenHome {
             contact: asked.undertaking().contact.clone(),
             host: asked.undertaking().host.clone(),
             items,
-            until: Some(end_of(until)),
+            until: Some(end_on(until)),
             recipient: asked
                 .invitation()
                 .map(|one| Recipient { seeker: asked.seeker(), node: one.node.clone() }),
@@ -171,7 +153,7 @@ impl OpenHome {
         if let Some(next) = [warning, closing].into_iter().find(|at| !time.has_reached(*at)) {
             return Ok((thread, next));
         }
-        let is_about_job = self.store.inquiries.journal(number)?.keep_days.is_some()
+        let is_about_job = self.store.saved_jobs().job_of(number)?.is_some()
             || self.store.is_answer_to_application(number)?;
         if !is_about_job || thread.state != Progress::Accepted || thread.recalled.is_some() {
             return Ok((thread, end));

@@ -25,23 +25,15 @@ impl OpenHome {
             return Ok(Err(Applied::Closed));
         };
         let details = posting.details();
-        let (Announced::Role(role), Some((_, terms))) =
+        let (Announced::Role(role), Some((_, mut terms))) =
             (posting.notice.body().content(), details.application_terms())
         else {
             return Ok(Err(Applied::Closed));
         };
+        // She counts the days that are left until the job's deletion date.
+        terms.retention_days = terms.retention_days.min(apply.terms.retention_days);
         let is_same = (&terms, role.title()) == (&apply.terms, apply.title.as_str());
         Ok(if is_same { Ok(job_of_posting(role, details)) } else { Err(Applied::Changed) })
-    }
-
-    /// An application keeps the employer's period from the time of its arrival.
-    fn note_period(&self, number: u64, posting: &PublicKey) -> Result<(), Error> {
-        let Some(own) = self.own_notices()?.notices.into_iter().find(|own| own.key() == *posting) else {
-            return Ok(());
-        };
-        Ok(self.store.inquiries.record(number, |journal| {
-            (journal.keep_days, journal.closes) = (own.keep_days, Some(own.ends()))
-        })?)
     }
 
     fn check_room_for_applicant(&self) -> Result<(), Error> {
@@ -79,7 +71,6 @@ impl OpenHome {
         let thread = Thread { sent: true, summary, ..Thread::received(&inquiry, Vec::new(), at) };
         let number = self.store.inquiries.send(&thread)?;
         self.store.add_applicant(number, &apply.posting, apply.summary.id())?;
-        self.note_period(number, &apply.posting)?;
         self.store.inquiries.take_letter(&complete.acceptance, complete.disclosure.as_deref(), at)?;
         self.update_route(number, &self.thread(number)?, None)?;
         Ok(Applied::Inquiry(Box::new(inquiry)))
@@ -114,7 +105,6 @@ impl OpenHome {
             organisation: None,
         };
         let (number, inquiry) = self.open_inquiry(&apply.summary, &order, &job)?;
-        self.note_period(number, &apply.posting)?;
         self.store.add_applicant(number, &apply.posting, apply.summary.id())?;
         Ok(Applied::Inquiry(Box::new(inquiry)))
     }

@@ -8,6 +8,7 @@ use knackmesh_protocol::{
     key::PublicKey,
     letter::Letter,
     limits::{APPLICATION_DELIVERY_MS, APPLICATIONS_WAITING_MAX},
+    retention,
     signed::Signed,
     summary::{Applicant, Content, Opening},
     text::shown,
@@ -346,5 +347,8 @@ impl OpenHome {
 }
 
 fn digest(vacancy: &Vacancy, content: &Content) -> Id {
-    Id::of(&wire::encode(&(vacancy, content)))
+    // She is shown the deletion date. The days until then change at midnight.
+    let mut vacancy = vacancy.clone();
+    let end = retention::end(now(), std::mem::take(&mut vacancy.terms.retention_days));
+    Id::of(&wire::encode(&(vacancy, retention::day(end), content)))
 }

@@ -196,7 +196,7 @@ impl OpenHome {
         content: Announced,
         options: &PostingOptions,
         organisation: Option<&OrganisationProfile>,
-        (posted, retention_days): (Timestamp, u32),
+        (posted, keep_days, retention_days): (Timestamp, Option<u32>, u32),
     ) -> Result<Posting, Error> {
         let title = shown(content.title());
         if options.text.len() > ADVERT_TEXT_BYTES_MAX {
@@ -221,7 +221,9 @@ impl OpenHome {
         }
         match &content {
             _ if details.contact.is_none() => {}
-            Announced::Role(_) if !details.applies_outside => details.retention_days = Some(retention_days),
+            Announced::Role(_) if !details.applies_outside => {
+                (details.retention_days, details.keep_days) = (Some(retention_days), keep_days);
+            }
             Announced::Offer(offer)
                 if details.organisation.is_some()
                     && (options.takes_enrolments || offer.register().is_none()) =>

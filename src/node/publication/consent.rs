@@ -18,6 +18,7 @@ use knackmesh_protocol::{
     peer::{Change, Publication, Withdrawn},
     recall,
     request::Request as PeerRequest,
+    retention,
     text::shown,
     time::Timestamp,
 };
@@ -37,7 +38,7 @@ use crate::{
 
 const DAY_MS: u64 = 24 * 3600 * 1000;
 
-/// Until when a seeker keeps what was presented at an instant.
+/// A bound on what is kept from an instant on. A deletion date comes from [`retention::end`].
 pub(crate) fn kept_until(at: Timestamp, retention_days: u32) -> Timestamp {
     at.plus_ms(u64::from(retention_days) * DAY_MS)
 }
@@ -74,7 +75,7 @@ impl OpenHome {
                     // A hosted seeker gets nothing unless the holder accepts.
                     host: None,
                     items: self.names_of(credentials)?,
-                    until: Some(kept_until(*at, *retention_days)),
+                    until: Some(retention::end(*at, *retention_days)),
                     recipient: Some(Recipient { seeker: *seeker, node: node.clone() }),
                 })?;
             }

@@ -12,6 +12,7 @@ use knackmesh_protocol::{
     limits::LEASE_MAX_MS,
     message::Envelope,
     peer::{Found, Outcome, Scoring},
+    retention,
     signed::Signed,
     summary::Summary,
     time::Timestamp,
@@ -30,7 +31,6 @@ use crate::{
     clock::now,
     hiring::fit::Criteria,
     open_home::OpenHome,
-    publication::consent::kept_until,
     store::{StoreError, records},
 };
 
@@ -352,6 +352,6 @@ impl OpenHome {
     }
 
     pub(crate) fn query_retention_end(&self, report: &SearchReport) -> Result<Timestamp, StoreError> {
-        Ok(kept_until(self.asked_at(report)?, report.retention_days.unwrap_or(RETENTION_DAYS)))
+        Ok(retention::end(self.asked_at(report)?, report.retention_days.unwrap_or(RETENTION_DAYS)))
     }
 }

@@ -428,7 +428,7 @@ impl Node {
                     Sealed::new(&identity.view, searcher, conversation, used, Body::Request(request));
                 let inquiries = &self.own.store.inquiries;
                 let until = match inquiries.of_inquiry(parcel.inquiry)? {
-                    Some((number, thread)) => thread.latest_retention_end(&inquiries.journal(number)?),
+                    Some((number, thread)) => thread.deletion(&inquiries.journal(number)?),
                     None => None,
                 };
                 let reply = |message| Action::Reply { conversation, message, erasure, until };

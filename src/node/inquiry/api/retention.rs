@@ -76,7 +76,7 @@ impl fmt::Display for ApplicationStatus {
 /// How long the employer keeps an accepted conversation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct Retention {
-    /// When it is erased. In the candidate's home this is the latest time.
+    /// When it is erased. Its day in UTC is the deletion date, in both homes.
     #[serde(with = "rfc3339")]
     #[schemars(with = "schemas::DateTime")]
     pub until: Timestamp,
@@ -86,6 +86,11 @@ pub struct Retention {
 }
 
 impl Retention {
+    /// The deletion date.
+    pub fn day(&self) -> Availability {
+        knackmesh_protocol::retention::day(self.until)
+    }
+
     /// The day that a request names by default: 180 days more, and at most a year from now.
     #[doc(hidden)]
     pub fn usual_extension(&self) -> Availability {

@@ -59,7 +59,7 @@ impl<'a> PostingSource<'a> {
         let Some(Listing { row, details, .. }) = listing else { return Ok(None) };
         let page = row.page().map(str::to_owned);
         let Announced::Role(role) = row.content else { return Ok(None) };
-        let terms = details.application_terms().filter(|_| row.vouched && !row.own);
+        let terms = details.application_terms_at(now()).filter(|_| row.vouched && !row.own);
         let vacancy = terms.map(|(node, terms)| Vacancy {
             posting,
             title: role.title().to_owned(),

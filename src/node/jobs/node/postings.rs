@@ -105,7 +105,8 @@ impl Node {
             let posted = earlier.and_then(|place| own.notices[place].details().posted).unwrap_or(at);
             let (keep_days, days) =
                 retention_terms(earlier.map(|place| &own.notices[place]), options.keep_days, closes);
-            let posting = self.own.with_details(content, &options, organisation.as_ref(), (posted, days))?;
+            let posting =
+                self.own.with_details(content, &options, organisation.as_ref(), (posted, keep_days, days))?;
             if options.board == Some(true) {
                 self.own.check_for_board(&posting.content, &posting.details)?;
             }
@@ -145,7 +146,7 @@ impl Node {
     /// Stores the text and the closing date of the postings that were just signed, in their transaction.
     fn keep_advert(&self, own: &Own, signed: &[Signed<Notice>], text: &str) -> Result<(), Error> {
         for posting in own.notices.iter().filter(|own| signed.contains(&own.notice)) {
-            self.own.set_closing(&posting.key(), posting.ends())?;
+            self.own.set_posting_end(&posting.key(), posting.ends())?;
             if let Some(digest) = posting.details().text {
                 self.own.store.set_own_advert(&posting.key(), digest, posting.ends(), text)?;
             }
@@ -326,7 +327,7 @@ impl Node {
         own.withdrawn.extend(ended.iter().filter_map(OwnNotice::withdrawal));
         if !ended.is_empty() {
             self.own.store.expedite();
-            ended.iter().try_for_each(|own| self.own.set_closing(&own.key(), own.ends().min(at)))?;
+            ended.iter().try_for_each(|own| self.own.set_posting_end(&own.key(), own.ends().min(at)))?;
             self.keep_notices(&own)?;
         }
         for own in &ended {
