@@ -211,6 +211,8 @@ pub enum Handover {
     Replaced,
     /// The pickup or its credential was revoked.
     Revoked,
+    /// The pickup was suspended before anybody collected it, such as when a membership ends.
+    Suspended,
     /// Another holder collected it.
     Taken,
     /// The issuer was restored from a backup, and cannot tell whether the code was used since.

@@ -255,6 +255,9 @@ pub struct Uploaded {
     pub id: Id,
     /// Whether it is a share that was ended.
     pub ended: bool,
+    /// Whether the hub's operator has ended it. Its certificate then gets no other share.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub barred: bool,
 }
 
 #[cfg(test)]

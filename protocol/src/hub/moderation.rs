@@ -367,6 +367,8 @@ pub enum Measure {
     Close(Outcome, Option<String>),
     /// Only logs what was done elsewhere.
     Record(String),
+    /// The same with the [`Entry::recipients`] that it concerned.
+    RecordRecipients(String, Vec<u64>),
     Undo(u64),
 }
 
@@ -392,6 +394,9 @@ pub struct Entry {
     pub action: String,
     pub subject: String,
     pub reason: String,
+    /// Whom it concerned, by their numbers in the association's register. An erasure there leaves no name here.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub recipients: Vec<u64>,
     pub can_be_undone: bool,
     /// The entry that has undone it.
     pub undone_by: Option<u64>,

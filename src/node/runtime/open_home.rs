@@ -64,6 +64,8 @@ pub(crate) struct OpenHome {
     pub over_https: BTreeMap<NodeId, tokio::time::Instant>,
     /// The entry of the activity log that the running operation commits with its changes.
     pub activity: Option<crate::api::workspace::Activity>,
+    /// The account of a workspace whose operation is running.
+    pub actor: Option<u64>,
     /// The same for single inquiries, whose queued messages or routes have changed.
     pub touched: BTreeSet<Id>,
     /// The end of the last publication that this process had while it was connected.
@@ -132,6 +134,7 @@ impl OpenHome {
             has_posted: false,
             over_https: BTreeMap::new(),
             activity: None,
+            actor: None,
             touched: BTreeSet::new(),
             shared_until: None,
             untold: BTreeSet::new(),

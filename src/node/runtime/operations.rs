@@ -93,7 +93,9 @@ impl OpenHome {
         };
         self.enforce_retention();
         self.admit(&call)?;
+        self.actor = call.actor;
         let result = handle(self, call.params).await;
+        self.actor = None;
         self.commit_logged(result)
     }
 }

@@ -49,6 +49,9 @@ struct File {
     /// The encrypted address of a certificate's recipient, until its share is ended.
     #[serde(default, with = "wire::bytes", skip_serializing_if = "Vec::is_empty")]
     recipient: Vec<u8>,
+    /// Whether the operator has ended it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    is_barred: bool,
 }
 
 /// Apart by kind, so that nobody can take the place of another's status list with a share.
@@ -141,7 +144,7 @@ fn put(storage: &mut dyn Storage, kind: Kind, file: &File) -> Result<()> {
     storage.write(&key, file, Some(file.until))?;
     storage.write(
         &entry_key(&file.folder, file.id),
-        &Uploaded { id: file.id, ended: file.bytes.is_empty() },
+        &Uploaded { id: file.id, ended: file.bytes.is_empty(), barred: file.is_barred },
         None,
     )?;
     if matches!(kind, Kind::StatusList) {
@@ -296,9 +299,16 @@ impl Hub {
 
     /// Ends a share for good, and says whether the hub knows it.
     pub fn end_share(&self, storage: &mut dyn Storage, id: Id) -> Result<bool> {
+        self.end_or_bar_share(storage, id, false)
+    }
+
+    /// With `bars` the operator ends it, which its owner learns from the folder. A barred share stays so.
+    pub(super) fn end_or_bar_share(&self, storage: &mut dyn Storage, id: Id, bars: bool) -> Result<bool> {
         let Some(file) = storage.read::<File>(&file_key(Kind::Share, id))? else { return Ok(false) };
-        self.note_lasting(storage, kind::SHARE, &id.0, 0)?;
-        put(storage, Kind::Share, &File { bytes: Vec::new(), recipient: Vec::new(), ..file }).map(|()| true)
+        let is_barred = bars || file.is_barred;
+        self.note_lasting(storage, kind::SHARE, &id.0, is_barred.into())?;
+        let ended = File { bytes: Vec::new(), recipient: Vec::new(), is_barred, ..file };
+        put(storage, Kind::Share, &ended).map(|()| true)
     }
 
     /// The same, and keeps a certificate's encrypted status entries.
@@ -324,8 +334,8 @@ impl Hub {
     /// So is a share that was replaced.
     pub(super) fn replay_folders(&self, storage: &mut dyn Storage, replay: &Replay) -> Result<()> {
         for (_, Uploaded { id, .. }) in storage.rows(&Table::FolderEntry.key(&[]), ALL)? {
-            if replay.contains_key(&self.mark(kind::SHARE, &[&id.0])) {
-                self.end_share(storage, id)?;
+            if let Some(ending) = replay.get(&self.mark(kind::SHARE, &[&id.0])) {
+                self.end_or_bar_share(storage, id, *ending == 1)?;
             } else if replay.contains_key(&self.mark(kind::REPLACED, &[&id.0])) {
                 delete(storage, &file_key(Kind::Share, id))?;
             }
@@ -425,7 +435,11 @@ impl Hub {
             let is_changed = earlier
                 .as_ref()
                 .is_some_and(|earlier| earlier.bytes != bytes && !says_the_same(&earlier.bytes, &bytes));
-            if matches!(kind, Kind::Share) && self.recalled(storage, kind::SHARE, &id.0)?.is_some() {
+            let ending = match kind {
+                Kind::Share => self.recalled(storage, kind::SHARE, &id.0)?,
+                Kind::StatusList => None,
+            };
+            if ending.is_some() {
                 bytes.clear();
             }
             lists.extend(list.map(|(name, text)| StoredList {
@@ -446,6 +460,7 @@ impl Hub {
                     until,
                     status,
                     recipient: recipient.unwrap_or_default(),
+                    is_barred: ending == Some(1),
                 },
                 is_changed,
                 growth as u64,
@@ -470,7 +485,7 @@ impl Hub {
         for (kind, file, is_changed, _) in &changes {
             match kind {
                 Kind::Share if file.bytes.is_empty() => {
-                    self.note_lasting(storage, kind::SHARE, &file.id.0, 0)?
+                    self.note_lasting(storage, kind::SHARE, &file.id.0, file.is_barred.into())?
                 }
                 Kind::Share if *is_changed => self.note(storage, kind::REPLACED, &[&file.id.0], 0)?,
                 Kind::StatusList if *is_changed => self.note(storage, kind::LIST, &[&file.id.0], 0)?,

@@ -129,6 +129,7 @@ pub(super) fn log_domain(
         action: action.to_owned(),
         subject: shown(&format!("{} ({})", record.name, record.domain.as_deref().unwrap_or_default())),
         reason: String::new(),
+        recipients: Vec::new(),
         can_be_undone: false,
         undone_by: None,
     };
@@ -241,6 +242,10 @@ impl Hub {
             action: done.action,
             subject,
             reason: reason.clone(),
+            recipients: match measure {
+                Measure::RecordRecipients(_, numbers) => numbers.clone(),
+                _ => Vec::new(),
+            },
             can_be_undone: !matches!(done.reversal, Reversal::Impossible),
             undone_by: None,
         };
@@ -336,7 +341,7 @@ impl Hub {
             Measure::EndLink(key) => {
                 let id = key.parse::<ShareKey>().map_err(|_| Objection::Unknown)?.id();
                 let owners = self.owners_of_share(storage, id)?;
-                require(self.end_share(storage, id)?, Objection::Unknown)?;
+                require(self.end_or_bar_share(storage, id, true)?, Objection::Unknown)?;
                 Done::new("end_link", key, Reversal::Impossible).telling(Outcome::TakenDown, owners)
             }
             Measure::Close(outcome, _) => match &case.ok_or(Objection::Unknown)?.matter {
@@ -354,7 +359,9 @@ impl Hub {
                 let hubs = self.refer_case(storage, now, *number, &ruling.reason)??;
                 Done::new("pass_on", &hubs.join(", "), Reversal::Impossible)
             }
-            Measure::Record(action) => Done::new(action, "", Reversal::Impossible),
+            Measure::Record(action) | Measure::RecordRecipients(action, _) => {
+                Done::new(action, "", Reversal::Impossible)
+            }
             Measure::Undo(number) => self.undo(storage, now, *number)?,
         })
     }
