@@ -90,6 +90,7 @@ fn fill_wallet(home: &Home, vocabulary: &Vocabulary) -> Result<()> {
             level: Level::UNSTATED,
             valid_from: now(),
             valid_until: None,
+            offsets: Default::default(),
             status: Vec::new(),
         };
         let credential = issuance.sign(&signer, Format::Jcs, now())?;

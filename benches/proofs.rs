@@ -96,6 +96,7 @@ impl School {
                 level: Level::MAX,
                 valid_from: now(),
                 valid_until: None,
+                offsets: Default::default(),
                 status: vec![entry],
             };
             let original = issuance.sign(&signer, Format::Jcs, now())?;

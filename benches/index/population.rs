@@ -12,7 +12,8 @@ use knackmesh_protocol::{
     query::{Expr, Job, Query, SkillTerm, parse},
     skill::{Level, SkillId, Tier},
     summary::{Backing, Month, Reach, Summary, Terms},
-    terms::{Availability, WorkMode},
+    terms::WorkMode,
+    time::Day,
     vocabulary::Vocabulary,
     wire,
 };
@@ -254,7 +255,7 @@ impl Population {
         let region = regions[self.random.below(regions.len())].parse().unwrap();
         let first = self.random.below(languages.len());
         let spoken = 1 + self.random.below(2);
-        let day = Availability::from_now(now()).days() + self.random.below(180) as u32;
+        let day = Day::in_utc(now()).days() + self.random.below(180) as u32;
         Terms {
             languages: (first..first + spoken).map(|i| languages[i % 5].parse().unwrap()).collect(),
             region: (self.random.below(10) > 0).then_some(region),

@@ -31,7 +31,8 @@ use knackmesh_protocol::{
     role::{Role, RoleDraft},
     skill::{Level, SkillId, Tier},
     summary::Terms,
-    terms::{Availability, WorkMode},
+    terms::WorkMode,
+    time::Day,
     vocabulary::{Occupation, Skill, Vocabulary, licence},
 };
 
@@ -257,7 +258,7 @@ impl<'v> Market<'v> {
         };
         (details.town_id, details.hours) = (Some(self.towns[town].id()), Some(Hours::PartTime));
         details.posted = Some(now().minus_ms(60_000 * self.below(40_000) as u64));
-        details.closes = Some(Availability::from_now(now().plus_ms(4 * LEASE_MAX_MS)));
+        details.closes = Some(Day::in_utc(now().plus_ms(4 * LEASE_MAX_MS)));
         (details.node, details.retention_days) = (Some(NodeId::of(&root.public())), Some(180));
         details.text = Some(Id::of(&number.to_le_bytes()));
         let modes = vec![if self.below(10) == 0 { WorkMode::Remote } else { WorkMode::Onsite }];

@@ -111,6 +111,7 @@ fn credential(issuer: &SecretKey, copy: &SecretKey, n: usize) -> Credential {
         level: Level::MAX,
         valid_from: NOW,
         valid_until: None,
+        offsets: Default::default(),
         status: Vec::new(),
     };
     issuance.sign(&issuer.into(), Format::SdJwt, NOW).unwrap()

@@ -113,6 +113,7 @@ fn badge(signer: &Signer, format: Format, n: usize) -> Credential {
         level: Level::MAX,
         valid_from: NOW,
         valid_until: None,
+        offsets: Default::default(),
         status: Vec::new(),
     };
     issuance.sign(signer, format, NOW).expect("a legal credential")

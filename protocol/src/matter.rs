@@ -13,8 +13,7 @@ use crate::{
     interview::{Slot, Step},
     limits::NOTICE_TEXT_BYTES_MAX,
     retention::latest_day,
-    terms::Availability,
-    time::Timestamp,
+    time::{Day, Timestamp},
 };
 
 /// What a message states.
@@ -31,9 +30,9 @@ pub enum Matter {
     /// The employer decides on the application.
     Decision(Decision),
     /// The employer asks to keep the application until this day.
-    ExtensionRequested(Availability),
+    ExtensionRequested(Day),
     /// The candidate agrees that it is kept until this day.
-    ExtensionAgreed(Availability),
+    ExtensionAgreed(Day),
     /// Either party invites the other to a project.
     Project(ProjectInvitation),
 }

@@ -15,14 +15,12 @@ use crate::{
         WORDING_BYTES_MAX,
     },
     place::{Hours, Town},
-    terms::Availability,
     text::shown,
-    time::Timestamp,
+    time::{Day, Offset, Timestamp},
 };
 
 /// What a hub signs before the DID of an employer whose jobs it lists.
 const ENDORSEMENT: &[u8] = b"knackmesh/1 outside employer\0";
-const DAY_MS: u64 = 24 * 3600 * 1000;
 
 /// What a posting says besides its role or offer. Each part is only the word of whoever signed it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -40,9 +38,12 @@ pub struct Details {
     /// When it was first posted. Renewals and edits keep it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub posted: Option<Timestamp>,
-    /// The last day (UTC) on which it is open.
+    /// The last day on which it is open.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub closes: Option<Availability>,
+    pub closes: Option<Day>,
+    /// The offset from UTC in which that day ends.
+    #[serde(skip_serializing_if = "Offset::is_utc")]
+    pub closes_offset: Offset,
     /// The node that takes applications and serves the text.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub node: Option<NodeId>,
@@ -140,9 +141,14 @@ impl Details {
         })
     }
 
+    /// Sets the closing day, and the offset in which it ends.
+    pub fn close_on(&mut self, day: Day, offset: Offset) {
+        (self.closes, self.closes_offset) = (Some(day), offset);
+    }
+
     /// The end of the closing day.
     pub fn end(&self) -> Option<Timestamp> {
-        self.closes.map(end_of)
+        self.closes.map(|day| self.closes_offset.end_of(day))
     }
 
     /// The node that takes applications and the terms on which it does, if both are stated and legal.
@@ -163,11 +169,6 @@ impl Details {
         }
         Some((node, terms))
     }
-}
-
-/// The first instant after a day (UTC).
-pub fn end_of(day: Availability) -> Timestamp {
-    Timestamp::from_unix_ms((u64::from(day.days()) + 1) * DAY_MS)
 }
 
 pub(crate) fn is_line(text: &str) -> bool {

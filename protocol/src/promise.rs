@@ -307,6 +307,7 @@ mod tests {
             level: Level::try_from(3).unwrap(),
             valid_from: NOW,
             valid_until: None,
+            offsets: Default::default(),
             status: Vec::new(),
         };
         issuance.sign(&(&key(1)).into(), Format::Jcs, NOW).unwrap().text().to_owned()

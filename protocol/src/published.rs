@@ -183,7 +183,7 @@ impl PublishedProof {
 
     /// The month in which it began to hold.
     pub fn awarded(&self) -> Month {
-        Month::of(self.credential.valid_from().unwrap_or(Timestamp::EPOCH))
+        Month::of_award(&self.credential)
     }
 
     /// The credential that it shows a part of.

@@ -15,7 +15,8 @@ use crate::{
     limits::{QUERY_BYTES_MAX, QUERY_DEPTH_MAX, QUERY_EXPANSION_MAX, QUERY_NODES_MAX, QUERY_PLACES_MAX},
     place::{Area, Hours, Within},
     skill::{Level, OCCUPATION, SkillId, Tier},
-    terms::{Availability, Language, Region, WorkMode},
+    terms::{Language, Region, WorkMode},
+    time::Day,
 };
 
 mod error;
@@ -83,7 +84,7 @@ pub enum Expr {
     /// Works in this mode.
     Mode(WorkMode),
     /// Can start on this day or earlier.
-    Available(Availability),
+    Available(Day),
 }
 
 /// A claim of one of several skills, within a range of levels.

@@ -5,7 +5,10 @@
 //!
 //! Specification: `spec/letter.md`, "Retention".
 
-use crate::{limits::RETENTION_DAYS_MAX, terms::Availability, time::Timestamp};
+use crate::{
+    limits::RETENTION_DAYS_MAX,
+    time::{Day, Timestamp},
+};
 
 const DAY_MS: u64 = 24 * 3600 * 1000;
 /// The time (UTC) at which a day ends in the first zone, UTC+14.
@@ -18,25 +21,25 @@ pub fn end(start: Timestamp, days: u32) -> Timestamp {
 }
 
 /// When data with this deletion date is erased at the latest.
-pub fn end_on(day: Availability) -> Timestamp {
+pub fn end_on(day: Day) -> Timestamp {
     Timestamp::from_unix_ms(u64::from(day.days()) * DAY_MS + FIRST_MIDNIGHT_MS)
 }
 
 /// The deletion date of data that is erased at `end`, for readers in every zone.
-pub fn day(end: Timestamp) -> Availability {
-    Availability::from_now(end.minus_ms(1))
+pub fn day(end: Timestamp) -> Day {
+    Day::in_utc(end.minus_ms(1))
 }
 
 /// The retention period of a job that is open from `now` until `closes`, and whose employer keeps applications for
 /// `keep_days` after that. Up to the bound, it leads to the same deletion date whenever `now` is.
 pub fn days(now: Timestamp, closes: Timestamp, keep_days: u32) -> u32 {
-    let open = Availability::from_now(closes).days().saturating_sub(day(now).days());
+    let open = Day::in_utc(closes).days().saturating_sub(day(now).days());
     open.saturating_add(keep_days).min(RETENTION_DAYS_MAX)
 }
 
 /// The last day that a letter which is written at this time can name.
-pub fn latest_day(written: Timestamp) -> Availability {
-    Availability::from_now(written.plus_ms(u64::from(RETENTION_DAYS_MAX) * DAY_MS))
+pub fn latest_day(written: Timestamp) -> Day {
+    Day::in_utc(written.plus_ms(u64::from(RETENTION_DAYS_MAX) * DAY_MS))
 }
 
 #[cfg(test)]

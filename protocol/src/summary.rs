@@ -24,8 +24,8 @@ use crate::{
     place::{Area, Hours},
     signed::{Signed, Statement},
     skill::{Level, SkillId, Tier},
-    terms::{Availability, Language, Region, WorkMode},
-    time::Timestamp,
+    terms::{Language, Region, WorkMode},
+    time::{Day, Timestamp},
     vocabulary::{Vocabulary, licence},
     wire::{self, WireError},
 };
@@ -178,7 +178,7 @@ pub struct Terms {
     pub modes: Vec<WorkMode>,
     /// From when.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub available: Option<Availability>,
+    pub available: Option<Day>,
 }
 
 /// Everything a summary says of a person: the fields that a stranger will see. The default says nothing, and is legal

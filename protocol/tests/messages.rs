@@ -65,6 +65,7 @@ fn content(root: &SecretKey, view: &SecretKey, vocabulary: &Vocabulary) -> (Cont
         level: Level::MAX,
         valid_from: NOW.minus_ms(1_000_000_000),
         valid_until: None,
+        offsets: Default::default(),
         status: Vec::new(),
     };
     let credential = issuance.sign(&(&issuer).into(), Format::Jcs, NOW).unwrap();

@@ -68,6 +68,7 @@ fn certificate(title: Option<&str>, skills: &[SkillId]) -> Credential {
         level: Level::try_from(4).unwrap(),
         valid_from: NOW.minus_ms(40 * DAY_MS),
         valid_until: Some(NOW.plus_ms(400 * DAY_MS)),
+        offsets: Default::default(),
         status: vec![StatusEntry { list, index: PLACE, size: 1, purpose: Purpose::Revocation }],
     };
     issuance.sign(&school(), Format::Jcs, NOW).unwrap()

@@ -368,6 +368,7 @@ impl Population {
             level: self.level(rng),
             valid_from,
             valid_until: Some(now.plus_ms(60 * MONTH_MS)),
+            offsets: Default::default(),
             status: Vec::new(),
         };
         match issuance.sign(&issuer.into(), Format::Jcs, valid_from) {

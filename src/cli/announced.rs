@@ -2,9 +2,7 @@
 
 use std::{path::Path, process::ExitCode};
 
-use knackmesh_protocol::{
-    notice::Announced, role::Role, terms::Availability, text::shown, vocabulary::Vocabulary,
-};
+use knackmesh_protocol::{notice::Announced, role::Role, text::shown, time::Day, vocabulary::Vocabulary};
 
 use super::{
     Outcome, Screen, client,
@@ -82,7 +80,7 @@ fn read_noted(
 pub(super) struct Dated {
     /// The closing date (YYYY-MM-DD): your node renews the posting until then, under your organisation's name
     #[arg(long, value_name = "DATE")]
-    pub until: Option<Availability>,
+    pub until: Option<Day>,
     /// The town, which people see with its distance
     #[arg(long, value_name = "NAME", requires = "until")]
     pub town: Option<String>,
@@ -234,7 +232,7 @@ pub(super) async fn list(home: &Home, are_roles: bool, own: bool, screen: &Scree
 }
 
 /// `facts` gives a row's poster and closing date.
-fn print(rows: &[NoticeRow], facts: impl Fn(&NoticeRow) -> (String, Option<Availability>), screen: &Screen) {
+fn print(rows: &[NoticeRow], facts: impl Fn(&NoticeRow) -> (String, Option<Day>), screen: &Screen) {
     if rows.is_empty() {
         return data!("this home knows of no postings");
     }

@@ -7,8 +7,9 @@ use knackmesh_protocol::{
     place::Lookup,
     skill::Level,
     summary::Introduction,
-    terms::{Availability, Region, WorkMode},
+    terms::{Region, WorkMode},
     text::shown,
+    time::Day,
 };
 use serde::Serialize;
 
@@ -76,7 +77,7 @@ pub struct Args {
 
     /// The first day you can start: YYYY-MM-DD
     #[arg(long, value_name = "DAY")]
-    available: Option<Availability>,
+    available: Option<Day>,
 
     /// An occupation, a licence, or a skill with its level, claimed without proof; may be repeated
     #[arg(long, value_name = "NAME[=LEVEL]", value_parser = optional_level)]
@@ -108,7 +109,7 @@ pub struct Args {
 
     /// Its last valid day, YYYY-MM-DD; later publications leave it out
     #[arg(long, value_name = "DAY", requires = "certificate")]
-    expires: Option<Availability>,
+    expires: Option<Day>,
 
     /// A job title or keyword to drop, or else a claim; may be repeated
     #[arg(long, value_name = "NAME")]

@@ -5,7 +5,7 @@
 
 pub use jiff::civil::Date;
 use jiff::{ToSpan, civil::date};
-use knackmesh_protocol::terms::Availability;
+use knackmesh_protocol::time::Day;
 use unicode_normalization::UnicodeNormalization;
 
 use crate::is_in;
@@ -69,7 +69,7 @@ impl Written {
     }
 
     /// The day, unless it is ambiguous or before 1970.
-    pub fn day(self, order: Option<Order>) -> Option<Availability> {
+    pub fn day(self, order: Option<Order>) -> Option<Day> {
         let [day] = self.days(order)[..] else { return None };
         day.to_string().parse().ok()
     }
@@ -112,7 +112,7 @@ pub fn read(text: &str) -> Written {
 }
 
 /// The date with which a text begins. With `today`, a date without a year is the next such day.
-pub fn leading(text: &str, today: Option<Availability>) -> Written {
+pub fn leading(text: &str, today: Option<Day>) -> Written {
     let parts = significant(without_time(parts(text)));
     let parts = &parts[openers(&parts)..];
     with_year(parts, false).or_else(|| upcoming(parts, today?.to_string().parse().ok()?)).unwrap_or_default()

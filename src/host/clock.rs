@@ -5,9 +5,13 @@ use std::{
     time::{Duration, SystemTime, UNIX_EPOCH},
 };
 
-use knackmesh_protocol::{hub::rules::ClockRecord, terms::Availability, time::Timestamp};
+use knackmesh_protocol::{
+    hub::rules::ClockRecord,
+    time::{Day, Timestamp},
+};
 
 use crate::simulation::{self, Simulation};
+pub use crate::zone::{NotAZone, Zone};
 
 /// How often a simulation polls while its test only lets time pass.
 const SIMULATED_POLL: Duration = Duration::from_secs(24 * 3600);
@@ -49,9 +53,28 @@ fn followed(simulation: Option<&Simulation>) -> MutexGuard<'_, Option<ClockRecor
     simulation.map_or(&RECORD, Simulation::followed_clock).lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// The day, in UTC.
-pub fn today() -> Availability {
-    Availability::from_now(now())
+/// The day in the [`zone`].
+pub fn today() -> Day {
+    zone().day_at(now())
+}
+
+/// The zone that decides which day it is, and when a day ends: the hub's, or else the machine's. A simulated machine is in UTC.
+pub fn zone() -> Zone {
+    let machine = || if simulation::current().is_some() { Zone::UTC } else { Zone::of_machine() };
+    with_hub_zone(|zone| zone.clone()).unwrap_or_else(machine)
+}
+
+/// Sets the hub's [`zone`]. It holds for the whole process, and so for the hub's workspaces.
+pub fn set_zone(zone: Option<Zone>) {
+    with_hub_zone(|kept| *kept = zone);
+}
+
+fn with_hub_zone<T>(work: impl FnOnce(&mut Option<Zone>) -> T) -> T {
+    static ZONE: Mutex<Option<Zone>> = Mutex::new(None);
+    match simulation::current() {
+        Some(simulation) => simulation.with(work),
+        None => work(&mut ZONE.lock().unwrap_or_else(PoisonError::into_inner)),
+    }
 }
 
 /// The pause between two looks at what changes unannounced: a file, the disk, the wall clock. It is not for work that becomes due.

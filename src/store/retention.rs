@@ -7,8 +7,7 @@ use knackmesh_protocol::{
     matter::Matter,
     retention::{self, latest_day},
     signed::Signed,
-    terms::Availability,
-    time::Timestamp,
+    time::{Day, Timestamp},
 };
 
 use super::{Inquiries, StoreError, Thread, journal::Journal};
@@ -66,7 +65,7 @@ impl Thread {
 
     /// The day of the employer's last request for an extension.
     #[doc(hidden)]
-    pub fn requested_until(&self) -> Option<Availability> {
+    pub fn requested_until(&self) -> Option<Day> {
         self.matters().rev().find_map(|(_, matter)| match matter {
             Matter::ExtensionRequested(until) => Some(*until),
             _ => None,

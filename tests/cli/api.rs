@@ -148,7 +148,7 @@ fn answers_are_as_described_and_as_commands_print_them() {
     until("she is asked", || {
         (own.get(&format!("inbox/{}", number("Medic")))["retention"]["requested"] == asked).then_some(())
     });
-    let day: knackmesh_protocol::terms::Availability = serde_json::from_value(asked).expect("a day");
+    let day: knackmesh_protocol::time::Day = serde_json::from_value(asked).expect("a day");
     let agreed = own.post("extend/agree", json!({ "number": number("Medic"), "until": day.to_string() }));
     assert!(agreed["retention"]["requested"].is_null(), "{agreed}");
     theirs.call("post", "end", &json!({ "number": 1 }));

@@ -162,6 +162,7 @@ pub fn issuance(issuer: Did, subject: &str, status: Vec<StatusEntry>) -> Issuanc
         level: Level::try_from(4).expect("a level"),
         valid_from: Timestamp::from_unix_ms(now().unix_ms() - DAY_MS),
         valid_until: None,
+        offsets: Default::default(),
         status,
     }
 }

@@ -6,7 +6,7 @@ use knackmesh::{
     Client,
     client::{inquiry::OrganisationProfile, jobs::Input},
 };
-use knackmesh_protocol::{place::Hours, role::Per, terms::Availability, vocabulary::Vocabulary};
+use knackmesh_protocol::{place::Hours, role::Per, time::Day, vocabulary::Vocabulary};
 
 use crate::{
     consent::holding,
@@ -38,8 +38,7 @@ fn name(hospital: &Knack, contact: &str) {
 
 /// Posts the advert for sixty days.
 fn post(hospital: &Knack, options: &[&str]) {
-    let (file, closes) =
-        (hospital.file("advert.txt"), Availability::from_now(now().plus_ms(60 * 86_400_000)));
+    let (file, closes) = (hospital.file("advert.txt"), Day::in_utc(now().plus_ms(60 * 86_400_000)));
     fs::write(&file, ADVERT).expect("written");
     hospital.json(&[&["job", "publish", &file, "--until", &closes.to_string()], options].concat());
 }
@@ -337,7 +336,7 @@ fn a_refusal_names_each_way_to_apply_that_the_posting_has() {
             "publish",
             &file,
             "--until",
-            &Availability::from_now(now().plus_ms(86_400_000)).to_string(),
+            &Day::in_utc(now().plus_ms(86_400_000)).to_string(),
         ]);
     }
     nurse.json(&["profile", "--claim", "carry out wound care=4"]);

@@ -41,6 +41,7 @@ fn demanding(holder: &Holder, number: u8) -> Credential {
         level: 1.try_into().expect("a level"),
         valid_from: NOW,
         valid_until: None,
+        offsets: Default::default(),
         status: (0..8).map(entry).collect(),
     };
     issuance.sign(&(&identity(1).root).into(), Format::Jcs, NOW).expect("a credential")

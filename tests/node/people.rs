@@ -53,6 +53,7 @@ pub fn credential(issuer: &Identity, holder: &Identity) -> Credential {
         level: Level::try_from(4).expect("a level"),
         valid_from: NOW,
         valid_until: None,
+        offsets: Default::default(),
         status: Vec::new(),
     };
     issuance.sign(&(&issuer.root).into(), Format::Jcs, NOW).expect("a credential")

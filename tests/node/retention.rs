@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use knackmesh_protocol::terms::Availability;
+use knackmesh_protocol::time::Day;
 use serde_json::Value;
 
 use crate::{
@@ -16,7 +16,7 @@ const JOB: &str = "Welder";
 const NAME: &str = "Wanda Sample";
 
 fn date(day: u64) -> String {
-    Availability::from_now(world::START.plus_ms(day * 86_400_000)).to_string()
+    Day::in_utc(world::START.plus_ms(day * 86_400_000)).to_string()
 }
 
 struct Hiring {

@@ -1,14 +1,10 @@
-//! The terms on which a person can be engaged: where, in what languages, how and from when.
+//! The terms on which a person can be engaged: where, in what languages, and how.
 //!
-//! Coarse on purpose: a country or a subdivision, never a street; a day, never a reason.
+//! Coarse on purpose: a country or a subdivision, never a street.
 
 use std::{fmt, str::FromStr};
 
 use serde::{Deserialize, Serialize};
-
-use crate::time::Timestamp;
-
-const DAY_MS: u64 = 24 * 3600 * 1000;
 
 /// A country (two letters in the form of ISO 3166-1 alpha-2) or a subdivision of one (ISO 3166-2): `DE`,
 /// `DE-BE`. Checked for its form only, because the registers change and old nodes must not refuse new codes.
@@ -33,11 +29,6 @@ pub enum WorkMode {
     Onsite,
 }
 
-/// The first day (UTC, from 1970 to 9999-12-30) on which a person can start, as days since 1970-01-01.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[serde(try_from = "u32", into = "u32")]
-pub struct Availability(u32);
-
 /// Not a region.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("a region is a country's two letters, or those with a subdivision: DE, DE-BE")]
@@ -52,11 +43,6 @@ pub struct NotALanguage;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("a mode is one of remote, hybrid, onsite")]
 pub struct NotAMode;
-
-/// Not a day.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("a day is written YYYY-MM-DD, from 1970 to 9999")]
-pub struct NotADay;
 
 impl Region {
     /// The code, in upper case.
@@ -145,59 +131,6 @@ impl FromStr for WorkMode {
     }
 }
 
-impl Availability {
-    /// 9999-12-30, the last day whose midnight every library can print.
-    const DAYS_MAX: u32 = 2_932_895;
-
-    /// Available from the day in which `now` lies.
-    pub fn from_now(now: Timestamp) -> Self {
-        Availability(u32::try_from(now.unix_ms() / DAY_MS).map_or(Self::DAYS_MAX, |d| d.min(Self::DAYS_MAX)))
-    }
-
-    /// Days since 1970-01-01.
-    pub const fn days(self) -> u32 {
-        self.0
-    }
-}
-
-impl FromStr for Availability {
-    type Err = NotADay;
-
-    fn from_str(s: &str) -> Result<Self, NotADay> {
-        let shaped = s.len() == 10
-            && s.bytes()
-                .enumerate()
-                .all(|(i, b)| if i == 4 || i == 7 { b == b'-' } else { b.is_ascii_digit() });
-        if !shaped {
-            return Err(NotADay);
-        }
-        let midnight: Timestamp = format!("{s}T00:00:00Z").parse().map_err(|_| NotADay)?;
-        Ok(Availability::from_now(midnight))
-    }
-}
-
-impl TryFrom<u32> for Availability {
-    type Error = NotADay;
-
-    fn try_from(days: u32) -> Result<Self, NotADay> {
-        if days <= Self::DAYS_MAX { Ok(Availability(days)) } else { Err(NotADay) }
-    }
-}
-
-impl From<Availability> for u32 {
-    fn from(availability: Availability) -> u32 {
-        availability.0
-    }
-}
-
-impl fmt::Display for Availability {
-    /// `YYYY-MM-DD`.
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let midnight = Timestamp::from_unix_ms(u64::from(self.0) * DAY_MS).to_string();
-        f.write_str(midnight.split('T').next().unwrap_or(&midnight))
-    }
-}
-
 impl fmt::Display for Region {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.0)
@@ -259,18 +192,6 @@ mod tests {
         for bad in ["", "D", "DEU", "DE-", "DE-ABCD", "D1", "DE-BE-X", "Ü"] {
             assert!(bad.parse::<Region>().is_err(), "{bad}");
         }
-    }
-
-    #[test]
-    fn days_read_what_they_write() {
-        for day in ["1970-01-01", "2026-12-01", "2028-02-29", "9999-12-30"] {
-            assert_eq!(day.parse::<Availability>().unwrap().to_string(), day);
-        }
-        for bad in ["2026-02-29", "2026-1-1", "2026-12-01T", "1969-12-31", "now", "２０２６-12"] {
-            assert!(bad.parse::<Availability>().is_err(), "{bad}");
-        }
-        assert_eq!(Availability::try_from(Availability::DAYS_MAX).unwrap().to_string(), "9999-12-30");
-        assert!(Availability::try_from(Availability::DAYS_MAX + 1).is_err());
     }
 
     #[test]

@@ -1,13 +1,17 @@
-//! Instants as arguments: the protocol never reads a clock.
+//! Instants and days as arguments: the protocol never reads a clock.
 //!
 //! An instant is whole milliseconds since 1970-01-01T00:00:00Z, leap seconds ignored, and is
 //! written as RFC 3339 in UTC. It is bounded to the years 1970 to 9999, so that arithmetic on what
 //! a peer sends cannot overflow and every instant can be printed.
 
+mod day;
+
 use std::{fmt, str::FromStr, time::Duration};
 
 use jiff::{civil, fmt::temporal::Pieces};
 use serde::{Deserialize, Serialize};
+
+pub use self::day::{Day, NotADay, NotAnOffset, Offset, Offsets, Period};
 
 /// 9999-12-30T00:00:00Z, the last day that jiff can print in every offset.
 const MAX_MS: u64 = 253_402_128_000_000;

@@ -120,7 +120,7 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
-    use crate::{key::SecretKey, signed::Signed, terms::Availability};
+    use crate::{key::SecretKey, signed::Signed, time::Day};
 
     const NOW: Timestamp = Timestamp::from_unix_ms(1_799_884_800_000);
     const DAY_MS: u64 = 24 * 3600 * 1000;
@@ -241,7 +241,7 @@ mod tests {
 
         #[test]
         fn an_agreement_was_exact_and_at_most_a_year_ahead(ahead in 0..730_u64, at in 0..55_usize, noise in "[ -~\n]{1,4}") {
-            let agreed = Matter::ExtensionAgreed(Availability::from_now(NOW.plus_ms(ahead * DAY_MS)));
+            let agreed = Matter::ExtensionAgreed(Day::in_utc(NOW.plus_ms(ahead * DAY_MS)));
             let mut text = agreed.to_text("");
             prop_assert_eq!(stated(&text).0, (ahead <= 365).then_some(agreed));
             text.insert_str(at.min(text.len()), &noise);

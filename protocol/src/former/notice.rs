@@ -197,6 +197,7 @@ mod tests {
             hours: Some(Hours::PartTime),
             posted: Some(Timestamp::from_unix_ms(5000)),
             closes: "2027-01-31".parse().ok(),
+            closes_offset: crate::time::Offset::UTC,
             node: Some(node.clone()),
             contact: Some("a@b.example".to_owned()),
             host: Some("c.example".to_owned()),

@@ -101,6 +101,6 @@ pub struct DigestJob {
     pub employer: Option<String>,
     /// A GeoNames id.
     pub town: Option<u32>,
-    pub closes: Option<crate::terms::Availability>,
+    pub closes: Option<crate::time::Day>,
     pub is_on_board: bool,
 }

@@ -7,14 +7,15 @@ use serde::{Deserialize, Serialize};
 use crate::{
     limits::{TREND_INTERVALS_MAX, TREND_ROWS_MAX},
     skill::SkillId,
-    terms::{Availability, Region},
+    terms::Region,
+    time::Day,
 };
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct TrendQuery {
     /// A day of the first week.
-    pub since: Availability,
+    pub since: Day,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub region: Option<Region>,
     pub scope: Scope,
@@ -55,8 +56,8 @@ pub struct Trends {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Period {
-    pub from: Availability,
-    pub to: Availability,
+    pub from: Day,
+    pub to: Day,
     pub postings: u32,
     pub employers: u32,
 }

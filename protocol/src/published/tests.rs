@@ -87,6 +87,7 @@ impl Case {
             level: Level::try_from(self.level).unwrap(),
             valid_from: self.from,
             valid_until: self.until,
+            offsets: Default::default(),
             status: if self.status { vec![entry] } else { Vec::new() },
         };
         let signer = crate::credential::Signer::of_key(self.issuer.clone());

@@ -8,8 +8,8 @@ use super::{
 use crate::{
     key::Did,
     place::{self, Area, Hours},
-    terms::{Availability, Language, Region, WorkMode},
-    time::Timestamp,
+    terms::{Language, Region, WorkMode},
+    time::{Day, Timestamp},
 };
 
 /// The filters, as an error lists them.
@@ -208,7 +208,7 @@ pub(super) fn read(
         }
         "available" => {
             let day = if value.eq_ignore_ascii_case("now") {
-                Availability::from_now(now)
+                Day::in_utc(now)
             } else {
                 value.parse().map_err(|e| refuse(format!("{e}, or `now`"), "available:now"))?
             };

@@ -5,7 +5,8 @@ use crate::{
     key::Did,
     place::{Area, Hours},
     skill::{Level, SkillId, Tier},
-    terms::{Availability, Language, Region, WorkMode},
+    terms::{Language, Region, WorkMode},
+    time::Day,
 };
 
 /// What a query can ask about a person.
@@ -26,7 +27,7 @@ pub struct Profile<'a> {
     /// Modes of work that suit the person.
     pub modes: &'a [WorkMode],
     /// The first day on which the person can start; `None` when unstated, which matches no filter.
-    pub available: Option<Availability>,
+    pub available: Option<Day>,
 }
 
 /// What a query can ask about a claim.

@@ -155,10 +155,7 @@ pub fn standing(
             skill: skill.clone(),
             level: proof.level,
             tier: claim.tier().min(proof.credential.tier()),
-            award: Some(award(
-                proof.issuer,
-                Month::of(proof.credential.valid_from().unwrap_or(Timestamp::EPOCH)),
-            )),
+            award: Some(award(proof.issuer, Month::of_award(proof.credential))),
             named: false,
         });
         let published = published.proven(skill).map(|proof| Standing {

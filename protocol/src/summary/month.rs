@@ -4,7 +4,7 @@ use std::{fmt, str::FromStr};
 
 use serde::{Deserialize, Serialize};
 
-use crate::time::Timestamp;
+use crate::{credential::Credential, time::Timestamp};
 
 /// A calendar month, `YYYY-MM`: as fine as a public date of award gets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -24,6 +24,12 @@ impl Month {
     pub fn of(t: Timestamp) -> Self {
         // An instant prints as RFC 3339, hence begins with YYYY-MM, by its own bounds.
         t.to_string().get(..7).and_then(|s| s.parse().ok()).unwrap_or(Month { year: 1970, month: 1 })
+    }
+
+    /// The month in which a credential begins for its issuer; January 1970 if it states no beginning.
+    pub fn of_award(credential: &Credential) -> Self {
+        let day = credential.first_day().unwrap_or_default();
+        Month { year: day.year(), month: day.month() }
     }
 
     /// Whole months from `self` until `later`; zero when it is not later.

@@ -1,7 +1,7 @@
 //! Moving published claims to another version of their credential.
 
 use super::{Content, Month, Opening, Salt, SummaryError};
-use crate::{credential::Credential, id::Id, key::SecretKey, time::Timestamp};
+use crate::{credential::Credential, id::Id, key::SecretKey};
 
 impl Content {
     /// Has the claims and `openings` of the credential `old` commit to `new`, and removes their proofs.
@@ -27,7 +27,7 @@ impl Content {
                 if let Some(issuer) = new.issuer_did() {
                     backing.issuer.clone_from(issuer);
                 }
-                backing.awarded = Month::of(new.valid_from().unwrap_or(Timestamp::EPOCH));
+                backing.awarded = Month::of_award(new);
                 backing.commitment = salt.commit(new.id());
                 claim.proof = None;
             }

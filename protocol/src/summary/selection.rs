@@ -13,7 +13,6 @@ use crate::{
     limits::{CLAIMS_MAX, HEADLINE_BYTES_MAX, OCCUPATIONS_MAX, SUMMARY_BYTES_MAX},
     place::{Area, Hours},
     skill::{Level, SkillId},
-    time::Timestamp,
     vocabulary::{Vocabulary, licence},
     wire,
 };
@@ -210,7 +209,7 @@ impl Selection {
         let salt = Salt::of(view, credential.id());
         let backing = Backing {
             issuer: issuer.clone(),
-            awarded: Month::of(credential.valid_from().unwrap_or(Timestamp::EPOCH)),
+            awarded: Month::of_award(credential),
             commitment: salt.commit(credential.id()),
         };
         self.openings.push(Opening { skill: skill.clone(), credential: credential.id(), salt });

@@ -13,13 +13,12 @@ use knackmesh_protocol::{
     key::{PublicKey, SecretKey},
     limits::{HUB_POSTINGS_PAGE_MAX, LEASE_MAX_MS, MESSAGE_BYTES_MAX, OWN_NOTICES_MAX, SERIES_LENGTH_MAX},
     notice::{Announced, Notice, NoticeItem, Posting},
-    posting::{Details, end_of},
+    posting::Details,
     request::TypedRequest,
     role::{Role, RoleDraft},
     signed::Signed,
     summary::{Terms, Tombstone},
-    terms::Availability,
-    time::Timestamp,
+    time::{Day, Timestamp},
     wire,
 };
 
@@ -47,7 +46,7 @@ impl Job {
         let mut details = Details::default();
         (details.organisation, details.posted) = (Some("Sample Inn".to_owned()), Some(at));
         (details.node, details.hub_node) = (Some(node(&key(8))), self.hub.clone());
-        details.closes = Some(Availability::from_now(start().plus_ms(self.days * DAY_MS)));
+        details.closes = Some(Day::in_utc(start().plus_ms(self.days * DAY_MS)));
         details.text = (!self.text.is_empty()).then(|| advert::digest(self.text));
         let role = Role::try_from(RoleDraft {
             title: self.title.to_owned(),
@@ -115,7 +114,7 @@ fn a_hosted_posting_is_open_until_its_closing_date_without_its_owner() {
     let (owner, job) = (key(1), job(0));
     let mut bench = Bench::with_member(&owner);
     let (hosting, end) =
-        (job.hosting(start(), &owner, true), end_of(Availability::from_now(start().plus_ms(30 * DAY_MS))));
+        (job.hosting(start(), &owner, true), Day::in_utc(start().plus_ms(30 * DAY_MS)).end_in_utc());
     assert_eq!(bench.host(&owner, &job, true), DONE);
     let mut announced = Vec::new();
     while bench.now < end {

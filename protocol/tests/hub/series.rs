@@ -167,6 +167,7 @@ fn proofs_are_bound_for_each_lease_and_end_the_series() {
         level: Level::MIN,
         valid_from: NOW.minus_ms(DAY_MS),
         valid_until: Some(day(20)),
+        offsets: Default::default(),
         status: Vec::new(),
     };
     let credential = issuance.sign(&Signer::of_key(issuer), Format::SdJwt, NOW.minus_ms(DAY_MS)).unwrap();

@@ -17,8 +17,8 @@ use knackmesh_protocol::{
     signed::Signed,
     skill::{Level, SkillId},
     summary::{Content, Opening, Reach, Summary, Terms, Tombstone},
-    terms::{Availability, WorkMode},
-    time::Timestamp,
+    terms::WorkMode,
+    time::{Day, Timestamp},
     vocabulary::Vocabulary,
 };
 
@@ -86,6 +86,7 @@ pub fn credential_of(uri: &str, at: u8, issuer: Who, subject: Who) -> Credential
         level: level(at),
         valid_from: "2026-01-15T00:00:00Z".parse().unwrap(),
         valid_until: None,
+        offsets: Default::default(),
         status: Vec::new(),
     };
     issuance.sign(&(&issuer.key()).into(), Format::Jcs, now()).unwrap()
@@ -103,7 +104,7 @@ pub fn content() -> (Content, Vec<Opening>) {
         languages: vec!["de".parse().unwrap(), "en".parse().unwrap()],
         region: Some("DE-BE".parse().unwrap()),
         modes: vec![WorkMode::Remote, WorkMode::Hybrid],
-        available: Some(Availability::from_now(now())),
+        available: Some(Day::in_utc(now())),
     };
     let verified = credential().verified(&Verifier::new(now(), &TrustList::default())).unwrap();
     let bare = [(skill(KUBERNETES), level(2))];

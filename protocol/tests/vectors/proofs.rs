@@ -88,6 +88,7 @@ impl Copy {
             level: level(self.level),
             valid_from: self.from,
             valid_until: self.until,
+            offsets: Default::default(),
             status: if self.status { vec![entry] } else { Vec::new() },
         };
         issuance.sign(&self.issuer, Format::SdJwt, self.from).unwrap()

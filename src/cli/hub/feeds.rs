@@ -2,7 +2,7 @@
 
 use std::{path::PathBuf, process::ExitCode};
 
-use knackmesh_protocol::{key::PublicKey, terms::Availability};
+use knackmesh_protocol::{key::PublicKey, time::Day};
 use serde_json::json;
 
 use super::moderation::BY;
@@ -120,7 +120,7 @@ pub struct Post {
 
     /// The closing date [default: the advert's, else in 30 days]
     #[arg(long, value_name = "YYYY-MM-DD")]
-    until: Option<Availability>,
+    until: Option<Day>,
 
     /// Close a job that you posted, by its key in `knack hub jobs`
     #[arg(long, value_name = "KEY", conflicts_with = "advert")]

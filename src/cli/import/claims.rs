@@ -6,8 +6,8 @@ use knackmesh_protocol::{
     limits::{CLAIMS_MAX, OCCUPATIONS_MAX},
     place,
     skill::{Level, SkillId},
-    terms::Availability,
     text::shown,
+    time::Day,
     vocabulary::{Vocabulary, licence},
 };
 
@@ -97,7 +97,7 @@ fn print_certificate(claims: &Claims, certificate: &PaperCertificate, skills: &[
     data!("{STRONG}certificate{STRONG:#} {}: self-declared, not verified; {state}", shown(&claims.file));
     data!("  title    {}", if title.is_empty() { "not recognised" } else { title });
     data!("  issuer   {}", issuer.as_deref().unwrap_or("not recognised"));
-    let today = Availability::from_now(now()).to_string();
+    let today = Day::in_utc(now()).to_string();
     let expired =
         if expires.as_ref().is_some_and(|day| *day < today) { " (expired: it is not published)" } else { "" };
     data!("  expires  {}{expired}", expires.as_deref().unwrap_or("no date was found"));

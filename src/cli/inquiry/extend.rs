@@ -1,6 +1,6 @@
 //! `knack inquiry extend`.
 
-use knackmesh_protocol::terms::Availability;
+use knackmesh_protocol::time::Day;
 
 use super::answered;
 use crate::{
@@ -26,7 +26,7 @@ pub struct Args {
 
     /// The last day (YYYY-MM-DD), at most a year ahead [default: 180 days longer]
     #[arg(long, value_name = "DATE")]
-    until: Option<Availability>,
+    until: Option<Day>,
 
     /// Agree to the employer's request for that day
     #[arg(long, requires = "until")]

@@ -11,9 +11,8 @@ use knackmesh_protocol::{
     limits::{FEED_EVERY_MS, FEEDS_MAX, OUTSIDE_JOBS_MAX},
     linking::Linker,
     place::Town,
-    terms::Availability,
     text::shown,
-    time::Timestamp,
+    time::{Day, Timestamp},
 };
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -56,7 +55,7 @@ pub struct EmployerJob {
     /// In place of the advert's.
     pub town: Option<Town>,
     /// In place of the advert's. Without either, the job is open for 30 days.
-    pub closes: Option<Availability>,
+    pub closes: Option<Day>,
 }
 
 /// A job that was posted for an employer.

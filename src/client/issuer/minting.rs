@@ -163,6 +163,7 @@ impl Minting {
             level,
             valid_from: now(),
             valid_until: None,
+            offsets: Default::default(),
             status: Vec::new(),
         };
         let mut document = issuance.document();

@@ -2,9 +2,7 @@
 
 use std::time::Duration;
 
-use knackmesh_protocol::{
-    key::PublicKey, notice::Announced, place::Town, terms::Availability, vocabulary::Vocabulary,
-};
+use knackmesh_protocol::{key::PublicKey, notice::Announced, place::Town, time::Day, vocabulary::Vocabulary};
 
 use super::{Advert, Jobs, OfferFile, OwnPosting, Posted, PostingOptions};
 use crate::{
@@ -88,7 +86,7 @@ impl Jobs<'_> {
         &self,
         courses: OfferFile,
         town: Option<Town>,
-        closes: Option<Availability>,
+        closes: Option<Day>,
         vocabulary: &Vocabulary,
     ) -> Result<Vec<OwnPosting>, Error> {
         let (contents, left_out) = courses.announced(None, vocabulary);

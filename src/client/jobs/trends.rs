@@ -3,9 +3,9 @@
 use knackmesh_protocol::{
     hub::trends::{Scope, TrendQuery},
     limits::{TREND_ROWS_MAX, TREND_WEEKS_MAX},
-    terms::{Availability, Region},
+    terms::Region,
     text::shown,
-    time::Timestamp,
+    time::{Day, Timestamp},
 };
 
 use super::Jobs;
@@ -114,19 +114,19 @@ impl Jobs<'_> {
     }
 }
 
-pub fn first_day(since: &str, at: Timestamp) -> Result<Availability, Error> {
+pub fn first_day(since: &str, at: Timestamp) -> Result<Day, Error> {
     let refuse = |why: &str| {
         let hint = "give a date such as 2026-01-31, or a duration such as 12w, 6months or 1y";
         Error::new(Exit::Usage, format!("\"{}\" {why}", shown(since)), hint)
     };
-    if let Ok(day) = since.trim().parse::<Availability>() {
-        return if day <= Availability::from_now(at) { Ok(day) } else { Err(refuse("is in the future")) };
+    if let Ok(day) = since.trim().parse::<Day>() {
+        return if day <= Day::in_utc(at) { Ok(day) } else { Err(refuse("is in the future")) };
     }
     let duration =
         humantime::parse_duration(since.trim()).map_err(|_| refuse("is neither a date nor a duration"))?;
     match u64::try_from(duration.as_millis()).unwrap_or(u64::MAX) {
         // `6m` is six minutes.
         ms if ms < WEEK_MS => Err(refuse("is shorter than a week, and postings are counted by the week")),
-        ms => Ok(Availability::from_now(Timestamp::from_unix_ms(at.unix_ms().saturating_sub(ms)))),
+        ms => Ok(Day::in_utc(Timestamp::from_unix_ms(at.unix_ms().saturating_sub(ms)))),
     }
 }

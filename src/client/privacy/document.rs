@@ -1,7 +1,10 @@
 //! An export as one HTML page, without script or outside files.
 
 use knackmesh_protocol::{
-    skill::SkillId, summary::Content, terms::Availability, time::Timestamp, vocabulary::licence,
+    skill::SkillId,
+    summary::Content,
+    time::{Day, Timestamp},
+    vocabulary::licence,
 };
 use maud::{Markup, html};
 use serde::Deserialize;
@@ -105,7 +108,7 @@ fn record(members: &Map<String, Value>, export: &DataExport) -> Markup {
         html! {
             dl { @for (name, value) in members {
                 // In JSON it is a number of days.
-                @let day = Availability::deserialize(*value).ok().filter(|_| *name == "available");
+                @let day = Day::deserialize(*value).ok().filter(|_| *name == "available");
                 div { dt { (heading(name)) } dd { @if let Some(day) = day { (day) } @else { (shown(value, export)) } } }
             } }
         }

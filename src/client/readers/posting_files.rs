@@ -11,9 +11,9 @@ use knackmesh_protocol::{
     limits::TREND_FILES_MAX,
     linking::Linker,
     place,
-    terms::{Availability, Region},
+    terms::Region,
     text::shown,
-    time::Timestamp,
+    time::{Day, Timestamp},
     vocabulary::Vocabulary,
 };
 use unicode_normalization::UnicodeNormalization;
@@ -206,10 +206,10 @@ fn employer_key(name: &str) -> String {
 }
 
 /// The day as the posting writes it, in its own time zone. `03/04/2026` and dates without a full year are refused.
-pub fn day(text: &str) -> Option<Availability> {
+pub fn day(text: &str) -> Option<Day> {
     // Data frames write whole numbers so.
     let text = text.trim().strip_suffix(".0").unwrap_or(text.trim());
-    let since_1970 = |ms: u64| Some(Availability::from_now(Timestamp::from_unix_ms(ms)));
+    let since_1970 = |ms: u64| Some(Day::in_utc(Timestamp::from_unix_ms(ms)));
     match (text.parse::<u64>(), text.len()) {
         (Ok(seconds), 10) => since_1970(seconds * 1000),
         (Ok(ms), 13) => since_1970(ms),

@@ -1,6 +1,6 @@
 //! Job postings in a table, a row each, under the headings that job boards and scrapers use.
 
-use knackmesh_protocol::terms::Availability;
+use knackmesh_protocol::time::Day;
 
 use crate::{
     api::table::{ColumnRole, TableChoices, TableKind, TableReading},
@@ -88,8 +88,7 @@ fn postings(mut table: Import, choices: &TableChoices) -> Result<Postings, Strin
             .map(|columns| columns.iter().map(|at| table.cell(row, *at)).collect::<Vec<_>>().join("\n"));
         let stated = table.cell(row, date);
         let is_ambiguous = super::posting_files::day(stated).is_none();
-        let by_column =
-            day(row).ok().filter(|_| is_ambiguous).map(|day| Availability::from_now(day).to_string());
+        let by_column = day(row).ok().filter(|_| is_ambiguous).map(|day| Day::in_utc(day).to_string());
         let posting = ListedPosting {
             date: by_column.unwrap_or_else(|| stated.to_owned()),
             employer: cell(ColumnRole::Employer),

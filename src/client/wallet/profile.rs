@@ -6,8 +6,9 @@ use knackmesh_protocol::{
     keywords::{OwnWords, is_same},
     skill::{Level, SkillId},
     summary::{CareerStage, Introduction, Terms},
-    terms::{Availability, Language, Region, WorkMode},
+    terms::{Language, Region, WorkMode},
     text::shown,
+    time::Day,
     titles,
     vocabulary::{Vocabulary, licence},
 };
@@ -33,7 +34,7 @@ pub struct ProfileEdit {
     /// Replaces the work modes, unless it is empty.
     pub modes: Vec<WorkMode>,
     /// When the holder can start.
-    pub available: Option<Availability>,
+    pub available: Option<Day>,
     /// By name or URI. An occupation or a licence needs no level.
     pub claim: Vec<(String, Option<Level>)>,
     /// The claims, own job titles and keywords to remove, by name or URI. An own word goes before a claim of its name.

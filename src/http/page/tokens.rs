@@ -2,7 +2,10 @@
 
 use std::{collections::BTreeMap, fs, path::PathBuf, sync::Mutex};
 
-use knackmesh_protocol::{terms::Availability, time::Timestamp, wire::hex};
+use knackmesh_protocol::{
+    time::{Day, Timestamp},
+    wire::hex,
+};
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -201,7 +204,7 @@ fn uses(home: &Home) -> BTreeMap<String, Timestamp> {
 
 fn note_use(home: &Home, token: &Token) {
     static WRITING: Mutex<()> = Mutex::new(());
-    if last_use(home, token).map(Availability::from_now) == Some(Availability::from_now(now())) {
+    if last_use(home, token).map(Day::in_utc) == Some(Day::in_utc(now())) {
         return;
     }
     let _turn = WRITING.lock();

@@ -7,7 +7,8 @@ use knackmesh_protocol::{
     key::PublicKey,
     query::{Expr, SkillTerm},
     ranking,
-    terms::{Availability, Language, Region, WorkMode},
+    terms::{Language, Region, WorkMode},
+    time::Day,
 };
 use proptest::{
     collection::{btree_map, vec},
@@ -49,7 +50,7 @@ fn region() -> impl Strategy<Value = Region> {
     select(&["DE", "DE-BE", "DE-BY", "AT"][..]).prop_map(|r| r.parse().unwrap())
 }
 
-fn day() -> impl Strategy<Value = Availability> {
+fn day() -> impl Strategy<Value = Day> {
     select(&DAYS[..]).prop_map(|d| d.try_into().unwrap())
 }
 

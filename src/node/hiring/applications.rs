@@ -187,7 +187,7 @@ impl OpenHome {
     pub(crate) fn move_closing_date(
         &self,
         posting: &knackmesh_protocol::key::PublicKey,
-        closes: knackmesh_protocol::terms::Availability,
+        closes: knackmesh_protocol::time::Day,
     ) -> Result<(), Error> {
         let Some(number) = self.store.saved_jobs().job_of_posting(posting)? else { return Ok(()) };
         let mut record = self.job_record(number)?;

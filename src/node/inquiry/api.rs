@@ -16,9 +16,8 @@ use knackmesh_protocol::{
     key::Did,
     matter::{Matter, ProjectInvitation},
     skill::SkillId,
-    terms::Availability,
     text::shown,
-    time::Timestamp,
+    time::{Day, Timestamp},
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -301,13 +300,13 @@ pub enum MatterRow {
     ExtensionRequested {
         /// The last day, in days since 1970-01-01.
         #[schemars(with = "u32")]
-        until: Availability,
+        until: Day,
     },
     /// The candidate agrees to that.
     ExtensionAgreed {
         /// The last day, in days since 1970-01-01.
         #[schemars(with = "u32")]
-        until: Availability,
+        until: Day,
     },
     /// An invitation to a project.
     Project {

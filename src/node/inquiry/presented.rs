@@ -13,7 +13,6 @@ use knackmesh_protocol::{
     skill::{Level, Tier},
     summary::{Month, Summary},
     text,
-    time::Timestamp,
 };
 
 use crate::{
@@ -178,7 +177,7 @@ impl OpenHome {
             checks.reason(CheckName::TrustedIssuer).is_some_and(|why| why.code == Objection::DOUBT);
         let skills =
             credential.skills().into_iter().map(|one| (one.known_by(&self.vocabulary), one.proven_level()));
-        let awarded = Month::of(credential.valid_from().unwrap_or(Timestamp::EPOCH));
+        let awarded = Month::of_award(credential);
         let standing = |(skill, level)| {
             let recognition = match self.trust.for_candidates.recognition(issuer, &skill) {
                 Recognition::Listed if is_doubted => Recognition::Unlisted,

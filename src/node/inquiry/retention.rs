@@ -7,9 +7,8 @@ use knackmesh_protocol::{
     limits::{RETENTION_CLOSING_MS, RETENTION_DAYS_MAX},
     matter::Matter,
     retention::{end_on, latest_day},
-    terms::Availability,
     text::shown,
-    time::Timestamp,
+    time::{Day, Timestamp},
 };
 
 use crate::{
@@ -47,7 +46,7 @@ impl OpenHome {
     pub(crate) fn request_extension(
         &mut self,
         number: u64,
-        until: Option<Availability>,
+        until: Option<Day>,
     ) -> Result<InquiryReport, Error> {
         let thread = self.thread(number)?;
         let retention = self.retention(number, &thread)?.filter(|_| thread.sent).ok_or_else(|| {
@@ -82,11 +81,7 @@ impl OpenHome {
     }
 
     #[operation]
-    pub(crate) fn agree_to_extension(
-        &mut self,
-        number: u64,
-        until: Availability,
-    ) -> Result<InquiryReport, Error> {
+    pub(crate) fn agree_to_extension(&mut self, number: u64, until: Day) -> Result<InquiryReport, Error> {
         let details = self.tracking(number, &self.received(number)?, &self.outgoing()?)?.details;
         if details.retention.and_then(|one| one.requested) != Some(until) || latest_day(now()) < until {
             let message = format!("inquiry {number} has no open request to keep your data until {until}");
@@ -98,12 +93,7 @@ impl OpenHome {
     }
 
     /// Records the consent that the owner's agreement gives.
-    pub(super) fn note_agreement(
-        &self,
-        number: u64,
-        thread: &Thread,
-        until: Availability,
-    ) -> Result<(), StoreError> {
+    pub(super) fn note_agreement(&self, number: u64, thread: &Thread, until: Day) -> Result<(), StoreError> {
         let (asked, audience) = (thread.inquiry.body(), thread.other().did().to_string());
         let accepted = thread.acceptance().map_or(thread.at, |letter| letter.body().written());
         let records =

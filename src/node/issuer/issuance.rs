@@ -440,6 +440,7 @@ impl OpenHome {
             level: order.level,
             valid_from: order.awarded.unwrap_or(terms.at),
             valid_until: order.valid_for_ms.map(|ms| terms.at.plus_ms(ms)),
+            offsets: Default::default(),
             status: terms.entries(),
         })
     }

@@ -10,9 +10,8 @@ use knackmesh_protocol::{
     },
     pickup::{CollectionCode, Handover, Secret},
     skill::{Level, SkillId},
-    terms::Availability,
     text::shown,
-    time::Timestamp,
+    time::{Day, Timestamp},
     vocabulary::licence,
 };
 
@@ -145,7 +144,7 @@ impl OpenHome {
         let achievement = line("the achievement's name", &achievement.unwrap_or_else(|| labels.join(", ")))?;
         labels.retain(|label| !matches!(skills.as_slice(), [one] if one.starts_with("credential:") && shown(label) == achievement));
         let batch = certificate.batch.filter(|batch| !batch.is_empty());
-        let day = |at| Availability::from_now(at).to_string();
+        let day = |at| Day::in_utc(at).to_string();
         let employed = employment.map(|(from, until)| match until {
             Some(until) => format!("Employed as {achievement} from {} to {}", day(from), day(until)),
             None => format!("Employed as {achievement} since {}", day(from)),

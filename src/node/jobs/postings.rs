@@ -173,6 +173,7 @@ pub(crate) fn stated_details(content: &Announced, options: &PostingOptions, post
         hours: options.hours,
         posted: Some(posted),
         closes: options.closes,
+        closes_offset: options.closes.map(|day| crate::clock::zone().offset_ending(day)).unwrap_or_default(),
         text: (!options.text.is_empty()).then(|| advert::digest(&options.text)),
         pay_wording: pay_wording.map(shown).filter(|words| !words.is_empty()),
         quotations,
@@ -287,7 +288,7 @@ mod tests {
         growth::Need,
         limits::LEASE_MAX_MS,
         role::{Role, RoleDraft},
-        terms::Availability,
+        time::Day,
     };
 
     use super::*;
@@ -298,10 +299,8 @@ mod tests {
     fn a_posting_is_renewed_until_its_closing_date_and_no_longer() {
         let day = |days: u64| Timestamp::from_unix_ms((20_000 + days) * DAY_MS);
         let posting = |closes: Option<u64>| {
-            let details = Details {
-                closes: closes.map(|closes| Availability::from_now(day(closes))),
-                ..Details::default()
-            };
+            let details =
+                Details { closes: closes.map(|closes| Day::in_utc(day(closes))), ..Details::default() };
             let (must, apply) =
                 (vec![Need::of("urn:a".parse().unwrap())], Some("https://a.example/".to_owned()));
             let role =

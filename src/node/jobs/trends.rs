@@ -19,7 +19,8 @@ use knackmesh_protocol::{
     limits::{TREND_REPOST_WEEKS, TREND_WEEKS_MAX},
     notice::{Announced, Notice},
     skill::SkillId,
-    terms::{Availability, Region},
+    terms::Region,
+    time::Day,
 };
 
 use self::week::{Posting, WeekCounts, week_of};
@@ -54,7 +55,7 @@ impl OpenHome {
         &self,
         keys: &[PublicKey],
         notice_of: impl Fn(&PublicKey) -> Option<Notice>,
-        today: Availability,
+        today: Day,
     ) -> Result<(), Error> {
         let (tags, counts) = (self.tags(), self.store.weekly_counts(Origin::Network));
         let mut postings = Vec::new();
@@ -80,11 +81,7 @@ impl OpenHome {
         self.count_postings(Origin::Network, &postings, today).map(drop)
     }
 
-    pub(crate) fn count_imported_on(
-        &self,
-        jobs: Vec<DatedJob>,
-        today: Availability,
-    ) -> Result<Vec<Counted>, Error> {
+    pub(crate) fn count_imported_on(&self, jobs: Vec<DatedJob>, today: Day) -> Result<Vec<Counted>, Error> {
         let tags = self.tags();
         let posting = |job: DatedJob| Posting {
             tag: tags.of(job.identity.as_bytes()),
@@ -104,7 +101,7 @@ impl OpenHome {
         self.store.weekly_counts(Origin::Files).delete_before(u32::MAX)
     }
 
-    pub(crate) fn trends(&self, asked: &GetTrends, today: Availability) -> Result<TrendReport, Error> {
+    pub(crate) fn trends(&self, asked: &GetTrends, today: Day) -> Result<TrendReport, Error> {
         let (first, region) = (week_of(asked.since).max(oldest_week(today)), asked.region.as_ref());
         let size = |source| {
             let (mut postings, mut employers) = (0, BTreeSet::new());
@@ -143,7 +140,7 @@ impl OpenHome {
         &self,
         origin: Origin,
         postings: &[Posting],
-        today: Availability,
+        today: Day,
     ) -> Result<Vec<Counted>, Error> {
         let oldest = oldest_week(today);
         if self.trusted_time()?.ahead_ms() == 0 {
@@ -245,6 +242,6 @@ impl OpenHome {
     }
 }
 
-fn oldest_week(today: Availability) -> u32 {
+fn oldest_week(today: Day) -> u32 {
     (week_of(today) + 1).saturating_sub(TREND_WEEKS_MAX)
 }

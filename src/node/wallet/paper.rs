@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use knackmesh_protocol::{
     limits::{CLAIMS_MAX, SHOWN_TEXT_BYTES_MAX},
     skill::{Level, SkillId},
-    terms::Availability,
     text::shown,
+    time::Day,
     vocabulary::licence,
 };
 
@@ -32,9 +32,9 @@ impl OpenHome {
     }
 
     pub(crate) fn papers(&self) -> Result<Vec<PaperRow>, StoreError> {
-        let today = Availability::from_now(now());
+        let today = Day::in_utc(now());
         let row = |(claim, certificate): (SkillId, PaperCertificate)| {
-            let last_day = certificate.expires.as_ref().and_then(|day| day.parse::<Availability>().ok());
+            let last_day = certificate.expires.as_ref().and_then(|day| day.parse::<Day>().ok());
             PaperRow { expired: last_day.is_some_and(|day| day < today), certificate, claim }
         };
         Ok(self.kept_papers()?.into_iter().map(row).collect())
@@ -88,7 +88,7 @@ fn checked(certificate: PaperCertificate) -> Result<(SkillId, PaperCertificate),
     if issuer.iter().chain([&title]).any(|text| text.len() > SHOWN_TEXT_BYTES_MAX) {
         return Err(invalid(format!("a title or an issuer has at most {SHOWN_TEXT_BYTES_MAX} bytes")));
     }
-    if let Some(day) = expires.as_ref().filter(|day| day.parse::<Availability>().is_err()) {
+    if let Some(day) = expires.as_ref().filter(|day| day.parse::<Day>().is_err()) {
         return Err(invalid(format!("the expiry `{}` is not a day of the form YYYY-MM-DD", shown(day))));
     }
     let (title, issuer) = (shown(&title), issuer.as_deref().map(shown).filter(|name| !name.is_empty()));

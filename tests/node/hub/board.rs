@@ -7,7 +7,7 @@ use std::{
     thread,
 };
 
-use knackmesh_protocol::terms::Availability;
+use knackmesh_protocol::time::Day;
 use serde_json::{Value, json};
 
 use super::fixture;
@@ -101,7 +101,7 @@ fn pass_on(mut client: &TcpStream, back: &str, described: &str) -> io::Result<()
 }
 
 fn publish(employer: &Knack, more: &[&str]) -> crate::harness::Outcome {
-    let closes = Availability::from_now(knackmesh::node::now().plus_ms(30 * 86_400_000)).to_string();
+    let closes = Day::in_utc(knackmesh::node::now().plus_ms(30 * 86_400_000)).to_string();
     employer.run(&[&["job", "publish", &employer.file("advert.txt"), "--until", &closes], more].concat())
 }
 

@@ -37,7 +37,6 @@ use knackmesh_protocol::{
     hub::request::{Action, Order, Request, Response},
     interview::Step,
     limits::MESSAGE_BYTES_MAX,
-    posting::end_of,
     role::Cost,
     team::State,
     vocabulary::Vocabulary,
@@ -503,7 +502,7 @@ async fn everything_arrives(column: Column) -> Result<(), Error> {
     arrives!(
         story,
         "agreement to extend",
-        organisation.inquiry().retention(sent).await?.is_some_and(|one| one.until == end_of(day))
+        organisation.inquiry().retention(sent).await?.is_some_and(|one| one.until == day.end_in_utc())
     );
     organisation.inquiry().cancel_interview(sent, 1, "").await?;
     arrives!(story, "agreement", organisation.team().status("").await?.row.state == State::Complete);

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use knackmesh_protocol::terms::Availability;
+use knackmesh_protocol::time::Day;
 
 use super::{Association, MEMBERS, RECRUITER, WORK, address, browser::Browser, name};
 use crate::harness::world;
@@ -20,7 +20,7 @@ const ADVERT: &str =
     "Canteen Cook\nLocation: Leeds, United Kingdom\n\nRequirements:\n- use cooking techniques\n";
 
 pub fn date(day: u64) -> String {
-    Availability::from_now(world::START.plus_ms(day * 86_400_000)).to_string()
+    Day::in_utc(world::START.plus_ms(day * 86_400_000)).to_string()
 }
 
 /// Posts the job with the form's defaults, and returns the link of Apply on the board.

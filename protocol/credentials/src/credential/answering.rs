@@ -233,6 +233,7 @@ mod tests {
             level: Level::MAX,
             valid_from: NOW,
             valid_until: None,
+            offsets: Default::default(),
             status: Vec::new(),
         };
         issuance.sign(&(&issuer).into(), format, NOW).unwrap()

@@ -22,7 +22,7 @@ use crate::{
     limits::ALIGNMENTS_MAX,
     log::VerifierKey,
     skill::{Level, SkillId},
-    time::Timestamp,
+    time::{Offsets, Timestamp},
 };
 
 /// The JSON-LD context of Open Badges 3.0.3.
@@ -56,6 +56,8 @@ pub struct Issuance {
     pub valid_from: Timestamp,
     /// When it ceases to hold, in whole seconds; never when `None`.
     pub valid_until: Option<Timestamp>,
+    /// The offsets from UTC in which these two are written.
+    pub offsets: Offsets,
     /// Where it can be found to be revoked or suspended.
     pub status: Vec<StatusEntry>,
 }
@@ -98,9 +100,9 @@ impl Issuance {
         document.insert("type".into(), json!(["VerifiableCredential", "OpenBadgeCredential"]));
         document.insert("name".into(), json!(self.name));
         document.insert("issuer".into(), issuer);
-        document.insert("validFrom".into(), json!(self.valid_from.to_rfc3339_seconds()));
+        document.insert("validFrom".into(), json!(self.offsets.from.write(self.valid_from)));
         if let Some(until) = self.valid_until {
-            document.insert("validUntil".into(), json!(until.to_rfc3339_seconds()));
+            document.insert("validUntil".into(), json!(self.offsets.until.write(until)));
         }
         document.insert("credentialSubject".into(), self.credential_subject());
         match self.status.as_slice() {
@@ -320,6 +322,7 @@ mod tests {
             level: Level::try_from(4).unwrap(),
             valid_from: Timestamp::from_unix_ms(1_790_000_000_123),
             valid_until: Some(Timestamp::from_unix_ms(1_890_000_000_000)),
+            offsets: Default::default(),
             status: Vec::new(),
         }
     }

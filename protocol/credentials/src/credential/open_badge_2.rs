@@ -31,7 +31,7 @@ use crate::{
     json::{self, JsonError, items},
     limits::{ALIGNMENTS_MAX, CREDENTIAL_BYTES_MAX},
     text::shown,
-    time::Timestamp,
+    time::{Offset, Offsets, Timestamp},
 };
 
 /// What `@context` names in assertions of 1.1 and 2.0.
@@ -57,6 +57,8 @@ pub struct Assertion {
     pub issued_on: Timestamp,
     /// When it ceases to count; never when `None`.
     pub expires: Option<Timestamp>,
+    /// The offsets from UTC in which these two are written.
+    pub offsets: Offsets,
     /// Where evidence can be seen, at most [`ALIGNMENTS_MAX`] addresses.
     pub evidence: Vec<String>,
 }
@@ -209,7 +211,10 @@ impl Assertion {
         }
         let evidence = items(document.get("evidence")).iter().take(ALIGNMENTS_MAX);
         let evidence = evidence.filter_map(id_of).map(str::to_owned).collect();
-        Ok(Assertion { id, recipient, badge, verification, issued_on, expires, evidence })
+        let [from, until] = ["issuedOn", "expires"]
+            .map(|name| document.get(name).and_then(Value::as_str).map_or(Offset::UTC, Offset::written_in));
+        let offsets = Offsets { from, until };
+        Ok(Assertion { id, recipient, badge, verification, issued_on, expires, offsets, evidence })
     }
 }
 

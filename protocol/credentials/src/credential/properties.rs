@@ -48,6 +48,7 @@ pub(super) fn issuance() -> Issuance {
         level: Level::MAX,
         valid_from: NOW,
         valid_until: Some(NOW.plus_ms(1000)),
+        offsets: Default::default(),
         status: Vec::new(),
     }
 }

@@ -16,7 +16,12 @@ use super::{
     open_badge_2::{Assertion, BadgeClass},
     vcdm::is_url,
 };
-use crate::{json::items, key::Did, text::shown, time::Timestamp};
+use crate::{
+    json::items,
+    key::Did,
+    text::shown,
+    time::{Day, Offset, Timestamp},
+};
 
 /// What a badge says that another issuer can say again.
 #[derive(Clone, Debug, PartialEq)]
@@ -27,6 +32,7 @@ pub struct Original {
     achievement: Map<String, Value>,
     results: Vec<Value>,
     valid_until: Option<Timestamp>,
+    until_offset: Offset,
     digest: String,
 }
 
@@ -69,6 +75,7 @@ impl Original {
             achievement,
             results: items(subject.get("result")).to_vec(),
             valid_until: credential.valid_until(),
+            until_offset: credential.offsets().until,
             digest: digest(credential.text()),
         })
     }
@@ -103,6 +110,7 @@ impl Original {
             achievement,
             results: Vec::new(),
             valid_until: assertion.expires,
+            until_offset: assertion.offsets.until,
             digest: digest(text),
         }
     }
@@ -132,7 +140,7 @@ impl Original {
         document.insert("name".into(), json!(self.name));
         document.insert("validFrom".into(), json!(at.to_rfc3339_seconds()));
         if let Some(until) = self.valid_until {
-            document.insert("validUntil".into(), json!(until.to_rfc3339_seconds()));
+            document.insert("validUntil".into(), json!(self.until_offset.write(until)));
         }
         document.insert("credentialSubject".into(), about);
         document.insert("evidence".into(), json!([evidence]));
@@ -142,6 +150,11 @@ impl Original {
     /// When it expires.
     pub fn valid_until(&self) -> Option<Timestamp> {
         self.valid_until
+    }
+
+    /// The day on which it expires for its issuer.
+    pub fn last_day(&self) -> Option<Day> {
+        self.valid_until.map(|until| self.until_offset.day_at(until))
     }
 
     /// Who awarded it, fit to be shown.

@@ -29,6 +29,7 @@ use crate::{
     limits::CREDENTIAL_BYTES_MAX,
     log::VerifierKey,
     skill::SkillId,
+    time::Offsets,
 };
 
 /// What kind of credential it is, where we issue it.
@@ -155,6 +156,14 @@ pub(super) fn issue(
     claims.insert("nbf".into(), json!(issuance.valid_from.unix_ms() / 1000));
     if let Some(until) = issuance.valid_until {
         claims.insert("exp".into(), json!(until.unix_ms() / 1000));
+    }
+    // A number has no offset, so it would name the day in UTC.
+    let Offsets { from, until } = issuance.offsets;
+    if !from.is_utc() {
+        claims.insert("validFrom".into(), json!(from.write(issuance.valid_from)));
+    }
+    if let Some(end) = issuance.valid_until.filter(|_| !until.is_utc()) {
+        claims.insert("validUntil".into(), json!(until.write(end)));
     }
     if let Some(name) = &issuance.issuer_name {
         claims.insert("issuer_name".into(), json!(name));

@@ -6,7 +6,8 @@ use std::ops::Range;
 use knackmesh_protocol::{
     place::{self, Hours, Town},
     summary::CareerStage,
-    terms::{Availability, WorkMode},
+    terms::WorkMode,
+    time::Day,
     titles,
 };
 
@@ -96,13 +97,7 @@ impl<T> Found<T> {
 }
 
 /// An advert with the facts of its text. `aside` are the lines about the employer and the benefits.
-pub fn read(
-    text: String,
-    headline: &str,
-    language: &str,
-    aside: &[Range<usize>],
-    today: Availability,
-) -> Advert {
+pub fn read(text: String, headline: &str, language: &str, aside: &[Range<usize>], today: Day) -> Advert {
     let (lines, mut advert) = (lines::of(&text, aside), Advert::default());
     let amounts = pay::amounts(&lines);
     let Location { town, countries } =
@@ -219,7 +214,7 @@ fn weekly_hours(text: &str) -> Option<u32> {
 }
 
 /// The last day for applications, in the order of day and month that the job's country has.
-fn closes(lines: &[Line<'_>], countries: &[String], today: Availability) -> Found<Availability> {
+fn closes(lines: &[Line<'_>], countries: &[String], today: Day) -> Found<Day> {
     let order = match countries {
         [only] if only == "US" => Some(Order::MonthFirst),
         [only] if only != "CA" => Some(Order::DayFirst),
@@ -275,7 +270,7 @@ pub fn title(headline: &str, town: Option<Town>) -> String {
 }
 
 /// The closing date in a line. Without a year it is the next such day.
-pub(super) fn closing_date(line: &str, today: Availability) -> Option<Written> {
+pub(super) fn closing_date(line: &str, today: Day) -> Option<Written> {
     let line = Some(line.to_lowercase()).filter(|line| CLOSING_CUES.iter().any(|cue| line.contains(cue)))?;
     // A label may touch its date, and the colon of a time must stay.
     let spaced = |piece: &str| match piece.strip_suffix(':') {

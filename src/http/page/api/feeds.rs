@@ -1,6 +1,6 @@
 //! A hub's job feeds, and the jobs that its operator posts for employers.
 
-use knackmesh_protocol::{key::PublicKey, terms::Availability};
+use knackmesh_protocol::{key::PublicKey, time::Day};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -85,7 +85,7 @@ pub(super) async fn remove(client: Client, Body(name): Body<FeedName>) -> Result
 }
 
 pub(super) async fn post(client: Client, Body(new): Body<NewBoardJob>) -> Result<PostedForEmployer, Error> {
-    let closes = new.until.map(|day| day.parse::<Availability>()).transpose();
+    let closes = new.until.map(|day| day.parse::<Day>()).transpose();
     let job = EmployerJob {
         employer: new.employer,
         apply_url: new.apply_url,

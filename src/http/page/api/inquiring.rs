@@ -1,6 +1,6 @@
 //! Inquiries by scripts: what commands of the same names do.
 
-use knackmesh_protocol::terms::Availability;
+use knackmesh_protocol::time::Day;
 use schemars::JsonSchema;
 use serde::Deserialize;
 
@@ -247,7 +247,7 @@ pub(super) struct RetentionExtension {
     until: Option<String>,
 }
 
-fn day(text: &str) -> Result<Availability, Error> {
+fn day(text: &str) -> Result<Day, Error> {
     text.parse().map_err(|_| super::input::invalid("until", "write a day as YYYY-MM-DD"))
 }
 

@@ -1,6 +1,6 @@
 //! Postings and applications by scripts.
 
-use knackmesh_protocol::{key::PublicKey, terms::Availability};
+use knackmesh_protocol::{key::PublicKey, time::Day};
 use schemars::JsonSchema;
 use serde::Deserialize;
 
@@ -83,7 +83,7 @@ pub(super) async fn postings(client: Client) -> Result<Vec<OwnPosting>, Error> {
 }
 
 pub(super) async fn post(client: Client, Body(new): Body<NewPosting>) -> Result<OwnPosting, Error> {
-    let until = new.until.map(|day| day.parse::<Availability>()).transpose();
+    let until = new.until.map(|day| day.parse::<Day>()).transpose();
     let until = until.map_err(|e| Error::new(Exit::Usage, e.to_string(), "correct `until`"))?;
     let (input, reader) = (Input::new("advert.txt", new.advert.as_bytes())?, client.clone());
     let mut advert = blocking(move || {

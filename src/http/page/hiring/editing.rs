@@ -1,9 +1,6 @@
 //! Editing a saved job, and posting it.
 
-use knackmesh_protocol::{
-    growth::Need,
-    terms::{Availability, WorkMode},
-};
+use knackmesh_protocol::{growth::Need, terms::WorkMode, time::Day};
 use maud::{Markup, html};
 
 use super::{
@@ -224,7 +221,7 @@ fn period(advert: &Advert) -> u32 {
     advert.keep_days.unwrap_or(PostingOptions::KEEP_DAYS)
 }
 
-fn closing_date(form: &mut Form) -> Option<Availability> {
+fn closing_date(form: &mut Form) -> Option<Day> {
     form.sent.parsed("closes").unwrap_or_else(|_| {
         form.fault("closes", form.language.say("hire-closes-wrong"));
         None

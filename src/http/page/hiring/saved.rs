@@ -1,6 +1,6 @@
 //! The saved jobs, and the form that makes one from an advert.
 
-use knackmesh_protocol::{terms::Availability, time::Timestamp};
+use knackmesh_protocol::time::{Day, Timestamp};
 use maud::{Markup, html};
 
 use super::{
@@ -73,7 +73,7 @@ fn line(language: Language, job: &SavedJob) -> Markup {
 
 pub(super) fn posting_ended(language: Language, end: Timestamp) -> Markup {
     // A closing date ends at the following midnight.
-    let day = facts::day_text(Availability::from_now(end.minus_ms(1)), language);
+    let day = facts::day_text(Day::in_utc(end.minus_ms(1)), language);
     html! { p { (language.with("hire-posting-ended", [("day", day.into())])) } }
 }
 

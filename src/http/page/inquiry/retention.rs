@@ -1,6 +1,6 @@
 //! An application's status and retention on both sides, and a recruiter's reminders.
 
-use knackmesh_protocol::{decision::Decision, interview, terms::Availability};
+use knackmesh_protocol::{decision::Decision, interview, time::Day};
 use maud::{Markup, html};
 
 use super::{
@@ -43,7 +43,7 @@ pub(super) fn sentence(language: Language, matter: &MatterRow) -> Option<String>
     }
 }
 
-fn with_day(language: Language, name: &str, day: Availability) -> String {
+fn with_day(language: Language, name: &str, day: Day) -> String {
     language.with(name, [("day", day_text(day, language).into())])
 }
 
@@ -111,7 +111,7 @@ fn requesting(sent: &Form, number: u64, retention: &Retention, is_urgent: bool) 
 }
 
 pub(super) async fn act(site: &Site, number: u64, agrees: bool, form: &Form) -> Result<(), Error> {
-    let until = form.sent.get("until").parse::<Availability>().map_err(|error| {
+    let until = form.sent.get("until").parse::<Day>().map_err(|error| {
         Error::new(Exit::Usage, error.to_string(), "choose a day").with_code(Code::RETENTION_INVALID)
     })?;
     match agrees {

@@ -1,6 +1,6 @@
 //! The home's own postings, and what the forms for new ones share. For a school this is its list of courses.
 
-use knackmesh_protocol::{terms::Availability, text::shown};
+use knackmesh_protocol::{text::shown, time::Day};
 use maud::{Markup, html};
 
 use super::{
@@ -130,7 +130,7 @@ pub(super) fn options(form: &mut Form) -> PostingOptions {
     PostingOptions { town, hours, closes: day(form, "closes"), lease_ms, ..PostingOptions::default() }
 }
 
-pub(super) fn day(form: &mut Form, field: &str) -> Option<Availability> {
+pub(super) fn day(form: &mut Form, field: &str) -> Option<Day> {
     form.sent.parsed(field).unwrap_or_else(|_| {
         form.fault(field, form.language.say("announce-day-wrong"));
         None

@@ -5,7 +5,7 @@ use knackmesh_protocol::{
     place::Town,
     role::{Cost, Currency, Pay, Per},
     summary::Terms,
-    terms::Availability,
+    time::Day,
 };
 
 use super::{
@@ -106,7 +106,7 @@ fn number(language: Language, amount: u64, currency: &Currency) -> String {
 }
 
 /// `31 January 2027`, in whatever time zone it is read.
-pub(crate) fn day_text(day: Availability, language: Language) -> String {
+pub(crate) fn day_text(day: Day, language: Language) -> String {
     language.date(&day.to_string())
 }
 

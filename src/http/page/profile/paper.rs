@@ -1,6 +1,10 @@
 //! Certificates on paper: the drafts of an upload for their owner to correct, and those in the profile.
 
-use knackmesh_protocol::{limits::CLAIMS_MAX, skill::SkillId, terms::Availability, time::Timestamp};
+use knackmesh_protocol::{
+    limits::CLAIMS_MAX,
+    skill::SkillId,
+    time::{Day, Timestamp},
+};
 use maud::{Markup, html};
 
 use super::{
@@ -94,7 +98,7 @@ pub(super) async fn save(site: &Site, mut form: Form) -> Outcome {
             Some(form.sent.get(&format!("{name}-{at}")).to_owned()).filter(|text| !text.is_empty())
         };
         let (title, issuer, expires) = (given("title"), given("issuer"), given("expires"));
-        if expires.as_ref().is_some_and(|day| day.parse::<Availability>().is_err()) {
+        if expires.as_ref().is_some_and(|day| day.parse::<Day>().is_err()) {
             form.fault(&format!("expires-{at}"), form.language.say("announce-day-wrong"));
         }
         match title {

@@ -7,7 +7,7 @@ use knackmesh_protocol::{
     key::{PublicKey, SecretKey},
     limits::{ADVERT_TEXT_BYTES_MAX, LEASE_MAX_MS},
     notice::{Announced, Posting},
-    posting::{Details, end_of},
+    posting::Details,
     role::Role,
     text::shown,
     time::Timestamp,
@@ -21,7 +21,7 @@ use crate::{
         jobs::PostingOptions,
         lifetimes::{Ending, Kind},
     },
-    clock::now,
+    clock::{now, zone},
     jobs::postings::stated_details,
     runtime::Node,
     store::{
@@ -190,10 +190,10 @@ impl Node {
         let origin: JobOrigin = self.own.store.get(&ORIGINS.at(id))?.ok_or_else(closed)?;
         let mut content = self.own.store.get(&row)?.ok_or_else(closed)?;
         let closes = content.details.closes.map_or(usual, |day| day.max(usual));
-        content.details.closes = Some(closes);
+        content.details.close_on(closes, zone().offset_ending(closes));
         self.host_outside_job(origin.id, &content)?.map_err(|_| closed())?;
         self.write_feed_rows(|store| store.put(&row, &content))?;
-        Ok(end_of(closes))
+        Ok(zone().end_of(closes))
     }
 
     #[operation(Computer, WithoutIndex)]

@@ -3,7 +3,10 @@
 use std::fmt;
 
 use knackmesh_protocol::{
-    decision::Decision, interview::Step, key::PublicKey, terms::Availability, time::Timestamp,
+    decision::Decision,
+    interview::Step,
+    key::PublicKey,
+    time::{Day, Timestamp},
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -82,20 +85,20 @@ pub struct Retention {
     pub until: Timestamp,
     /// The last day that the employer has asked for, while the candidate can agree; in days since 1970-01-01.
     #[schemars(with = "Option<u32>")]
-    pub requested: Option<Availability>,
+    pub requested: Option<Day>,
 }
 
 impl Retention {
     /// The deletion date.
-    pub fn day(&self) -> Availability {
+    pub fn day(&self) -> Day {
         knackmesh_protocol::retention::day(self.until)
     }
 
     /// The day that a request names by default: 180 days more, and at most a year from now.
     #[doc(hidden)]
-    pub fn usual_extension(&self) -> Availability {
+    pub fn usual_extension(&self) -> Day {
         let latest = knackmesh_protocol::retention::latest_day(crate::clock::now());
-        Availability::from_now(self.until.plus_ms(u64::from(PostingOptions::KEEP_DAYS) * DAY_MS)).min(latest)
+        Day::in_utc(self.until.plus_ms(u64::from(PostingOptions::KEEP_DAYS) * DAY_MS)).min(latest)
     }
 
     /// From when recruiters are warned. It is the start of a day, so that one e-mail covers that day's conversations.

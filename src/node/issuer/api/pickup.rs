@@ -1,7 +1,11 @@
 //! Pickups: credentials that wait until somebody brings their collection code.
 
 use knackmesh_protocol::{
-    credential::Format, key::Algorithm, pickup::Handover, skill::Level, terms::Availability, time::Timestamp,
+    credential::Format,
+    key::Algorithm,
+    pickup::Handover,
+    skill::Level,
+    time::{Day, Timestamp},
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -139,7 +143,7 @@ impl Certificate {
         role: impl Into<String>,
         period: Employment,
     ) -> Self {
-        let day = |at| Availability::from_now(at).to_string();
+        let day = |at| Day::in_utc(at).to_string();
         let batch = format!("{}/{}", day(period.from), period.until.map(day).unwrap_or_default());
         Certificate { batch: Some(batch), employment: Some(period), ..Certificate::new(name, email, role) }
     }

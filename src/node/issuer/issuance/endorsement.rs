@@ -98,6 +98,7 @@ impl OpenHome {
                 level,
                 valid_from: now(),
                 valid_until: None,
+                offsets: Default::default(),
                 status: Vec::new(),
             };
             if held.outcomes().any(|known| id_of(known) == issuance.id()) {

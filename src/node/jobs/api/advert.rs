@@ -6,14 +6,15 @@ use knackmesh_protocol::{
     growth::Need,
     inquiry::{self, OrText},
     place::{Hours, Town},
-    posting::{Details, end_of},
+    posting::Details,
     query::Job,
     retention,
     role::{Pay, Role, RoleDraft},
     skill::SkillId,
     summary::{CareerStage, Terms},
-    terms::{Availability, Language, WorkMode},
+    terms::{Language, WorkMode},
     text::shown,
+    time::Day,
     titles,
     vocabulary::Vocabulary,
 };
@@ -43,7 +44,7 @@ pub struct Advert {
     /// Full or part time.
     pub hours: Option<Hours>,
     /// The last day for applications.
-    pub closes: Option<Availability>,
+    pub closes: Option<Day>,
     /// As [`PostingOptions::keep_days`]. It also covers people who are contacted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub keep_days: Option<u32>,
@@ -124,7 +125,8 @@ impl Advert {
     /// The retention period of a request about this job today: its open days, and the employer's period.
     #[doc(hidden)]
     pub fn retention_days(&self) -> u32 {
-        let closes = end_of(self.closes.unwrap_or_else(PostingOptions::usual_closing_date));
+        let closes =
+            crate::clock::zone().end_of(self.closes.unwrap_or_else(PostingOptions::usual_closing_date));
         retention::days(crate::clock::now(), closes, self.keep_days.unwrap_or(PostingOptions::KEEP_DAYS))
     }
 

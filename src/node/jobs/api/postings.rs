@@ -8,8 +8,7 @@ use knackmesh_protocol::{
     posting::Details,
     role::Pay,
     signed::Signed,
-    terms::Availability,
-    time::Timestamp,
+    time::{Day, Timestamp},
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -25,7 +24,7 @@ pub struct PostingOptions {
     /// Full or part time.
     pub hours: Option<Hours>,
     /// The last day (UTC). A running node renews the posting until then.
-    pub closes: Option<Availability>,
+    pub closes: Option<Day>,
     /// The length of one lease; seven days when absent.
     pub lease_ms: Option<u64>,
     /// The posting to edit. Otherwise one with the same title and town is replaced.
@@ -96,8 +95,8 @@ impl PostingOptions {
 
     /// Thirty days from today.
     #[doc(hidden)]
-    pub fn usual_closing_date() -> Availability {
-        Availability::from_now(crate::clock::now().plus_ms(POSTING_OPEN_MS))
+    pub fn usual_closing_date() -> Day {
+        Day::in_utc(crate::clock::now().plus_ms(POSTING_OPEN_MS))
     }
 }
 
@@ -126,7 +125,7 @@ pub struct OwnPosting {
     pub expires: Timestamp,
     /// The last day until which it is renewed, in days since 1970-01-01.
     #[schemars(with = "Option<u32>")]
-    pub closes: Option<Availability>,
+    pub closes: Option<Day>,
     /// For how many days from its arrival an application is kept at most.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub retention_days: Option<u32>,

@@ -3,11 +3,7 @@
 use std::fmt;
 
 use knackmesh_protocol::{
-    place::Town,
-    role::Pay,
-    skill::SkillId,
-    terms::{Availability, WorkMode},
-    vocabulary::Vocabulary,
+    place::Town, role::Pay, skill::SkillId, terms::WorkMode, time::Day, vocabulary::Vocabulary,
 };
 use serde::{Deserialize, Serialize};
 
@@ -55,7 +51,7 @@ pub enum AdvertAnswer {
     /// Remote or hybrid.
     Mode(WorkMode),
     /// The last day for applications.
-    Closes(Availability),
+    Closes(Day),
     /// The occupation.
     Occupation(SkillId),
     /// The pay as it is written.

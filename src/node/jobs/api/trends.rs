@@ -4,10 +4,7 @@ mod encoding;
 
 use std::str::FromStr;
 
-use knackmesh_protocol::{
-    skill::SkillId,
-    terms::{Availability, Region},
-};
+use knackmesh_protocol::{skill::SkillId, terms::Region, time::Day};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -207,7 +204,7 @@ pub struct DatedJob {
     pub employer: String,
     /// Equal for all copies of one posting.
     pub identity: String,
-    pub day: Availability,
+    pub day: Day,
     pub regions: Vec<Region>,
     pub skills: Vec<SkillId>,
 }
@@ -241,7 +238,7 @@ pub struct PostingImport {
 /// Without a source: the trusted employers or the imported files, whichever has more employers.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct GetTrends {
-    pub since: Availability,
+    pub since: Day,
     pub region: Option<Region>,
     pub source: Option<TrendSource>,
     pub top: usize,

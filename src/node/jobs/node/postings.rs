@@ -10,7 +10,6 @@ use knackmesh_protocol::{
     message::Refusal,
     notice::{Announced, IllegalNotice, Notice, NoticeItem, Posting, TOPIC},
     peer::{Act, Contact, Failure, RequestId, Verdict},
-    posting::end_of,
     request::TypedRequest,
     signed::Signed,
     summary::Tombstone,
@@ -29,7 +28,7 @@ use crate::{
             postings::{Listing, PostingOptions},
         },
     },
-    clock::now,
+    clock::{now, zone},
     jobs::postings::{Own, OwnNotice, SETTING, naming_hub, retention_terms},
     network,
     runtime::{Node, NodeError},
@@ -78,7 +77,7 @@ impl Node {
         self.own.require_trusted_clock()?;
         let at = now();
         options.text = advert::plain(&options.text);
-        let left_ms = options.closes.map_or(u64::MAX, |day| end_of(day).since_ms(at));
+        let left_ms = options.closes.map_or(u64::MAX, |day| zone().end_of(day).since_ms(at));
         if left_ms == 0 {
             return Err(Error::new(
                 Exit::Usage,
@@ -88,7 +87,7 @@ impl Node {
             .with_code(Code::CLOSING_DATE_PASSED));
         }
         let lease_ms = options.lease_ms.unwrap_or(LEASE_MAX_MS).min(left_ms);
-        let closes = options.closes.map_or(at.plus_ms(lease_ms), end_of);
+        let closes = options.closes.map_or(at.plus_ms(lease_ms), |day| zone().end_of(day));
         PostingOptions::check_keep_days(options.keep_days)?;
         let (mut own, organisation) = (self.open_notices(at)?, self.own.organisation_profile()?);
         let mut signed = Vec::new();
@@ -132,7 +131,7 @@ impl Node {
         })?;
         let (key, mut posting) = (own.notices[place].key(), own.notices[place].notice.body().posting());
         let closes = posting.details.closes.map_or(usual, |day| day.max(usual));
-        posting.details.closes = Some(closes);
+        posting.details.close_on(closes, zone().offset_ending(closes));
         let text =
             posting.details.text.map(|digest| self.own.store.own_advert(digest, at)).transpose()?.flatten();
         let signed = [self.sign_notice(&mut own, Some(place), posting, LEASE_MAX_MS, at)?];
@@ -140,7 +139,7 @@ impl Node {
             .and_then(|()| self.own.move_closing_date(&key, closes))
             .and_then(|()| self.publish_notices(&own, &signed, at))
             .inspect_err(|_| self.own.store.undo())?;
-        Ok(end_of(closes))
+        Ok(zone().end_of(closes))
     }
 
     /// Stores the text and the closing date of the postings that were just signed, in their transaction.

@@ -6,7 +6,7 @@ use knackmesh_protocol::{
     hub::trends::{Period, Row, Share, Trends, Verdict},
     limits::TREND_INTERVALS_MAX,
     skill::SkillId,
-    terms::Availability,
+    time::Day,
     vocabulary::Vocabulary,
 };
 
@@ -39,7 +39,7 @@ pub(super) fn compare(
     weeks: &[(u32, WeekCounts)],
     since: u32,
     top: usize,
-    today: Availability,
+    today: Day,
     vocabulary: &Vocabulary,
 ) -> Trends {
     let whole = Tally::of(weeks.iter().map(|(_, counts)| counts));
@@ -161,7 +161,7 @@ impl<'w> Tally<'w> {
         tally
     }
 
-    fn period(&self, from: Availability, to: Availability) -> Period {
+    fn period(&self, from: Day, to: Day) -> Period {
         Period { from, to, postings: self.postings as u32, employers: self.employers as u32 }
     }
 

@@ -14,7 +14,7 @@ use knackmesh_protocol::{
     notice::Announced,
     place::Town,
     skill::SkillId,
-    terms::Availability,
+    time::Day,
 };
 
 use super::{
@@ -33,11 +33,7 @@ use crate::{
 
 impl OpenHome {
     /// Counts the jobs that are new, and notes that the others are still listed. Returns whether any was new.
-    pub(crate) fn count_hub_jobs(
-        &self,
-        jobs: &[(Listing, Party)],
-        today: Availability,
-    ) -> Result<bool, Error> {
+    pub(crate) fn count_hub_jobs(&self, jobs: &[(Listing, Party)], today: Day) -> Result<bool, Error> {
         let (tags, mut postings) = (self.tags(), Vec::new());
         for (listing, party) in jobs {
             let Announced::Role(role) = &listing.row.content else { continue };
@@ -74,7 +70,7 @@ impl OpenHome {
         &self,
         query: &TrendQuery,
         barred: &BTreeSet<u64>,
-        today: Availability,
+        today: Day,
     ) -> Result<Trends, Error> {
         let (stored, first) =
             (self.store.weekly_counts(Origin::Hub), week_of(query.since).max(oldest_week(today)));

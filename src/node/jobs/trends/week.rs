@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use knackmesh_protocol::{
     limits::{TREND_EMPLOYER_BYTES_MAX, TREND_WEEK_BYTES_MAX},
     skill::SkillId,
-    terms::{Availability, Region},
-    time::Timestamp,
+    terms::Region,
+    time::{Day, Timestamp},
 };
 use serde::{Deserialize, Serialize};
 
@@ -134,19 +134,19 @@ impl WeekCounts {
     }
 }
 
-pub(super) fn week_of(day: Availability) -> u32 {
+pub(super) fn week_of(day: Day) -> u32 {
     (day.days() + DAYS_AFTER_MONDAY) / 7
 }
 
-pub(super) fn monday_of(week: u32) -> Availability {
+pub(super) fn monday_of(week: u32) -> Day {
     day_of(week, 0)
 }
 
-pub(super) fn sunday_of(week: u32) -> Availability {
+pub(super) fn sunday_of(week: u32) -> Day {
     day_of(week, 6)
 }
 
-fn day_of(week: u32, weekday: u64) -> Availability {
+fn day_of(week: u32, weekday: u64) -> Day {
     let days = (u64::from(week) * 7 + weekday).saturating_sub(u64::from(DAYS_AFTER_MONDAY));
-    Availability::from_now(Timestamp::from_unix_ms(days * DAY_MS))
+    Day::in_utc(Timestamp::from_unix_ms(days * DAY_MS))
 }

@@ -43,6 +43,7 @@ fn issuance(issuer: &Signer) -> Issuance {
         level: Level::try_from(3).unwrap(),
         valid_from: NOW,
         valid_until: Some(NOW.plus_ms(1000)),
+        offsets: Default::default(),
         status: Vec::new(),
     }
 }

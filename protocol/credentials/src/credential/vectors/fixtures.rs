@@ -61,6 +61,7 @@ pub(super) fn issuance() -> Issuance {
         level: Level::try_from(4).unwrap(),
         valid_from: at(ISSUED),
         valid_until: Some(at("2028-01-01T00:00:00Z")),
+        offsets: Default::default(),
         status: Vec::new(),
     }
 }
