@@ -177,12 +177,6 @@ impl Listing<'_> {
         )
     }
 
-    /// The people who have no conversation about one of these jobs.
-    pub fn people_outside(&self, jobs: &[u64]) -> Result<Vec<String>, StoreError> {
-        let sql = format!("select view from listing except select view from listing where {VISIBLE}");
-        self.0.column(&sql, [array(Some(jobs))])
-    }
-
     /// A job's counts, unless something has changed since they were put.
     pub fn counts<T: DeserializeOwned>(&self, job: u64, now: Timestamp) -> Result<Option<T>, StoreError> {
         let sql = "select value from listing_counts where job = ?1 and until > ?2";

@@ -15,10 +15,10 @@ pub(super) const TABLES: &str = "
     create table website_checks (party text primary key, value blob not null) strict, without rowid;";
 
 impl Inquiries {
-    /// Indexes the name that the other party states in an inquiry.
+    /// Indexes the name that an employer states in an inquiry. A candidate's name stays in her conversation.
     pub(super) fn index_name(&self, number: u64, thread: &Thread) -> Result<(), StoreError> {
         self.0.write(|c| {
-            match thread.stated_name() {
+            match thread.stated_name().filter(|_| !thread.sent) {
                 Some(name) => c
                     .prepare_cached("insert or replace into inquiry_names values (?1, ?2, seal(?3))")?
                     .execute(params![integer(number), thread.other().did().as_str(), name]),
@@ -44,11 +44,13 @@ impl Inquiries {
         self.remember_name(credential.issuer(), credential.issuer_name())
     }
 
-    /// All stated names by DID or pseudonym; of several, that of the newest inquiry.
+    /// The names that organisations state, by DID; of several, that of the newest inquiry.
     #[doc(hidden)]
     pub fn stated_names(&self) -> Result<BTreeMap<String, String>, StoreError> {
+        // Earlier releases indexed candidates too.
         let sql = "select party, name, 0 as number from organisation_names
-            union all select party, unseal(name), number from inquiry_names order by number";
+            union all select party, unseal(name), number from inquiry_names
+            where number in (select number from inquiries where not sent) order by number";
         self.0.rows(sql, [], |row| <(String, String)>::try_from(row)).map(BTreeMap::from_iter)
     }
 

@@ -78,6 +78,14 @@ impl Shortlist {
             .execute("update shortlist set inquiry = ?2 where holder = ?1", params![holder, integer(inquiry)])
     }
 
+    /// The conversation that each entry comes from, by the entry's number.
+    #[doc(hidden)]
+    pub fn followed(&self) -> Result<std::collections::BTreeMap<u64, u64>, StoreError> {
+        let sql = "select number, inquiry from shortlist where inquiry is not null";
+        let rows = self.0.rows(sql, [], |row| <(i64, i64)>::try_from(row))?;
+        Ok(rows.into_iter().map(|(entry, inquiry)| (natural(entry), natural(inquiry))).collect())
+    }
+
     /// Everybody whose time is not over, oldest first, with their numbers.
     ///
     /// # Errors

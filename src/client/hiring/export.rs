@@ -75,6 +75,9 @@ impl Hiring<'_> {
             if let Some(note) = background.note.take() {
                 row.note = note;
             }
+            if let Some(until) = background.kept_until {
+                (row.kept_until, row.contact) = (until, background.contact.take());
+            }
             background
                 .issuers
                 .extend(trusted.iter().filter_map(|one| Some((one.issuer.to_string(), one.name.clone()?))));
@@ -88,7 +91,8 @@ impl Hiring<'_> {
             .map_err(|e| Error::new(Exit::Failed, e.to_string(), "export one job"))?;
         let (entries, extension) =
             (rows.iter().map(|row| row.number).collect(), format.extension().to_owned());
-        let order = RecordExport { entries, file: file.clone(), extension };
+        let delete_by = rows.iter().map(|row| row.kept_until).min();
+        let order = RecordExport { entries, delete_by, file: file.clone(), extension };
         let record = if rows.is_empty() { None } else { Some(self.client.call(order.clone()).await?) };
         let name = record.as_ref().map(|record| record.file.clone()).or(file);
         Ok(Exported {

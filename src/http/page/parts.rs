@@ -3,7 +3,7 @@
 use knackmesh_protocol::{credential::Check, peer::Objection, skill::Level, time::Timestamp};
 use maud::{Markup, html};
 
-pub(super) use super::inquiry::names::Names;
+pub(super) use super::inquiry::names::{Names, candidate};
 use super::{
     dates,
     form::Form,

@@ -46,9 +46,11 @@ impl OpenHome {
             Some(job) => self.job_record(job).and_then(|_| Ok(index.of_job(job, None)?))?,
             None => index.all()?,
         };
-        heads.retain(|Head { standing, state, .. }| {
-            *state == CandidateState::Shortlisted
-                || (job.is_none() && standing.was_accepted && !standing.erased)
+        // What she gave in another conversation stays there.
+        let followed = BTreeSet::from_iter(self.store.shortlist.followed()?.into_values());
+        heads.retain(|Head { standing, state, .. }| match job {
+            Some(_) => *state == CandidateState::Shortlisted,
+            None => followed.contains(&standing.number) && !standing.erased,
         });
         heads.sort_by_key(|head| (head.state == CandidateState::Shortlisted, head.standing.has_cv));
         let latest: BTreeMap<_, _> =
@@ -59,6 +61,9 @@ impl OpenHome {
             if let Some(standing) = latest.get(&background.view) {
                 let thread = self.thread(standing.number)?;
                 (background.name, background.inquiry) = (standing.name.clone(), Some(standing.number));
+                background.kept_until = self.store.inquiries.retention_end(standing.number, &thread)?;
+                let letters = self.inquiry(standing.number)?.0.letters;
+                background.contact = letters.into_iter().rev().find_map(|letter| letter.contact);
                 background.issuers = self.presented_issuers(standing.number)?;
                 if let Some(summary) = &thread.summary {
                     let mut reader = self.proof_reader(&|view| *view == listed.view);
@@ -82,14 +87,13 @@ impl OpenHome {
     pub(crate) fn record_export(
         &self,
         entries: Vec<u64>,
+        delete_by: Option<Timestamp>,
         file: Option<String>,
         extension: String,
     ) -> Result<ExportRecord, Error> {
         let mut listed = self.store.shortlist.all(now())?;
         listed.retain(|(number, _)| entries.contains(number));
-        let Some(until) =
-            listed.iter().map(|(_, one)| one.until).min().filter(|_| listed.len() == entries.len())
-        else {
+        let Some(until) = delete_by.filter(|_| listed.len() == entries.len()) else {
             let error =
                 Error::new(Exit::Refused, "the shortlist has changed, so nothing was exported", "try again");
             return Err(error.with_code(Code::NOT_SHORTLISTED));

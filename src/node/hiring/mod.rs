@@ -160,16 +160,16 @@ impl OpenHome {
         Ok(())
     }
 
-    /// The pseudonym of each entry of the shortlist, by its number.
+    /// By its number, the pseudonym of each entry of the shortlist, and the name given in the conversation that it is from.
     #[operation(Computer)]
-    pub(crate) fn shortlist_views(&self) -> Result<BTreeMap<u64, String>, StoreError> {
-        Ok(self
-            .store
-            .shortlist
-            .all(now())?
-            .into_iter()
-            .map(|(number, listed)| (number, listed.view.to_string()))
-            .collect())
+    pub(crate) fn shortlist_people(&self) -> Result<BTreeMap<u64, (String, Option<String>)>, Error> {
+        let (followed, mut people) = (self.store.shortlist.followed()?, BTreeMap::new());
+        for (number, listed) in self.store.shortlist.all(now())? {
+            let thread =
+                followed.get(&number).map(|one| self.store.inquiries.get(*one)).transpose()?.flatten();
+            people.insert(number, (listed.view.to_string(), thread.and_then(|one| one.stated_name())));
+        }
+        Ok(people)
     }
 
     /// One event for the new matches of each search, until the webhook accepts it.

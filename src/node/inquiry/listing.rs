@@ -90,10 +90,4 @@ impl OpenHome {
         let conversations = numbers.into_iter().map(read).collect::<Result<_, Error>>()?;
         Ok(ConversationPage { conversations, counts, roles: listing.roles(jobs)? })
     }
-
-    /// The pseudonyms that have conversations, but none about these jobs.
-    #[operation(Computer)]
-    fn list_people_outside(&mut self, jobs: Vec<u64>) -> Result<Vec<String>, Error> {
-        Ok(self.conversation_index()?.people_outside(&jobs)?)
-    }
 }

@@ -295,6 +295,8 @@ pub struct Staffing {
     pub seats: Vec<knackmesh_protocol::team::Seat>,
     /// By an applicant's DID, the pseudonym that proved to be theirs in answer to an inquiry of this home.
     pub views: std::collections::BTreeMap<String, String>,
+    /// By an applicant's DID, the name that they gave in a conversation that invited them to this project.
+    pub names: std::collections::BTreeMap<String, String>,
     /// The number of the sponsor's newest request to the owner, and the host that it names.
     pub request: Option<(u64, Option<String>)>,
     /// Whether the owner's awards are in her published profile.

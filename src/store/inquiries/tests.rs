@@ -118,14 +118,11 @@ fn a_file_enters_only_an_accepted_conversation_in_order_and_leaves_with_it() {
         inquiries.attachment_bytes(number).unwrap().unwrap(),
         [first.bytes.clone(), last.bytes].concat()
     );
-    assert_eq!(inquiries.stated_names().unwrap()[view.did().as_str()], "Maren");
+    assert!(inquiries.stated_names().unwrap().is_empty(), "her name stays in the conversation");
 
     inquiries.erase(number, inquiries.get(number).unwrap().unwrap(), NOW).unwrap();
     assert!(!inquiries.take_part(&first).unwrap() && inquiries.attachment(number).unwrap().is_none());
-    assert!(
-        inquiries.attachment_bytes(number).unwrap().unwrap().is_empty()
-            && inquiries.stated_names().unwrap().is_empty()
-    );
+    assert!(inquiries.attachment_bytes(number).unwrap().unwrap().is_empty());
 }
 
 #[test]

@@ -5,7 +5,6 @@ use maud::html;
 use super::{
     JOBS,
     form::Form,
-    parts::Names,
     site::{Answer, Outcome, Screen, Site},
     to_job,
     words::{Language, Translate},
@@ -41,7 +40,7 @@ async fn offered(site: &Site, number: u64) -> Result<Vec<Candidate>, Error> {
 }
 
 async fn fill_screen(site: &Site, number: u64, form: &Form) -> Outcome {
-    let (language, hiring, names) = (form.language, site.client().hiring(), Names::read(site).await?);
+    let (language, hiring) = (form.language, site.client().hiring());
     let offered = offered(site, number).await?;
     let job = hiring.job(number).await?;
     let waiting = job.counts.contacted + job.counts.interested + job.counts.shortlist;
@@ -52,7 +51,7 @@ async fn fill_screen(site: &Site, number: u64, form: &Form) -> Outcome {
     let is_ticked = |one: &Candidate| form.sent.all("hired").any(|view| view == one.view);
     let ticks = |people: &[Candidate]| {
         html! { @for one in people {
-            label.pick { input type="checkbox" name="hired" value=(one.view) checked[is_ticked(one)]; (names.person(language, &one.view)) }
+            label.pick { input type="checkbox" name="hired" value=(one.view) checked[is_ticked(one)]; (super::marks::label(language, one)) }
         } }
     };
     let body = html! {

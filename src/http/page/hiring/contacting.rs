@@ -6,7 +6,6 @@ use maud::{Markup, html};
 use super::{
     JOBS, facts,
     form::Form,
-    parts::Names,
     pipeline, places,
     site::{Answer, Outcome, Screen, Site},
     words::{Language, Translate},
@@ -106,7 +105,6 @@ async fn screen(site: &Site, number: u64, advert: &Advert, mut form: Form) -> Ou
         Ok(name) => name,
         Err(detour) => return Ok(detour),
     };
-    let names = Names::read(site).await?;
     let days = |n: u32| (n.to_string(), language.with("hire-days", [("n", n.into())]));
     let of_job =
         (String::new(), language.with("retention-of-job", [("days", advert.retention_days().into())]));
@@ -134,7 +132,7 @@ async fn screen(site: &Site, number: u64, advert: &Advert, mut form: Form) -> Ou
                 h2 #recipients { (language.say("hire-recipients")) }
                 ul {
                     @for one in &people {
-                        li { input type="hidden" name="person" value=(one.view); (names.person(language, &one.view)) }
+                        li { input type="hidden" name="person" value=(one.view); (super::marks::label(language, one)) }
                     }
                 }
                 p.soft.small { (language.say("hire-silence")) }

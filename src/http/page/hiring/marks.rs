@@ -149,8 +149,8 @@ fn is_grade_of(graded: &SkillId, membership: &SkillId) -> bool {
 }
 
 /// The name given for this job, which is the one that [`warnings`] speaks of.
-pub(super) fn label(language: Language, names: &super::parts::Names, one: &Candidate) -> String {
-    one.name.as_deref().map_or_else(|| names.person(language, &one.view), knackmesh_protocol::text::shown)
+pub(super) fn label(language: Language, one: &Candidate) -> String {
+    super::parts::candidate(language, &one.view, one.name.as_deref())
 }
 
 /// What a recruiter must not overlook: another name on a certificate, and certificates that have ended.

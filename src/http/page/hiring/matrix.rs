@@ -7,8 +7,7 @@ use super::{
     cards::{self, Cards},
     labels::Labels,
     marks::{self, Proof, stroke},
-    parts::{self, Names},
-    places, requirements,
+    parts, places, requirements,
     view::{FILTERS, ORDERS, View},
     words::{Language, Translate},
 };
@@ -26,7 +25,6 @@ pub(super) struct Matrix<'m> {
     pub view: &'m View<'m>,
     pub page: &'m CandidatePage,
     pub draft: &'m JobDraft,
-    pub names: &'m Names,
     /// Whose details are shown.
     pub shown: Option<&'m str>,
     /// The button that was pressed last, as `NAME:PSEUDONYM`, which gets the focus back.
@@ -191,7 +189,7 @@ impl Matrix<'_> {
     fn row(&self, one: &Candidate, columns: &[usize], is_selected: bool) -> Markup {
         let (language, advert) = (self.cards.language, &self.draft.advert);
         let profile = one.profile.as_ref().filter(|profile| !profile.is_blank());
-        let label = marks::label(language, self.names, one);
+        let label = marks::label(language, one);
         let title = profile.and_then(|profile| self.cards.title(profile));
         let career = profile
             .and_then(|profile| profile.introduction.career())

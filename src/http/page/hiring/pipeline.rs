@@ -103,7 +103,6 @@ pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
         view: &view,
         page: &page,
         draft: &draft,
-        names: &names,
         shown: shown.map(|one| one.view.as_str()),
         focus,
     };
@@ -121,7 +120,7 @@ pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
         let ticks = sent.all("person").map(|view| ("person", view));
         Details {
             back: view.address(&[], &ticks.chain([("focus", row.as_str())]).collect::<Vec<_>>()),
-            label: super::marks::label(language, &names, one),
+            label: super::marks::label(language, one),
             typed: opened.filter(|_| form.has_faults()).map(|_| sent.verbatim("note")),
             is_filled: job.filled.is_some(),
             authors: &authors,
@@ -146,7 +145,7 @@ pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
         }
         @for one in &hires {
             p.done {
-                (language.with("hire-hired", [("who", names.person(language, &one.view).into())])) " "
+                (language.with("hire-hired", [("who", super::marks::label(language, one).into())])) " "
                 @if let Some(inquiry) = one.inquiry.filter(|_| one.state.stage() != Stage::Closed) { a href={ "/inbox/" (inquiry) } { (language.say("hire-hired-write")) } }
             }
         }
@@ -180,7 +179,7 @@ pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
                     (view.hidden(&[]))
                     @if let Some(one) = opened { input type="hidden" name="opened" value=(one.view); }
                     @for one in candidates { input type="hidden" name="row" value=(one.view); }
-                    (undo(language, sent, &names))
+                    (undo(language, sent))
                     @if rows > 0 {
                         (matrix.table())
                         (cards::pager(language, &format!("{}&", view.address(&["tab", "page"], &[("tab", stage.as_str())])), (selection.skip, ROWS), rows))
@@ -223,8 +222,9 @@ fn stage_name(language: Language, stage: Stage) -> String {
 }
 
 /// Says who was just dismissed, and takes it back.
-fn undo(language: Language, sent: &Sent, names: &Names) -> Markup {
-    let (count, first) = (sent.all("undo").count(), names.person(language, sent.get("undo")));
+fn undo(language: Language, sent: &Sent) -> Markup {
+    let (count, first) =
+        (sent.all("undo").count(), super::parts::candidate(language, sent.get("undo"), None));
     html! {
         @if count > 0 {
             p.dismissed role="status" {
@@ -360,13 +360,13 @@ pub(super) async fn chosen(site: &Site, number: u64, sent: &Sent) -> Result<(Vec
 }
 
 pub(super) async fn compare(site: &Site, number: u64, mut form: Form) -> Outcome {
-    let (language, names) = (form.language, Names::read(site).await?);
+    let language = form.language;
     let (mut candidates, _) = chosen(site, number, &form.sent).await?;
     candidates.iter_mut().for_each(|one| one.can_be_contacted &= site.allows(Access::Recruiter));
     let people: Vec<Compared<'_>> = candidates
         .iter()
         .filter_map(|one| {
-            let (label, profile) = (names.person(language, &one.view), one.profile.as_ref()?);
+            let (label, profile) = (super::marks::label(language, one), one.profile.as_ref()?);
             Some(Compared { view: &one.view, label, profile, can_be_contacted: one.can_be_contacted })
         })
         .collect();

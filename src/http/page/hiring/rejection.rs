@@ -6,7 +6,6 @@ use maud::html;
 use super::{
     JOBS,
     form::Form,
-    parts::Names,
     pipeline,
     site::{Answer, Outcome, Screen, Site},
     view::View,
@@ -25,7 +24,7 @@ pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
 }
 
 async fn screen(site: &Site, number: u64, mut form: Form) -> Outcome {
-    let (language, names) = (form.language, Names::read(site).await?);
+    let language = form.language;
     let (mut people, _) = pipeline::chosen(site, number, &form.sent).await?;
     people.retain(|one| one.inquiry.is_some() && one.state.stage() != Stage::Closed);
     if people.is_empty() {
@@ -34,7 +33,7 @@ async fn screen(site: &Site, number: u64, mut form: Form) -> Outcome {
     }
     let (view, count) = (View { number, sent: &form.sent }, people.len());
     let title = language.with("applicants-turn-down-title", [("people", count.into())]);
-    let labels: Vec<String> = people.iter().map(|one| names.person(language, &one.view)).collect();
+    let labels: Vec<String> = people.iter().map(|one| super::marks::label(language, one)).collect();
     let ticks: Vec<_> = people.iter().map(|one| ("person", one.view.as_str())).collect();
     let body = html! {
         div.head { h1 { (title) } p { (language.say("applicants-turn-down-how")) } }

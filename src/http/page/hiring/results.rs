@@ -133,7 +133,7 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, sent: &Se
                 p.soft { (language.say("found-unproven-why")) }
                 ul.panel.ruled-list {
                     @for view in &unproven {
-                        @let label = names.person(language, view);
+                        @let label = parts::candidate(language, view, None);
                         li.row-head { b { (label) } (cards::checkbox(language, view, &label, selected.contains(view))) }
                     }
                 }
@@ -151,7 +151,6 @@ pub(super) async fn compare(site: &Site, language: Language, number: u64, sent: 
     let Some((findings, search)) = search.and_then(|search| Some((search.findings()?, search))) else {
         return Ok(Answer::Go(format!("/find/{number}")));
     };
-    let names = Names::read(site).await?;
     let listing = &site.client().hiring().still_found(&findings).await?.listing;
     let entries = listing
         .entries
@@ -165,7 +164,7 @@ pub(super) async fn compare(site: &Site, language: Language, number: u64, sent: 
         .iter()
         .map(|(row, profile)| Compared {
             view: &row.view,
-            label: names.person(language, &row.view),
+            label: parts::candidate(language, &row.view, None),
             profile,
             can_be_contacted: true,
         })
@@ -232,7 +231,7 @@ fn result(
     is_checked: bool,
 ) -> Markup {
     let (language, labels) = (cards.language, Labels::new(cards.site, cards.language));
-    let label = names.person(language, &row.view);
+    let label = parts::candidate(language, &row.view, None);
     let evidence: Vec<_> =
         row.claims.iter().filter(|claim| claim.proven && claim.tier == Tier::Evidence).collect();
     let is_own = !row.checks.is_empty() && row.checks.iter().all(|checks| names.is_own(&checks.issuer));

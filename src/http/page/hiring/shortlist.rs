@@ -5,7 +5,7 @@ use maud::{Markup, html};
 use super::{
     dates,
     labels::Labels,
-    parts::{self, Names, tag},
+    parts::{self, tag},
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
     words::{Language, Translate},
@@ -13,7 +13,7 @@ use super::{
 use crate::{
     api::{
         Error, Exit, ListedRow,
-        hiring::{ForgetExports, JobOfInquiry, ListExports, ShortlistViews},
+        hiring::{ForgetExports, JobOfInquiry, ListExports, ShortlistPeople},
     },
     client::{
         hiring::{Export, ExportFormat, ExportRecord},
@@ -31,8 +31,11 @@ const FORMATS: [(&str, ExportFormat); 4] = [
 
 pub(super) async fn show(site: &Site, language: Language) -> Outcome {
     let rows = site.client().search().shortlist().await?;
-    let (names, views) = (Names::read(site).await?, site.client().call(ShortlistViews {}).await?);
-    let who = |row: &ListedRow| names.person(language, views.get(&row.number).unwrap_or(&row.holder));
+    let people = site.client().call(ShortlistPeople {}).await?;
+    let who = |row: &ListedRow| match people.get(&row.number) {
+        Some((view, name)) => parts::candidate(language, view, name.as_deref()),
+        None => parts::candidate(language, &row.holder, None),
+    };
     let (title, files) = (language.say("hire-stage-shortlist"), site.client().call(ListExports {}).await?);
     let due: Vec<_> = files.iter().filter(|file| file.is_due).collect();
     let body = html! {

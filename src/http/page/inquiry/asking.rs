@@ -93,7 +93,7 @@ fn back(sent: &Sent) -> String {
 }
 
 async fn screen(site: &Site, form: &Form) -> Outcome {
-    let (language, acting, names) = (form.language, acting(site).await?, Names::read(site).await?);
+    let (language, acting) = (form.language, acting(site).await?);
     let people: Vec<&str> = form.sent.all("person").collect();
     let projects = invitations::projects(site).await?;
     let title = language.with("ask-title", [("people", people.len().into())]);
@@ -141,7 +141,7 @@ async fn screen(site: &Site, form: &Form) -> Outcome {
                     h2 { (language.say("ask-whom")) }
                     ul {
                         @for view in &people {
-                            li { input type="hidden" name="person" value=(view); (names.person(language, view)) }
+                            li { input type="hidden" name="person" value=(view); (parts::candidate(language, view, None)) }
                         }
                     }
                 }
@@ -198,7 +198,7 @@ pub(super) async fn send(site: &Site, language: Language, sent: Sent) -> Outcome
         None
     });
     if site.seat().is_some() && !form.has_faults() {
-        let (sent, names) = (site.client().inquiry().list(true).await?, Names::read(site).await?);
+        let sent = site.client().inquiry().list(true).await?;
         let is_open =
             |state| matches!(state, InquiryState::Underway | InquiryState::Waiting | InquiryState::Accepted);
         for row in sent.iter().filter(|row| {
@@ -206,7 +206,8 @@ pub(super) async fn send(site: &Site, language: Language, sent: Sent) -> Outcome
         }) {
             form.fault(
                 "",
-                language.with("colleague-asked", [("who", names.person(language, &row.with).into())]),
+                language
+                    .with("colleague-asked", [("who", parts::candidate(language, &row.with, None).into())]),
             );
         }
         crate::page::hiring::finding::repeat(site, form.sent.get("search").parse().unwrap_or(0)).await?;

@@ -87,7 +87,7 @@ pub(super) async fn show(site: &Site, number: u64, form: &Form) -> Outcome {
     if report.row.sent && !is_browser() {
         let listed = site.client().call(GetConversation { number }).await?;
         let pane = html! { (form.summary()) (asking::answered(site, &conversation, Some(&listed)).await?) };
-        let body = desk::render(site, language, &form.sent, &names, Some((number, pane))).await?;
+        let body = desk::render(site, language, &form.sent, Some((number, pane))).await?;
         return Screen::with_form(
             format!("{} · {}", conversation.other, report.row.role),
             "/inbox",

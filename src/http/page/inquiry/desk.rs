@@ -4,7 +4,7 @@ use maud::{Markup, html};
 
 use super::{
     dates, inbox,
-    names::Names,
+    names::candidate,
     sent::Sent,
     site::Site,
     words::{Language, Translate},
@@ -40,7 +40,6 @@ pub(super) async fn render(
     site: &Site,
     language: Language,
     sent: &Sent,
-    names: &Names,
     open: Option<(u64, Markup)>,
 ) -> Result<Markup, Error> {
     let folder = Folder::ALL
@@ -92,7 +91,7 @@ pub(super) async fn render(
                 @if rows.is_empty() { p.nothing { (language.say("inbox-none-found")) } }
                 ul.talks {
                     @for one in &rows {
-                        li { (row(language, one, names, here, opened == Some(one.inquiry.number))) }
+                        li { (row(language, one, here, opened == Some(one.inquiry.number))) }
                     }
                 }
                 (inbox::pager(language, &format!("/inbox{}", query(sent, &["page"])), page.min(pages), pages))
@@ -107,7 +106,7 @@ pub(super) async fn render(
     })
 }
 
-fn row(language: Language, one: &Conversation, names: &Names, query: &str, is_open: bool) -> Markup {
+fn row(language: Language, one: &Conversation, query: &str, is_open: bool) -> Markup {
     let (class, symbol, message) = match one.delivery {
         _ if one.inquiry.news => ("due", "dot", "desk-unread"),
         Some(DeliveryState::Failed) => ("bad", "clock", "delivery-failed"),
@@ -121,7 +120,7 @@ fn row(language: Language, one: &Conversation, names: &Names, query: &str, is_op
     html! {
         a.talk.unread[one.inquiry.news] href={ "/inbox/" (one.inquiry.number) (query) } aria-current=[is_open.then_some("true")] {
             (marks::face(&one.inquiry.with, one.name.as_deref()))
-            b { (names.person(language, &one.inquiry.with)) }
+            b { (candidate(language, &one.inquiry.with, one.name.as_deref())) }
             time datetime=(one.at.to_rfc3339_seconds()) { (dates::ago(language, one.at)) }
             span.job { (one.inquiry.role) }
             @if let Some(state) = one.stage { (marks::stage(language, state, one.milestone)) }

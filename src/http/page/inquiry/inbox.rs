@@ -64,7 +64,7 @@ pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outco
         return Screen::of(
             language.say("inbox-title"),
             "/inbox",
-            desk::render(site, language, asked, &names, None).await?,
+            desk::render(site, language, asked, None).await?,
         );
     }
     let received = site.client().call(ListConversations { sent: false }).await?;
@@ -74,7 +74,7 @@ pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outco
     let is_hiring = role == Some(Role::Hire);
     if !is_browser() && has_sent && (received.is_empty() || (is_hiring && asked.get("tab") != "received")) {
         let body = html! {
-            (desk::render(site, language, asked, &names, None).await?)
+            (desk::render(site, language, asked, None).await?)
             @if !received.is_empty() { p { a href="/inbox?tab=received" { (language.with("inbox-received", [("n", received.len().into())])) } } }
             (applying::pending(site, language, &names).await?)
         };
@@ -239,10 +239,10 @@ pub(crate) fn delivery(language: Language, delivery: Option<&Delivery>) -> Marku
     }
 }
 
-/// What the other party is called. `stated` is the name that an employer gives in this request.
+/// What the other party is called. `stated` is the name that it gives in this conversation.
 pub(super) fn who(language: Language, row: &InquiryRow, names: &Names, stated: Option<&str>) -> String {
     match (&row.known_as, row.sent) {
-        (_, true) => names.person(language, &row.with),
+        (_, true) => names::candidate(language, &row.with, stated),
         (Some(name), false)
             if !names.directory.vouching.names(&row.with) && !names.directory.vouching.bars(&row.with) =>
         {

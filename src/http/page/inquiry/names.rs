@@ -14,16 +14,13 @@ use super::{
 };
 use crate::api::{
     Error, TrustReport,
-    inquiry::{
-        ListPeopleOutside,
-        details::{Directory, WebsiteCheck, WebsiteState, domain_of, origin_of},
-    },
+    inquiry::details::{Directory, WebsiteCheck, WebsiteState, domain_of, origin_of},
     party::{Party, PartyStanding},
     publication::Shared,
     wallet::ListHeldBadges,
 };
 
-/// The names on the owner's trust list, and those that others state.
+/// The names on the owner's trust list, and those that organisations state.
 #[derive(Debug, Default)]
 pub struct Names {
     pub listed: BTreeMap<String, String>,
@@ -36,12 +33,6 @@ impl Names {
     pub(crate) async fn read(site: &Site) -> Result<Self, Error> {
         let mut directory = site.client().inquiry().directory().await?;
         let mut report = site.client().trust().list().await?;
-        // A reviewer does not learn the name that somebody gave for another job.
-        if let Some(jobs) = site.visible_jobs() {
-            for view in site.client().call(ListPeopleOutside { jobs }).await? {
-                directory.names.remove(&view);
-            }
-        }
         // The trust list does not back the name of somebody whom it distrusts.
         let distrusted = report.entries.extract_if(.., |row| row.distrusted);
         directory.names.extend(distrusted.filter_map(|row| Some((row.issuer.to_string(), row.name?))));
@@ -119,12 +110,6 @@ impl Names {
         self.directory.vouching.party(did, Some(name), None, None)
     }
 
-    /// A candidate's label, or their name once they have given it.
-    pub(crate) fn person(&self, language: Language, view: &str) -> String {
-        let label = || language.with("names-candidate", [("code", parts::person(view).into())]);
-        self.directory.names.get(view).map_or_else(label, |name| shown(name))
-    }
-
     /// The last check of a DID's website, if it was of this domain.
     pub(super) fn website(&self, did: &str, domain: &str) -> Option<&WebsiteCheck> {
         self.directory.websites.get(did).filter(|check| check.domain == domain)
@@ -148,6 +133,11 @@ impl Names {
             }
         }
     }
+}
+
+/// The name that a candidate has `given` in the conversation at hand, or else her code.
+pub(crate) fn candidate(language: Language, view: &str, given: Option<&str>) -> String {
+    given.map_or_else(|| language.with("names-candidate", [("code", parts::person(view).into())]), shown)
 }
 
 fn text(language: Language, party: &Party, did: &str) -> String {

@@ -77,6 +77,9 @@ pub struct Background {
     pub view: String,
     pub name: Option<String>,
     pub inquiry: Option<u64>,
+    /// Those of that conversation. The entry itself may come from another.
+    pub contact: Option<String>,
+    pub kept_until: Option<Timestamp>,
     /// The note of the job that is exported.
     #[serde(default)]
     pub note: Option<String>,

@@ -344,7 +344,7 @@ pub fn domain_of(origin: &Origin) -> &str {
     origin.as_str().trim_start_matches("https://")
 }
 
-/// The names that others state, and the checks of their websites, by DID or pseudonym.
+/// The names that organisations state, and the checks of their websites, by DID.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub struct Directory {
     pub names: BTreeMap<String, String>,

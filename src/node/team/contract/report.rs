@@ -7,6 +7,7 @@ use knackmesh_protocol::{
     growth::Need,
     id::Id,
     key::{Did, PublicKey},
+    matter::Matter,
     signed::Signed,
     skill::Level,
     team::{Held, Join, State, TeamResult, Why},
@@ -82,6 +83,14 @@ impl OpenHome {
                     .is_some_and(|report| report.holder == did.as_str() && !report.checks.is_empty())
             {
                 staffing.views.insert(did.to_string(), thread.other().did().to_string());
+                let in_letters = thread.matters().filter_map(|(_, matter)| match matter {
+                    Matter::Project(project) => Some(project),
+                    _ => None,
+                });
+                let in_request = thread.inquiry.body().invitation().and_then(|one| one.project.as_ref());
+                if in_letters.chain(in_request).any(|project| project.contract == contract) {
+                    staffing.names.extend(thread.stated_name().map(|name| (did.to_string(), name)));
+                }
             }
         }
         Ok(staffing)

@@ -144,13 +144,13 @@ impl Positions<'_> {
         }
     }
 
-    /// The name that a person gave in a conversation in which they presented a certificate; else a code.
+    /// The name that a person gave in a conversation about this project; else a code.
     pub(super) fn person(&self, did: &Did) -> String {
         let (language, did) = (self.language, did.as_str());
         match self.staffing.views.get(did) {
             _ if self.names.is_own(did) => language.say("letter-you"),
             _ if self.names.has_name(did) => self.names.of(language, did),
-            Some(view) => self.names.person(language, view),
+            Some(view) => parts::candidate(language, view, self.staffing.names.get(did).map(String::as_str)),
             None => language.with("project-person", [("code", parts::person(did).into())]),
         }
     }
