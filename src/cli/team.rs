@@ -101,6 +101,9 @@ Examples:
         /// A seat and its assignee; `nobody` vacates it
         #[arg(value_name = "SEAT=DID", value_parser = seat)]
         seats: Vec<(String, Option<Did>)>,
+        /// Replace a member after `knack team finish`; this voids the result and the agreements to it
+        #[arg(long)]
+        reopen: bool,
     },
     /// Show the state of contracts, and why each applicant does or does not qualify
     #[command(after_help = "Examples:\n  knack team status\n  knack team status ID --fetch")]
@@ -228,7 +231,7 @@ impl Args {
                 screen.show(&serde_json::json!({"forgotten": true}), || data!("forgotten"));
                 return Ok(ExitCode::SUCCESS);
             }
-            Action::Assign { contract, mut seats } => {
+            Action::Assign { contract, mut seats, reopen } => {
                 // Where the id is left out, the first seat stands in its place.
                 let (first, contract) = match contract {
                     Some(text) if text.contains('=') => (Some(text), String::new()),
@@ -239,7 +242,7 @@ impl Args {
                         .map_err(|e| Error::new(Exit::Usage, e, "see `knack team assign --help`"))?;
                     seats.insert(0, first);
                 }
-                team.assign(&contract, seats).await?
+                team.assign_with(&contract, seats, reopen).await?
             }
             Action::Finish { contract, result: None, level } if level.is_empty() => {
                 team.finish(&contract.unwrap_or_default()).await?

@@ -157,14 +157,28 @@ impl Team<'_> {
     /// Gives each seat to an applicant, or frees it. With no seat named, every free seat goes to an applicant who fits.
     ///
     /// # Errors
-    /// When the owner is not the sponsor, or a DID has not applied.
+    /// When the owner is not the sponsor; when a DID has not applied, does not fit, or would have two seats; and when the sponsor
+    /// has finished, and a seat that holds would change.
     pub async fn assign(
         &self,
         contract: &str,
         seats: Vec<(String, Option<Did>)>,
     ) -> Result<ContractReport, Error> {
+        self.assign_with(contract, seats, false).await
+    }
+
+    /// The same; `reopen` allows another team after the sponsor has finished, which voids the result and the agreements to it.
+    ///
+    /// # Errors
+    /// As for [`Team::assign`].
+    pub async fn assign_with(
+        &self,
+        contract: &str,
+        seats: Vec<(String, Option<Did>)>,
+        reopen: bool,
+    ) -> Result<ContractReport, Error> {
         self.refresh_seats().await?;
-        self.client.call(AssignSeats { contract: contract.to_owned(), seats }).await?.ok_or_else(pending)
+        self.client.call(AssignSeats { contract: contract.to_owned(), seats, reopen }).await?.ok_or_else(pending)
     }
 
     /// States, as the sponsor, that the work is done.

@@ -27,6 +27,8 @@ pub struct SeatDraft {
     pub needs: Vec<Need>,
     /// Without any, the seat awards the skills that it needs, or else teamwork.
     pub gains: Vec<Need>,
+    /// The level at which it awards those; when absent, the level that each is needed at.
+    pub level: Option<Level>,
 }
 
 impl SeatDraft {
@@ -45,7 +47,8 @@ pub fn of(
     vocabulary: &Vocabulary,
 ) -> Result<Proposal, Error> {
     let mut seats = Vec::new();
-    for SeatDraft { name, needs, mut gains } in drafts {
+    for SeatDraft { name, needs, mut gains, level } in drafts {
+        let level = level.filter(|_| gains.is_empty());
         if gains.is_empty() {
             // A sponsor endorses skills; only the issuer awards a licence.
             gains.extend(needs.iter().filter(|need| !licence::is_exact(need.skill())).cloned());
@@ -53,7 +56,7 @@ pub fn of(
         if gains.is_empty() {
             gains.push(need("work in teams", &[], usual_level(), Tier::Claimed, vocabulary)?);
         }
-        let gains = gains.iter().map(|gain| Gain { skill: gain.skill().clone(), level: gain.level() });
+        let gains = gains.iter().map(|gain| Gain { skill: gain.skill().clone(), level: level.unwrap_or(gain.level()) });
         seats.push((name, needs, gains.collect()));
     }
     let quorum = u8::try_from(seats.len() / 2 + 1).unwrap_or(u8::MAX);
@@ -213,7 +216,7 @@ pub(crate) fn parse_with(
             let message = format!("the seat `{}` needs nothing", shown(&seat.name));
             return Err(written.refuse(&seat.name, &message, "name a skill: needs = [\"first aid=3\"]"));
         }
-        seats.push(SeatDraft { name: seat.name.clone(), needs, gains });
+        seats.push(SeatDraft { name: seat.name.clone(), needs, gains, level: None });
     }
     let issuers = badges.resolve(&contract.issuers, trusted, &mut seats, &written)?;
     let ends = match &contract.ends {

@@ -6,7 +6,7 @@ use knackmesh_protocol::{
     growth::{Gain, Need},
     id::{Id, NodeId},
     key::Did,
-    skill::Level,
+    skill::{Level, SkillId},
     team::{State, Why},
     time::Timestamp,
 };
@@ -284,6 +284,14 @@ pub struct AwardRow {
     pub to: Named,
     /// What it states, as `Skill 4`.
     pub gains: Vec<String>,
+    /// The URIs of those skills.
+    #[serde(default)]
+    #[schemars(with = "Vec<String>")]
+    pub skills: Vec<SkillId>,
+    /// The level that it states for all of them.
+    #[serde(default)]
+    #[schemars(with = "Option<schemas::Level>")]
+    pub level: Option<Level>,
     /// Whether it is revoked, as far as this home knows.
     pub standing: Standing,
 }

@@ -22,6 +22,7 @@ use knackmesh_protocol::{
     vocabulary::licence,
 };
 
+use self::completion::refused;
 use crate::{
     api::{Code, ContractReport, Error, Exit, Invitation, Proposal},
     clock::now,
@@ -62,13 +63,17 @@ impl OpenHome {
     }
 
     /// Gives each seat to a DID, or frees it. Without any, every free seat goes to an applicant who fits.
+    ///
+    /// Another team voids the sponsor's result and the agreements to it. So once it has finished, a seat that holds changes
+    /// only with `reopen`.
     #[operation]
     pub(crate) async fn assign_seats(
         &mut self,
         contract: &str,
         seats: Vec<(String, Option<Did>)>,
+        reopen: bool,
     ) -> Result<Option<ContractReport>, Error> {
-        let contract = self.assign(contract, seats).await?;
+        let contract = self.assign(contract, seats, reopen).await?;
         self.current_report(contract).await
     }
 
@@ -297,8 +302,7 @@ impl OpenHome {
         let terms = held.contract().body();
         let seat = Self::seat(terms, seat)?;
         if !matches!(held.standing(now()).state, State::Open | State::Active | State::Suspended) {
-            return Err(Error::new(Exit::Refused, "the contract is over", "see `knack team status`")
-                .with_code(Code::CONTRACT_STEP_REFUSED));
+            return Err(refused("the contract is over", "see `knack team status`"));
         }
         self.require_unbarred(&terms.sponsor().did(), None)?;
         let mut chosen: Vec<(Credential, Vec<SkillId>)> = Vec::new();
@@ -405,13 +409,12 @@ impl OpenHome {
             .with_code(Code::CONTRACT_STEP_REFUSED))
     }
 
-    async fn assign(&mut self, name: &str, wanted: Vec<(String, Option<Did>)>) -> Result<Id, Error> {
+    async fn assign(&mut self, name: &str, wanted: Vec<(String, Option<Did>)>, reopen: bool) -> Result<Id, Error> {
         let (contract, held) = self.having(name).await?;
         self.check_sponsor(&held)?;
-        let terms = held.contract().body();
-        if !matches!(held.standing(now()).state, State::Open | State::Active | State::Suspended) {
-            return Err(Error::new(Exit::Refused, "the contract is over", "see `knack team status`")
-                .with_code(Code::CONTRACT_STEP_REFUSED));
+        let (terms, standing) = (held.contract().body(), held.standing(now()));
+        if !matches!(standing.state, State::Open | State::Active | State::Suspended) {
+            return Err(refused("the contract is over", "see `knack team status`"));
         }
         let before: Vec<Option<Id>> =
             held.roster().map(|roster| roster.body().joins().collect()).unwrap_or_default();
@@ -440,40 +443,52 @@ impl OpenHome {
                 }
             }
         }
+        let mut named = Vec::new();
         for (seat, who) in wanted {
             let seat = Self::seat(terms, &seat)?;
-            joins[seat] = match who {
-                None => None,
-                Some(did) => {
-                    let asks = |join: &&Signed<Join>| {
-                        join.body().member().did() == did && join.body().seat() == seat
-                    };
-                    let fits = |join: &&Signed<Join>| {
-                        held.unfit_under(join.body(), seat, now(), &self.trust.list).is_none()
-                    };
-                    let chosen = held.joins().filter(asks).max_by_key(fits).ok_or_else(|| {
-                        let message = format!("{did} has not applied for the seat {}", shown(&terms.seats()[seat].name));
-                        let hint = "people apply for a seat with `knack team join`; `knack team status ID` lists them";
-                        Error::new(Exit::Refused, message, hint).with_code(Code::CONTRACT_STEP_REFUSED)
-                    })?;
-                    if held.unfit_under(chosen.body(), seat, now(), &self.trust.list)
-                        != held.unfit(chosen.body(), seat, now())
-                    {
-                        let message = format!(
-                            "the licence of {did} is from an issuer that your hub has not named for it"
-                        );
-                        let hint = "to accept it, recognise that issuer yourself: `knack trust add DID`";
-                        return Err(Error::new(Exit::Refused, message, hint).with_code(Code::SEAT_UNPROVEN));
-                    }
-                    Some(chosen.id())
-                }
-            };
+            let chosen = who.map(|did| self.fitting_join(&held, seat, &did)).transpose()?;
+            joins[seat] = chosen.map(Signed::id);
+            named.extend(chosen.map(|join| join.body().member()));
+        }
+        let members = Vec::from_iter(joins.iter().flatten().filter_map(join).map(|join| join.body().member()));
+        if let Some(twice) = named.iter().find(|one| members.iter().filter(|member| member == one).count() > 1) {
+            let message = format!("{} would have two seats", twice.did());
+            return Err(refused(message, "give the other seat to somebody else, or vacate it with SEAT=nobody"));
+        }
+        let is_finished = held.result().is_some() || held.finish().is_some();
+        let mut changes = before.iter().zip(&joins).zip(&standing.seats);
+        if is_finished && !reopen && changes.any(|((old, new), why)| old != new && why.is_none()) {
+            let message = "you have declared it finished; another team would void the result and the agreements to it";
+            return Err(refused(message, "to do that, add --reopen, and finish again afterwards"));
         }
         if joins != before && (joins.iter().any(Option::is_some) || !before.is_empty()) {
             let roster = self.next_roster(&held, joins)?;
             self.say(contract, roster.as_slice())?;
         }
         Ok(contract)
+    }
+
+    /// Somebody's application for a seat, if it proves all that the seat needs.
+    fn fitting_join<'h>(&self, held: &'h Held, seat: usize, did: &Did) -> Result<&'h Signed<Join>, Error> {
+        let name = shown(&held.contract().body().seats()[seat].name);
+        let unfit = |join: &Signed<Join>| held.unfit_under(join.body(), seat, now(), &self.trust.list);
+        let asked = held.joins().filter(|join| join.body().member().did() == *did && join.body().seat() == seat);
+        let chosen = asked.max_by_key(|join| unfit(join).is_none()).ok_or_else(|| {
+            let hint = "people apply for a seat with `knack team join`; `knack team status ID` lists them";
+            refused(format!("{did} has not applied for the seat {name}"), hint)
+        })?;
+        match unfit(chosen) {
+            None => Ok(chosen),
+            why if why != held.unfit(chosen.body(), seat, now()) => {
+                let message = format!("the licence of {did} is from an issuer that your hub has not named for it");
+                let hint = "to accept it, recognise that issuer yourself: `knack trust add DID`";
+                Err(Error::new(Exit::Refused, message, hint).with_code(Code::SEAT_UNPROVEN))
+            }
+            why => {
+                let message = format!("{did} cannot fill the seat {name}: {}", report::why_in_words(why));
+                Err(refused(message, "choose an applicant who fits: `knack team status ID` lists them"))
+            }
+        }
     }
 
     /// `None` unless `joins` has a legal number of seats.

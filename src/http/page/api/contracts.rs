@@ -74,6 +74,9 @@ pub(super) struct SeatAssignments {
     /// When empty, every vacant seat goes to an applicant who meets its requirements.
     #[serde(default)]
     seats: Vec<SeatAssignment>,
+    /// Whether a member may be replaced after you have finished. That voids the result and the agreements to it.
+    #[serde(default)]
+    reopen: bool,
 }
 
 #[derive(Deserialize, JsonSchema)]
@@ -171,7 +174,7 @@ pub(super) async fn assign(
     let seat =
         |SeatAssignment { seat, to }| Ok((seat, (to != "nobody").then(|| did("to", &to)).transpose()?));
     let seats = body.seats.into_iter().map(seat).collect::<Result<_, Error>>()?;
-    client.team().assign(&at.id, seats).await
+    client.team().assign_with(&at.id, seats, body.reopen).await
 }
 
 pub(super) async fn finish(

@@ -15,7 +15,7 @@ use crate::{
     open_home::OpenHome,
 };
 
-fn refused(message: impl Into<String>, hint: &str) -> Error {
+pub(super) fn refused(message: impl Into<String>, hint: &str) -> Error {
     Error::new(Exit::Refused, message.into(), hint).with_code(Code::CONTRACT_STEP_REFUSED)
 }
 

@@ -123,6 +123,8 @@ impl OpenHome {
                     seat: shown(&seat.name),
                     to: self.person(due.to.did()),
                     gains: award.skills().iter().map(gain).collect(),
+                    skills: award.skills().iter().map(|one| one.skill.clone()).collect(),
+                    level: award.skills().first().map(Achieved::proven_level),
                     standing: match standing_of(held, award) {
                         Some(Standing::Revoked) => Standing::Revoked,
                         known => registered.or(known).unwrap_or(Standing::Good),

@@ -264,15 +264,19 @@ fn read_position(site: &Site, form: &mut Form, fields: &Fields) -> SeatDraft {
     if gains.len() > TEAM_GAINS_MAX || gains.iter().any(|gain| licence::is_exact(gain.skill())) {
         form.fault(&fields.gains, language.with("project-fault-gains", [("most", TEAM_GAINS_MAX.into())]));
     }
-    SeatDraft { name, needs, gains }
+    SeatDraft { name, needs, gains, level: Some(level(form, &fields.gain_level)) }
 }
 
 /// The skills in one field, at the level in another.
-fn skills(labels: Labels<'_>, form: &mut Form, field: &str, level: &str) -> Vec<Need> {
-    let level = form.sent.get(level).parse::<u8>().ok().and_then(|number| Level::try_from(number).ok());
-    let level = level.unwrap_or_else(usual_level);
+fn skills(labels: Labels<'_>, form: &mut Form, field: &str, level_field: &str) -> Vec<Need> {
+    let level = level(form, level_field);
     let picked = labels.read_all(form, field, Wanted::Skill);
     picked.into_iter().filter_map(|one| proposal::need_of(one.id, level)).collect()
+}
+
+fn level(form: &Form, field: &str) -> Level {
+    let level = form.sent.get(field).parse::<u8>().ok().and_then(|number| Level::try_from(number).ok());
+    level.unwrap_or_else(usual_level)
 }
 
 fn short_text(form: &mut Form, field: &str) -> String {
