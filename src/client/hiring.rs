@@ -11,7 +11,7 @@ pub use crate::api::search::proof::{ClaimProof, Verification};
 use crate::api::search::{HasPresentations, RefreshProofs};
 
 use knackmesh_node::hiring;
-use knackmesh_protocol::{key::PublicKey, limits::LETTER_TEXT_BYTES_MAX};
+use knackmesh_protocol::limits::LETTER_TEXT_BYTES_MAX;
 
 pub use self::export::{Export, Exported};
 use super::{
@@ -92,7 +92,25 @@ impl Hiring<'_> {
     ///
     /// # Errors
     /// When the job is invalid or filled, or its posting cannot be replaced.
-    pub async fn edit(&self, number: u64, mut draft: JobDraft) -> Result<SavedJob, Error> {
+    pub async fn edit(&self, number: u64, draft: JobDraft) -> Result<SavedJob, Error> {
+        self.replace(number, self.edited(number, draft).await?).await
+    }
+
+    /// [`Hiring::edit`] and [`Hiring::post_with`] in one: a job that cannot be posted is not changed.
+    #[doc(hidden)]
+    pub async fn edit_and_post(
+        &self,
+        number: u64,
+        draft: JobDraft,
+        board: Option<bool>,
+    ) -> Result<(), Error> {
+        let draft = self.edited(number, draft).await?;
+        self.post_as(&self.job(number).await?, &draft.advert, board).await?;
+        self.client.call(ReplaceJob { number, draft }).await.map(drop)
+    }
+
+    /// A draft with what it keeps of the saved one.
+    async fn edited(&self, number: u64, mut draft: JobDraft) -> Result<JobDraft, Error> {
         hiring::check(&draft)?;
         let saved = self.draft(number).await?.advert;
         draft.advert.keep_days = draft.advert.keep_days.or(saved.keep_days);
@@ -100,12 +118,13 @@ impl Hiring<'_> {
             requote(&mut draft.advert, &saved, &taxonomies::vocabulary(home))?;
         }
         draft.advert.keep_decisions(&saved)?;
-        self.replace(number, draft).await
+        Ok(draft)
     }
 
     async fn replace(&self, number: u64, draft: JobDraft) -> Result<SavedJob, Error> {
-        if let Some(posting) = self.posting(&self.job(number).await?).await? {
-            self.post_as(number, &draft.advert, Some(posting.key), None).await?;
+        let job = self.job(number).await?;
+        if self.posting(&job).await?.is_some() {
+            self.post_as(&job, &draft.advert, None).await?;
         }
         self.client.call(ReplaceJob { number, draft }).await?;
         self.search(number).await
@@ -214,7 +233,8 @@ impl Hiring<'_> {
         self.client.call(SetShortlisted { number, view: view.to_owned(), note: Some(normalised(note)) }).await
     }
 
-    /// Posts the job until its closing date. Applications appear at [`Stage::Interested`].
+    /// Posts the job until its closing date. Applications appear at [`Stage::Interested`]. A posting that was withdrawn
+    /// returns under its key.
     ///
     /// # Errors
     /// When the position is filled, the closing date has passed, or the home has no organisation.
@@ -228,24 +248,23 @@ impl Hiring<'_> {
     /// As for [`Hiring::post`]; [`Code::BOARD_UNAVAILABLE`](crate::api::Code::BOARD_UNAVAILABLE) and its like.
     pub async fn post_with(&self, number: u64, board: Option<bool>) -> Result<OwnPosting, Error> {
         let (job, draft) = self.client.call(GetJob { number }).await?;
-        if job.filled.is_some() {
-            return Err(hiring::filled(number));
-        }
-        let open = self.posting(&job).await?;
-        self.post_as(number, &draft.advert, open.map(|posting| posting.key), board).await
+        self.post_as(&job, &draft.advert, board).await
     }
 
     async fn post_as(
         &self,
-        number: u64,
+        job: &SavedJob,
         advert: &Advert,
-        replaces: Option<PublicKey>,
         board: Option<bool>,
     ) -> Result<OwnPosting, Error> {
+        if job.filled.is_some() {
+            return Err(hiring::filled(job.number));
+        }
+        let replaces = job.posting.as_deref().and_then(|key| key.parse().ok());
         let options =
             PostingOptions { replaces, board, spares_saved_jobs: true, ..PostingOptions::default() };
         let posting = self.client.jobs().post_advert_as(advert, options).await?;
-        self.client.call(LinkPosting { number, key: posting.key }).await?;
+        self.client.call(LinkPosting { number: job.number, key: posting.key }).await?;
         Ok(posting)
     }
 
@@ -295,7 +314,24 @@ impl Hiring<'_> {
         filled
     }
 
-    /// Deletes a job with its matches, and withdraws its posting. Undecided applications are closed, and can still be read.
+    /// The people who got the job, while their data is kept.
+    ///
+    /// # Errors
+    /// When there is no such job.
+    pub async fn hires(&self, job: &SavedJob) -> Result<Vec<Candidate>, Error> {
+        let (most, mut hires) = (job.counts.milestones.hired, Vec::new());
+        for stage in [Stage::Shortlist, Stage::Interested, Stage::Closed] {
+            if hires.len() < most {
+                let mut selection = Selection { most, ..Selection::of(stage) };
+                selection.filter.milestone = Some(Milestone::Hired);
+                hires.extend(self.candidates(job.number, &selection).await?.candidates);
+            }
+        }
+        Ok(hires)
+    }
+
+    /// Deletes a job with its matches, and withdraws its posting. Its requests and undecided applications are closed, and can
+    /// still be read.
     ///
     /// # Errors
     /// When there is no such job.

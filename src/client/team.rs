@@ -178,7 +178,10 @@ impl Team<'_> {
         reopen: bool,
     ) -> Result<ContractReport, Error> {
         self.refresh_seats().await?;
-        self.client.call(AssignSeats { contract: contract.to_owned(), seats, reopen }).await?.ok_or_else(pending)
+        self.client
+            .call(AssignSeats { contract: contract.to_owned(), seats, reopen })
+            .await?
+            .ok_or_else(pending)
     }
 
     /// States, as the sponsor, that the work is done.

@@ -4,7 +4,6 @@ use std::{path::PathBuf, process::ExitCode};
 
 use clap::Subcommand;
 use knackmesh_protocol::{place::Town, summary::CareerStage, text::shown};
-use serde_json::json;
 
 use super::review::{self, Corrections};
 use crate::{
@@ -12,7 +11,7 @@ use crate::{
     announced::input,
     api::{
         Error,
-        hiring::{MarkSeen, MoveCandidates, RateCandidates},
+        hiring::{MarkSeen, MoveCandidates, RateCandidates, applicants::FilledPosition},
         place,
     },
     client,
@@ -498,7 +497,9 @@ impl TurnDown {
         let (client, number) = (client(home), self.number.job);
         let people = pseudonyms(&client, number, &Stage::ALL[1..], self.people).await?;
         let order = crate::api::hiring::TurnDown { number, people, message: self.message };
-        print_ended(&client.call(order).await?.ended, screen);
+        let report = client.call(order).await?;
+        screen.show(&report, || print_ended(&report.ended));
+        screen.say(DELIVERY);
         Ok(ExitCode::SUCCESS)
     }
 }
@@ -510,7 +511,15 @@ impl Fill {
             pseudonyms(&client, number, &[Stage::Interested, Stage::Shortlist, Stage::Closed], self.hired)
                 .await?;
         let ended = client.hiring().fill(number, self.message.as_deref(), hired).await?;
-        print_ended(&ended, screen);
+        let hires = client.hiring().hires(&client.hiring().job(number).await?).await?;
+        let report = FilledPosition { ended, hired: hires.iter().map(|one| one.view.clone()).collect() };
+        screen.show(&report, || {
+            let label = |one: &hiring::Candidate| one.name.as_deref().map_or_else(|| short(&one.view), shown);
+            let names = hires.iter().map(label).reduce(|all, name| format!("{all}, {name}"));
+            data!("hired {}", names.as_deref().unwrap_or("nobody"));
+            print_ended(&report.ended);
+        });
+        screen.say(DELIVERY);
         if let Err(unconfirmed) = crate::announced::confirm_withdrawals(&client).await {
             screen.say(&unconfirmed.message);
         }
@@ -544,9 +553,10 @@ async fn pseudonyms(
     Ok(people)
 }
 
-fn print_ended(ended: &[u64], screen: &Screen) {
-    screen.show(&json!({ "ended": ended }), || data!("ended {}", counted(ended.len(), "conversation")));
-    screen.say("the last messages are delivered while your node runs");
+const DELIVERY: &str = "the last messages are delivered while your node runs";
+
+fn print_ended(ended: &[u64]) {
+    data!("ended {}", counted(ended.len(), "conversation"));
 }
 
 fn print_jobs(jobs: &[SavedJob]) {

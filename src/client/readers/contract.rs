@@ -56,7 +56,9 @@ pub fn of(
         if gains.is_empty() {
             gains.push(need("work in teams", &[], usual_level(), Tier::Claimed, vocabulary)?);
         }
-        let gains = gains.iter().map(|gain| Gain { skill: gain.skill().clone(), level: level.unwrap_or(gain.level()) });
+        let gains = gains
+            .iter()
+            .map(|gain| Gain { skill: gain.skill().clone(), level: level.unwrap_or(gain.level()) });
         seats.push((name, needs, gains.collect()));
     }
     let quorum = u8::try_from(seats.len() / 2 + 1).unwrap_or(u8::MAX);

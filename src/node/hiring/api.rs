@@ -43,6 +43,8 @@ impl Code {
     pub const NOT_A_CANDIDATE: Code = Code::new("not_a_candidate");
     /// The person was contacted about the job before.
     pub const ALREADY_CONTACTED: Code = Code::new("already_contacted");
+    /// The person is hired for the job, and so cannot be turned down.
+    pub const CANDIDATE_HIRED: Code = Code::new("candidate_hired");
     /// A note on a candidate is too long.
     pub const NOTE_TOO_LONG: Code = Code::new("note_too_long");
 }
@@ -373,6 +375,11 @@ pub struct Candidate {
 }
 
 impl Candidate {
+    /// Whether they got this job.
+    pub fn is_hired(&self) -> bool {
+        self.milestone == Some(Milestone::Hired)
+    }
+
     /// Whether this home has hired them for another job.
     pub fn is_hired_elsewhere(&self) -> bool {
         self.other_jobs.iter().any(|other| other.milestone == Some(Milestone::Hired))

@@ -96,8 +96,8 @@ impl OpenHome {
         let pipeline = self.pipeline(number, None)?;
         for view in &people {
             let one = pipeline.markable(view)?;
-            let can_move = matches!(one.state.stage(), Stage::Interested | Stage::Shortlist)
-                || one.milestone == Some(Milestone::Hired);
+            let can_move =
+                matches!(one.state.stage(), Stage::Interested | Stage::Shortlist) || one.is_hired();
             let inquiry = one.inquiry.filter(|_| can_move).ok_or_else(not_an_applicant)?;
             match to {
                 Step::Interested => self.unlist(number, view)?,
@@ -110,7 +110,7 @@ impl OpenHome {
             };
             self.set_milestone(number, view, milestone)?;
             self.mark_application_read(inquiry)?;
-            if one.milestone == Some(Milestone::Hired) {
+            if one.is_hired() {
                 let conversations = self.store.saved_jobs().conversations_of(number, view)?;
                 self.decide(&conversations, Decision::Reopened, "")?;
             }
@@ -119,6 +119,7 @@ impl OpenHome {
     }
 
     /// Tells people that they were not selected: all of them, or nobody. Somebody who is closed already is not told again.
+    /// Somebody who is hired cannot be turned down.
     #[operation(Computer, role = Recruiter, logs = "turned-down", job = number, schema = "Rejection")]
     fn turn_down(
         &mut self,
@@ -133,7 +134,14 @@ impl OpenHome {
         let (pipeline, mut ended) = (self.pipeline(number, None)?, Vec::new());
         let title = self.job_record(number)?.draft.advert.title;
         for view in BTreeSet::from_iter(people) {
-            pipeline.entry(&view)?.candidate.inquiry.ok_or_else(not_an_applicant)?;
+            let one = &pipeline.entry(&view)?.candidate;
+            one.inquiry.ok_or_else(not_an_applicant)?;
+            if one.is_hired() {
+                let hint =
+                    "nobody was told; leave that person out, or take the hire back with `knack job move`";
+                return Err(Error::new(Exit::Refused, format!("{view} is hired for this job"), hint)
+                    .with_code(Code::CANDIDATE_HIRED));
+            }
             ended.extend(self.end_application(number, &pipeline, &view, (&message, &title))?);
         }
         Ok(EndedInquiries { ended })
@@ -152,14 +160,14 @@ impl OpenHome {
         let (mut record, pipeline) = (self.open_record(number)?, self.pipeline(number, None)?);
         for view in BTreeSet::from_iter(&hired) {
             let entry = pipeline.entry(view)?;
-            if entry.candidate.milestone != Some(Milestone::Hired) {
+            if !entry.candidate.is_hired() {
                 self.decide(&entry.open, Decision::Hired, "")?;
                 self.set_milestone(number, view, Some(Milestone::Hired))?;
             }
         }
         let mut ended = Vec::new();
         for (view, entry) in &pipeline.entries {
-            if !hired.contains(view) && entry.candidate.milestone != Some(Milestone::Hired) {
+            if !hired.contains(view) && !entry.candidate.is_hired() {
                 ended.extend(self.end_application(
                     number,
                     &pipeline,
@@ -175,11 +183,10 @@ impl OpenHome {
         Ok(ended)
     }
 
-    /// Ends the conversations of those who applied or said yes, and were not hired.
+    /// Ends every open conversation but those with the people hired.
     pub(super) fn close_applications(&mut self, job: u64) -> Result<(), Error> {
         let entries = self.pipeline(job, None)?.entries.into_values();
-        let waiting =
-            entries.filter(|one| one.was_accepted && one.candidate.milestone != Some(Milestone::Hired));
+        let waiting = entries.filter(|one| !one.candidate.is_hired());
         self.decide(&waiting.flat_map(|one| one.open).collect::<Vec<_>>(), Decision::Closed, "").map(drop)
     }
 
@@ -199,7 +206,10 @@ impl OpenHome {
     #[operation(Computer, role = Recruiter, logs = "job-reopened", job = number)]
     pub(crate) fn reopen_job(&self, number: u64) -> Result<(), Error> {
         let mut record = self.job_record(number)?;
-        record.filled = None;
+        if record.filled.take().is_some() {
+            // Those who were turned down may apply to the next posting.
+            self.forget_paused(&record.postings)?;
+        }
         record.draft.advert.closes.take_if(|day| *day < today());
         self.put_record(number, &record)
     }

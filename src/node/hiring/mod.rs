@@ -114,10 +114,10 @@ impl OpenHome {
         Ok((self.job_row(number, &record, counts), record.draft))
     }
 
-    /// Its conversations remain. Applicants who wait for a decision are told that it has closed.
+    /// Its conversations remain. Everybody who waits for a decision, or has not replied yet, is told that it has closed.
     #[operation(Computer, role = Recruiter, logs = "job-deleted", job = number)]
     pub(crate) fn delete_job(&mut self, number: u64) -> Result<(), Error> {
-        self.job_record(number)?;
+        self.forget_paused(&self.job_record(number)?.postings)?;
         self.close_applications(number)?;
         Ok(self.store.saved_jobs().delete(number)?)
     }

@@ -49,6 +49,9 @@ pub(crate) struct Own {
     pub notices: Vec<OwnNotice>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub withdrawn: Vec<WithdrawnPosting>,
+    /// Jobs that were withdrawn before their end, the latest last. One that is posted again keeps its key, and so its address.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub paused: Vec<OwnNotice>,
     /// Whether the workspace's hub has barred it, and so gets a tombstone for each posting.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_suspended: bool,
@@ -71,6 +74,16 @@ pub(crate) struct OwnNotice {
 }
 
 pub(crate) const SETTING: Key<Own> = records::NOTICES.of();
+
+impl Own {
+    /// Makes a paused job one of `notices` again, and returns its place there.
+    pub fn resume(&mut self, paused: usize) -> usize {
+        let job = self.paused.remove(paused);
+        self.withdrawn.retain(|one| one.posting != job.key());
+        self.notices.push(job);
+        self.notices.len() - 1
+    }
+}
 
 impl OwnNotice {
     pub fn key(&self) -> PublicKey {
@@ -263,6 +276,15 @@ impl OpenHome {
 
     pub(crate) fn own_notices(&self) -> Result<Own, StoreError> {
         Ok(self.store.get(SETTING)?.unwrap_or_default())
+    }
+
+    /// Ends withdrawn jobs for good, so that the next posting is another vacancy.
+    pub(crate) fn forget_paused(&self, keys: &[PublicKey]) -> Result<(), StoreError> {
+        let mut own = self.own_notices()?;
+        if own.paused.extract_if(.., |job| keys.contains(&job.key())).count() > 0 {
+            self.store.put(SETTING, &own)?;
+        }
+        Ok(())
     }
 
     pub(crate) fn own_posting_ids(&self) -> Result<BTreeSet<Id>, StoreError> {

@@ -409,7 +409,12 @@ impl OpenHome {
             .with_code(Code::CONTRACT_STEP_REFUSED))
     }
 
-    async fn assign(&mut self, name: &str, wanted: Vec<(String, Option<Did>)>, reopen: bool) -> Result<Id, Error> {
+    async fn assign(
+        &mut self,
+        name: &str,
+        wanted: Vec<(String, Option<Did>)>,
+        reopen: bool,
+    ) -> Result<Id, Error> {
         let (contract, held) = self.having(name).await?;
         self.check_sponsor(&held)?;
         let (terms, standing) = (held.contract().body(), held.standing(now()));
@@ -450,15 +455,22 @@ impl OpenHome {
             joins[seat] = chosen.map(Signed::id);
             named.extend(chosen.map(|join| join.body().member()));
         }
-        let members = Vec::from_iter(joins.iter().flatten().filter_map(join).map(|join| join.body().member()));
-        if let Some(twice) = named.iter().find(|one| members.iter().filter(|member| member == one).count() > 1) {
+        let members =
+            Vec::from_iter(joins.iter().flatten().filter_map(join).map(|join| join.body().member()));
+        if let Some(twice) =
+            named.iter().find(|one| members.iter().filter(|member| member == one).count() > 1)
+        {
             let message = format!("{} would have two seats", twice.did());
-            return Err(refused(message, "give the other seat to somebody else, or vacate it with SEAT=nobody"));
+            return Err(refused(
+                message,
+                "give the other seat to somebody else, or vacate it with SEAT=nobody",
+            ));
         }
         let is_finished = held.result().is_some() || held.finish().is_some();
         let mut changes = before.iter().zip(&joins).zip(&standing.seats);
         if is_finished && !reopen && changes.any(|((old, new), why)| old != new && why.is_none()) {
-            let message = "you have declared it finished; another team would void the result and the agreements to it";
+            let message =
+                "you have declared it finished; another team would void the result and the agreements to it";
             return Err(refused(message, "to do that, add --reopen, and finish again afterwards"));
         }
         if joins != before && (joins.iter().any(Option::is_some) || !before.is_empty()) {
@@ -472,7 +484,8 @@ impl OpenHome {
     fn fitting_join<'h>(&self, held: &'h Held, seat: usize, did: &Did) -> Result<&'h Signed<Join>, Error> {
         let name = shown(&held.contract().body().seats()[seat].name);
         let unfit = |join: &Signed<Join>| held.unfit_under(join.body(), seat, now(), &self.trust.list);
-        let asked = held.joins().filter(|join| join.body().member().did() == *did && join.body().seat() == seat);
+        let asked =
+            held.joins().filter(|join| join.body().member().did() == *did && join.body().seat() == seat);
         let chosen = asked.max_by_key(|join| unfit(join).is_none()).ok_or_else(|| {
             let hint = "people apply for a seat with `knack team join`; `knack team status ID` lists them";
             refused(format!("{did} has not applied for the seat {name}"), hint)
@@ -480,7 +493,8 @@ impl OpenHome {
         match unfit(chosen) {
             None => Ok(chosen),
             why if why != held.unfit(chosen.body(), seat, now()) => {
-                let message = format!("the licence of {did} is from an issuer that your hub has not named for it");
+                let message =
+                    format!("the licence of {did} is from an issuer that your hub has not named for it");
                 let hint = "to accept it, recognise that issuer yourself: `knack trust add DID`";
                 Err(Error::new(Exit::Refused, message, hint).with_code(Code::SEAT_UNPROVEN))
             }

@@ -10,7 +10,7 @@ use crate::{
         Error, InquiryRow,
         hiring::{
             ForgetExports, ListExports, MoveCandidates, RateCandidates, SetShortlisted,
-            applicants::EndedInquiries,
+            applicants::FilledPosition,
         },
         place, schemas,
     },
@@ -333,10 +333,10 @@ pub(super) async fn fill(
     client: Client,
     Path(at): Path<JobNumber>,
     Body(filled): Body<PositionFilled>,
-) -> Result<EndedInquiries, Error> {
-    Ok(EndedInquiries {
-        ended: client.hiring().fill(at.number, filled.message.as_deref(), filled.hired).await?,
-    })
+) -> Result<FilledPosition, Error> {
+    let ended = client.hiring().fill(at.number, filled.message.as_deref(), filled.hired).await?;
+    let hires = client.hiring().hires(&client.hiring().job(at.number).await?).await?;
+    Ok(FilledPosition { ended, hired: hires.into_iter().map(|one| one.view).collect() })
 }
 
 pub(super) async fn delete(client: Client, Path(at): Path<JobNumber>) -> Result<Vec<SavedJob>, Error> {

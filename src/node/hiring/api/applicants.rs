@@ -79,7 +79,16 @@ pub struct CvReading {
     pub skills: Vec<(SkillId, String)>,
 }
 
-/// What turning people down, or filling a position, has ended.
+/// What filling a position has done.
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+pub struct FilledPosition {
+    /// The numbers of the inquiries that were ended.
+    pub ended: Vec<u64>,
+    /// The pseudonyms of the people who got the job, also before it was reopened.
+    pub hired: Vec<String>,
+}
+
+/// What turning people down has ended.
 #[derive(Clone, Debug, Serialize, Deserialize, schemars::JsonSchema)]
 pub struct EndedInquiries {
     /// The numbers of the inquiries that were ended.

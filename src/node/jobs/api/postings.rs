@@ -27,7 +27,8 @@ pub struct PostingOptions {
     pub closes: Option<Day>,
     /// The length of one lease; seven days when absent.
     pub lease_ms: Option<u64>,
-    /// The posting to edit. Otherwise one with the same title and town is replaced.
+    /// The posting to edit. Otherwise one with the same title and town is replaced. A job that was withdrawn counts
+    /// until its closing date, so it keeps its address when it is posted again.
     pub replaces: Option<PublicKey>,
     /// The text of a job's advert, which the node gives to everybody who asks; empty for none.
     #[serde(default)]

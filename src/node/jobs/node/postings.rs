@@ -92,15 +92,22 @@ impl Node {
         let (mut own, organisation) = (self.open_notices(at)?, self.own.organisation_profile()?);
         let mut signed = Vec::new();
         for content in contents {
-            let is_same = |own: &OwnNotice| {
-                has_title_of(own, &content)
-                    && (options.town.is_none() || own.details().town() == options.town)
-                    && !(options.spares_saved_jobs
-                        && matches!(self.own.store.saved_jobs().job_of_posting(&own.key()), Ok(Some(_))))
+            let is_edited = |own: &OwnNotice| signed.is_empty() && Some(own.key()) == options.replaces;
+            let place_in = |list: &[OwnNotice], spares_saved_jobs: bool| {
+                let is_same = |own: &OwnNotice| {
+                    has_title_of(own, &content)
+                        && (options.town.is_none() || own.details().town() == options.town)
+                        && !(spares_saved_jobs
+                            && matches!(self.own.store.saved_jobs().job_of_posting(&own.key()), Ok(Some(_))))
+                };
+                list.iter().position(is_edited).or_else(|| list.iter().position(is_same))
             };
-            let edited =
-                own.notices.iter().position(|own| signed.is_empty() && Some(own.key()) == options.replaces);
-            let earlier = edited.or_else(|| own.notices.iter().position(is_same));
+            let open = place_in(&own.notices, options.spares_saved_jobs);
+            let paused = place_in(&own.paused, true).filter(|_| open.is_none());
+            let earlier = open.or_else(|| paused.map(|place| own.resume(place)));
+            // A tombstone covers every sequence up to the millisecond in which it was signed.
+            let delay_ms = u64::from(paused.is_some());
+            let (at, lease_ms) = (at.plus_ms(delay_ms), lease_ms.min(left_ms - delay_ms));
             let posted = earlier.and_then(|place| own.notices[place].details().posted).unwrap_or(at);
             let (keep_days, days) =
                 retention_terms(earlier.map(|place| &own.notices[place]), options.keep_days, closes);
@@ -235,6 +242,7 @@ impl Node {
         let mut own = self.own.own_notices()?;
         let at = at.min(self.own.trusted_time()?.get());
         own.notices.retain(|own| own.is_open(at));
+        own.paused.retain(|own| own.is_open(at));
         Ok(own)
     }
 
@@ -324,6 +332,8 @@ impl Node {
         let (at, mut own) = (now(), self.own.own_notices()?);
         let ended: Vec<OwnNotice> = own.notices.extract_if(.., |own| is_meant(own)).collect();
         own.withdrawn.extend(ended.iter().filter_map(OwnNotice::withdrawal));
+        own.paused.extend(ended.iter().filter(|own| own.notice.body().content().is_role()).cloned());
+        own.paused.drain(..own.paused.len().saturating_sub(OWN_NOTICES_MAX));
         if !ended.is_empty() {
             self.own.store.expedite();
             ended.iter().try_for_each(|own| self.own.set_posting_end(&own.key(), own.ends().min(at)))?;

@@ -228,6 +228,7 @@ error-saved-jobs-full = Sie haben zu viele Stellen gespeichert. Löschen Sie ein
 error-position-filled = Diese Stelle ist bereits besetzt.
 error-not-a-candidate = Eine ausgewählte Person hat ihr Profil zurückgezogen oder passt nicht mehr. Es wurde nichts geändert oder gesendet.
 error-already-contacted = Eine ausgewählte Person wurde zu dieser Stelle schon kontaktiert. Es wurde nichts erneut gesendet.
+error-candidate-hired = Eine ausgewählte Person ist für diese Stelle eingestellt. Niemandem wurde abgesagt.
 find-what = Beruf oder Kenntnisse
 find-what-hint = Zum Beispiel: Krankenpflegerin, Wundversorgung oder der Titel eines Nachweises in Anführungszeichen
 find-what-missing = Geben Sie einen Beruf oder eine Kenntnis ein.

@@ -228,6 +228,7 @@ error-saved-jobs-full = You have too many saved jobs. Delete one that you no lon
 error-position-filled = This position is already filled.
 error-not-a-candidate = A selected person has withdrawn their profile or no longer matches. Nothing was changed or sent.
 error-already-contacted = A selected person was already contacted about this job. Nothing was sent again.
+error-candidate-hired = A selected person is hired for this job. Nobody was turned down.
 find-what = Job title or skills
 find-what-hint = Such as: nurse, wound care, or the title of a certificate in quotation marks
 find-what-missing = Enter a job title or a skill.

@@ -33,6 +33,7 @@ impl Node {
         self.own.retire_keys()?;
         let at = now();
         let (mut own, mut signed, mut tombstones) = (self.open_notices(at)?, Vec::new(), Vec::new());
+        own.paused.clear();
         // A new key must not bring back what the operator has taken down.
         own.notices.retain(|old| old.receipt.as_ref().is_none_or(|one| one.state != HostingState::Removed));
         for (place, old) in own.notices.clone().into_iter().enumerate() {
