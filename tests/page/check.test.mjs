@@ -276,7 +276,8 @@ test("a portfolio keeps what issuers confirm apart from a self-issued licence an
   assert.equal(await confirmed.locator("h3").count(), 2);
   assert.equal(await scan(phone), link);
   await own.getByRole("button", { name: "End the link" }).click();
-  await own.getByRole("button", { name: "End the link" }).waitFor({ state: "detached" });
+  await own.getByRole("button", { name: "Delete the portfolio" }).click();
+  await own.getByRole("button", { name: "Delete the portfolio" }).waitFor({ state: "detached" });
   assert.equal((await phone.goto(link))?.status(), 404);
 });
 

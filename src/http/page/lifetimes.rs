@@ -6,6 +6,7 @@ use maud::{Markup, html};
 use super::{
     association::licence_name,
     sent::Sent,
+    shown::Shown,
     site::{Answer, Outcome, Screen, Site},
     words::{Language, Translate},
 };
@@ -18,7 +19,7 @@ use crate::{
 
 screens! { v:
     get "/ending" Staff => show(&v.site, v.language, &v.sent).await,
-    post "/ending" Staff [Ending, LogsAt("renewed", "/ending?")] => renew(&v.site, &v.sent).await,
+    post "/ending" Staff [Ending, LogsAt("renewed", "/ending?")] => renew(&v.site, v.language, &v.sent).await,
 }
 
 /// Those that the reader may renew.
@@ -49,12 +50,17 @@ fn note(language: Language, one: &Ending, is_main: bool) -> Markup {
         } @else if path == PAGE {
             form.note.care method="post" action=(PAGE) {
                 (text)
+                (shown(language, one))
                 button.main-action[is_main].slim[!is_main] name="renew" value=(reference(one)) { (label) }
             }
         } @else {
             div.note.care { (text) @if one.kind == Kind::DatedStatus { p { (language.say("ending-dated-advice")) } } p { a href=(path) { (label) } } }
         }
     }
+}
+
+fn shown(language: Language, one: &Ending) -> Shown {
+    Shown::new().fact("end", &one.at, sentence(language, one))
 }
 
 fn reference(one: &Ending) -> String {
@@ -100,11 +106,12 @@ async fn show(site: &Site, language: Language, asked: &Sent) -> Outcome {
 }
 
 /// What a colleague has renewed meanwhile is not listed any more, and stays as it is.
-async fn renew(site: &Site, sent: &Sent) -> Outcome {
-    let all = endings(site, Language::default()).await?;
+async fn renew(site: &Site, language: Language, sent: &Sent) -> Outcome {
+    let all = endings(site, language).await?;
     let Some(one) = all.iter().find(|one| reference(one) == sent.get("renew")) else {
         return Ok(Answer::Go(PAGE.to_owned()));
     };
+    shown(language, one).check(sent, language)?;
     let end = site.client().lifetimes().renew(one.kind, &one.id).await?;
     Ok(Answer::Go(format!("{PAGE}?until={}", end.unix_ms())))
 }

@@ -27,13 +27,13 @@ use crate::{
 
 screens! { v:
     get "/profiles" Local => show(&v.site, &blank(&v.site, v.language).await?).await,
-    post "/profiles" Local [NotInSample] => create(&v.site, Form::of(v.language, v.sent)).await,
-    post "/profiles/copy" Local => copy(&v.site, &v.sent).await,
+    post "/profiles" Local [NotInSample, Independent] => create(&v.site, Form::of(v.language, v.sent)).await,
+    post "/profiles/copy" Local [Independent] => copy(&v.site, &v.sent).await,
     get "/profiles/remove" Local => privacy::ask_to_remove(&v.site, &Form::of(v.language, v.sent)).await,
     post "/profiles/remove" Local => privacy::remove(&v.site, Form::of(v.language, v.sent)).await,
     get "/profiles/renew" Local => ask_to_renew(&v.site, &blank(&v.site, v.language).await?).await,
-    post "/profiles/renew" Local [NotInSample] => renew(&v.site, Form::of(v.language, v.sent)).await,
-    post "/profiles/switch" Local => enter(&Profiles::find(v.site.home(), v.sent.get("name"))?).await,
+    post "/profiles/renew" Local [NotInSample, Independent] => renew(&v.site, Form::of(v.language, v.sent)).await,
+    post "/profiles/switch" Local [Independent] => enter(&Profiles::find(v.site.home(), v.sent.get("name"))?).await,
 }
 
 pub(super) fn called(language: Language, name: &str) -> String {

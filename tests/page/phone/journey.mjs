@@ -247,6 +247,7 @@ test("a stranger opens the QR code of her portfolio: valid, then revoked, then g
     await phone.sees(/revoked/i);
     await phone.follow(/portfolio/i);
     await phone.press("End the link");
+    await phone.press("Delete the portfolio");
   });
   assert.equal((await stranger.reload())?.status(), 404);
 });

@@ -24,6 +24,7 @@ use crate::{
     },
     client::partial::Partial,
     client::{hub::UseHub, invitation::InvitationKind},
+    page::shown::Shown,
     system::is_browser,
 };
 
@@ -210,6 +211,7 @@ fn mail(form: &Form, hub: &Address<'_>, hint: &str) -> Markup {
                 }
             }
             form method="post" action="/settings/hubs/mail/end" {
+                (shown_address(language, hub.mail))
                 button.slim name="hub" value=(hub.node) { (language.say("hubs-mail-end")) }
             }
         } @else {
@@ -217,6 +219,10 @@ fn mail(form: &Form, hub: &Address<'_>, hint: &str) -> Markup {
             (ask("hubs-mail", hint))
         }
     }
+}
+
+fn shown_address(language: Language, address: &str) -> Shown {
+    Shown::new().fact("address", &address, language.with("hubs-mail-now", [("address", address.into())]))
 }
 
 /// For Home: the hubs that are used, and their last contact.
@@ -312,6 +318,14 @@ pub(super) async fn set_mail(site: &Site, mut form: Form) -> Outcome {
 }
 
 pub(super) async fn end_mail(site: &Site, mut form: Form) -> Outcome {
+    let (hubs, hub) = (site.client().hub(), form.sent.get("hub"));
+    let address = match is_joined(site, hub).await? {
+        true => hubs.joined().await?.into_iter().find(|one| one.node == hub).map(|one| one.mail),
+        false => hubs.list().await?.used().find(|one| one.node == hub).map(|one| one.mail.clone()),
+    };
+    if let Some(address) = address.filter(|address| !address.is_empty()) {
+        shown_address(form.language, &address).check(&form.sent, form.language)?;
+    }
     match change_mail(site, &form, "").await {
         Ok(back) => return Ok(back),
         Err(error) => form.error("", &error),
@@ -338,16 +352,25 @@ pub(super) async fn confirm(site: &Site, mut form: Form) -> Outcome {
     settings::show(site, form).await
 }
 
+/// Whether another hub remains.
+fn after_leaving(language: Language, list: &HubList) -> (String, Shown) {
+    let has_other = list.used().count() > 1;
+    let sentence = language.say(if has_other { "hubs-leave-other" } else { "hubs-leave-last" });
+    (sentence.clone(), Shown::new().fact("other", &has_other, sentence))
+}
+
 /// Says what leaving means.
 pub(super) async fn ask_to_leave(site: &Site, form: Form) -> Outcome {
     let (language, list) = (form.language, site.client().hub().list().await?);
     let Some(hub) = list.used().find(|hub| hub.node == form.sent.get("hub")) else { return done() };
     let title = language.with("hubs-leave", [("hub", hub.name.as_str().into())]);
     let has_links = site.client().shares().has_folder_at(&hub.node).await?;
+    let (remaining, shown) = after_leaving(language, &list);
     let body = html! {
         div.head { h1 { (title) } }
         form.flow.narrow method="post" action="/settings/hubs/leave" {
-            p { (language.say(if list.used().count() > 1 { "hubs-leave-other" } else { "hubs-leave-last" })) }
+            (shown)
+            p { (remaining) }
             p { (language.say("hubs-leave-drain")) }
             @if has_links { p { (language.say("hubs-leave-links")) } }
             p.actions {
@@ -361,6 +384,7 @@ pub(super) async fn ask_to_leave(site: &Site, form: Form) -> Outcome {
 
 pub(super) async fn leave(site: &Site, mut form: Form) -> Outcome {
     let hub = form.sent.get("hub").to_owned();
+    after_leaving(form.language, &site.client().hub().list().await?).1.check(&form.sent, form.language)?;
     match site.client().hub().leave(Some(&hub)).await.map(|left| left.problems.into_iter().next()) {
         Ok(None) => return done(),
         Ok(Some(error)) | Err(error) => form.error("", &error),

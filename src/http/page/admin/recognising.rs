@@ -13,8 +13,10 @@ use super::{
 use crate::{
     api::{ChecksRow, Error, TrustReport, TrustRow},
     client::trust::Entry,
-    page::inquiry::names::check_code,
+    page::{inquiry::names::check_code, question, sent::Sent, shown::Shown},
 };
+
+const LIST: &str = "/settings#recognised";
 
 /// The trust list, as it counts now.
 pub(crate) async fn list(site: &Site) -> Result<TrustReport, Error> {
@@ -35,7 +37,8 @@ pub(super) fn section(
                 (identifier(language, row.issuer.as_str()))
                 @for one in overrides.iter().filter(|one| one.issuer == row.issuer) { p.note.care { (one.text(language)) } }
                 @if row.own {
-                    form method="post" action="/recognise" {
+                    form method="post" action="/recognise/remove" {
+                        (shown(language, row, &names))
                         button.as-link.slim name="remove" value=(row.issuer) {
                             (language.say("remove")) span.quiet { " " (names.of(language, row.issuer.as_str())) }
                         }
@@ -122,25 +125,59 @@ fn identifier(language: Language, issuer: &str) -> Markup {
     html! { details { summary { (language.say("specialists")) } p.raw { (issuer) } } }
 }
 
-/// Adds an issuer to the owner's list, or removes one.
-pub(super) async fn change(site: &Site, mut form: Form) -> Outcome {
-    let (trust, sent) = (site.client().trust(), &form.sent);
-    let changed = match (issuer(sent.get("remove")), issuer(sent.get("issuer"))) {
-        (Some(issuer), _) => Some(trust.remove(issuer).await),
-        (None, Some(issuer)) => {
-            let name = Some(sent.get("name")).filter(|name| !name.is_empty()).map(str::to_owned);
-            Some(trust.add(issuer, Entry { name, ..Entry::default() }).await)
-        }
-        (None, None) => None,
+fn shown(language: Language, row: &TrustRow, names: &Names) -> Shown {
+    let said = language.say(if row.distrusted { "trust-not" } else { "trust-is" });
+    Shown::new().fact(
+        "trust",
+        &row.distrusted,
+        format!("{}: {said}", names.of(language, row.issuer.as_str())),
+    )
+}
+
+/// Asks before the owner's entry is replaced or removed. `message` begins the names of the question's messages.
+fn ask(language: Language, sent: &Sent, row: &TrustRow, names: &Names, message: &str) -> Option<Outcome> {
+    let who = names.of(language, row.issuer.as_str());
+    let [title, result, button] = ["title", "result", "now"]
+        .map(|part| language.with(&format!("{message}-{part}"), [("who", who.as_str().into())]));
+    question::Question::new(title, result, button).back(sent.local_path("back").unwrap_or(LIST)).ask(
+        language,
+        sent,
+        "/settings",
+    )
+}
+
+/// Adds an issuer to the owner's list. Trusting one that the list distrusts is a decision of its own.
+pub(super) async fn add(site: &Site, mut form: Form) -> Outcome {
+    let (report, sent) = (list(site).await?, &form.sent);
+    let Some(issuer) = issuer(sent.get("issuer")) else {
+        form.fault("issuer", form.language.say("trust-invalid"));
+        return settings::show(site, form).await;
     };
-    match changed {
-        Some(Ok(_)) => {
-            return Ok(Answer::Go(sent.local_path("back").unwrap_or("/settings#recognised").to_owned()));
-        }
-        Some(Err(error)) => form.error("", &error),
-        None => form.fault("issuer", form.language.say("trust-invalid")),
+    if let Some(row) = report.entries.iter().find(|row| row.issuer == issuer && row.distrusted)
+        && let Some(asked) = ask(form.language, sent, row, &Names::of_report(&report), "trust-again")
+    {
+        return asked;
+    }
+    let name = Some(sent.get("name")).filter(|name| !name.is_empty()).map(str::to_owned);
+    match site.client().trust().add(issuer, Entry { name, ..Entry::default() }).await {
+        Ok(_) => return Ok(Answer::Go(sent.local_path("back").unwrap_or(LIST).to_owned())),
+        Err(error) => form.error("", &error),
     }
     settings::show(site, form).await
+}
+
+pub(super) async fn remove(site: &Site, language: Language, sent: &Sent) -> Outcome {
+    let report = list(site).await?;
+    if let Some(row) = report.entries.iter().find(|row| row.own && row.issuer.as_str() == sent.get("remove"))
+    {
+        let names = Names::of_report(&report);
+        shown(language, row, &names).check(sent, language)?;
+        if let Some(asked) = ask(language, sent, row, &names, "trust-remove") {
+            return asked;
+        }
+        site.client().trust().remove(row.issuer.clone()).await?;
+    }
+    Ok(Answer::Go(LIST.to_owned()))
 }
 
 /// A DID, or the website that stands for one.

@@ -21,7 +21,7 @@ use crate::{
         publication::GetPublication,
         wallet::{DeclarePapers, ForgetCredentials, ListCredentials},
     },
-    page::{issuer::collecting, revision},
+    page::{issuer::collecting, question::Question, revision, shown::Shown},
 };
 
 /// Certificates on one screen.
@@ -103,22 +103,37 @@ async fn confirmed(site: &Site, language: Language, total: usize) -> Result<Mark
 }
 
 /// What the form of her next reply begins with.
-async fn kept(site: &Site, language: Language) -> Result<Markup, Error> {
+async fn kept_details(site: &Site, language: Language) -> Result<(String, Shown), Error> {
     let kept = site.client().call(GetKeptReply { only_names: Some(true) }).await?;
     let mut all = vec![kept.name, kept.contact, kept.cv.map(|cv| cv.name).unwrap_or_default()];
     all.retain(|one| !one.is_empty());
+    let details = all.join(" · ");
+    let now = format!("{}: {details}", language.say("profile-kept"));
+    Ok((details, Shown::new().fact("details", &all, now)))
+}
+
+async fn kept(site: &Site, language: Language) -> Result<Markup, Error> {
+    let (details, shown) = kept_details(site, language).await?;
     Ok(html! {
-        @if !all.is_empty() {
+        @if !details.is_empty() {
             form.flow #kept method="post" action="/profile/kept" {
                 h2 { (language.say("profile-kept")) }
-                p { (all.join(" · ")) }
+                p { (details) }
+                (shown)
                 button.slim { (language.say("profile-kept-delete")) }
             }
         }
     })
 }
 
-pub(super) async fn forget_reply(site: &Site) -> Outcome {
+pub(super) async fn forget_reply(site: &Site, language: Language, sent: &Sent) -> Outcome {
+    let (details, shown) = kept_details(site, language).await?;
+    shown.check(sent, language)?;
+    let result = language.with("profile-kept-result", [("details", details.into())]);
+    let question = Question::new(language.say("profile-kept"), result, language.say("profile-kept-delete"));
+    if let Some(asked) = question.back("/profile#kept").ask(language, sent, "/profile") {
+        return asked;
+    }
     site.client().call(ForgetReply {}).await?;
     Ok(Answer::Go("/profile".to_owned()))
 }
@@ -246,7 +261,15 @@ pub(super) async fn claim(site: &Site, language: Language, sent: &Sent) -> Outco
             Labels::new(site, language).resolve(skill, Wanted::Either).map(|picked| picked.id.to_string());
         claim.push((name.unwrap_or_else(|_| skill.to_owned()), level.ok_or_else(wrong)?));
     }
-    let drop = sent.all("drop").map(str::to_owned).collect();
+    let drop: Vec<String> = sent.all("drop").map(str::to_owned).collect();
+    if !drop.is_empty() {
+        let result = language.with("paper-remove-result", [("title", sent.get("title").into())]);
+        let question =
+            Question::new(language.say("profile-remove"), result, language.say("profile-remove-now"));
+        if let Some(asked) = question.back("/profile#certificates").ask(language, sent, "/profile") {
+            return asked;
+        }
+    }
     let Err(error) = site.client().wallet().profile(ProfileOrder { terms: None, claim, drop }).await else {
         return Ok(Answer::Go("/profile#word".to_owned()));
     };

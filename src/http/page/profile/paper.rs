@@ -142,6 +142,7 @@ pub(super) fn list(language: Language, rows: &[PaperRow]) -> Markup {
                             p { (language.with(if *expired { "paper-expired" } else { "paper-until" }, [("day", day.into())])) }
                         }
                         form method="post" action="/badges/claim" {
+                            input type="hidden" name="title" value=(title);
                             button.slim name="drop" value=(claim) { (language.say("profile-remove")) span.quiet { ": " (title) } }
                         }
                     }

@@ -149,7 +149,14 @@ pub(super) async fn create(site: &Site, language: Language, sent: Sent) -> Outco
     draw(site, &form).await
 }
 
-pub(super) async fn end(site: &Site, id: &str) -> Outcome {
+pub(super) async fn end(site: &Site, language: Language, id: &str, sent: &Sent) -> Outcome {
+    let [title, result, button] =
+        ["portfolio-end-title", "portfolio-end-result", "portfolio-end-now"].map(|name| language.say(name));
+    if let Some(asked) =
+        crate::page::question::Question::new(title, result, button).back(HERE).ask(language, sent, "/profile")
+    {
+        return asked;
+    }
     site.client().shares().end_portfolio(id).await?;
     Ok(Answer::Go(HERE.to_owned()))
 }

@@ -33,7 +33,7 @@ use crate::{
     },
     client::publication::review::{Approval, Approved, digest},
     clock::now,
-    page::{admin, labels::Labels},
+    page::{admin, labels::Labels, shown::Shown},
 };
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1000;
@@ -147,6 +147,7 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
         }
         form.flow method="post" action="/others-see" data-draft[is_step] {
             input type="hidden" name="seen" value=(digest(all));
+            (audience(language, &hubs))
             input type="hidden" name="step" value=(sent.get("step"));
             @if is_visitor { (form.field("invitation", "app-invitation").hint("review-visitor").required()) }
             @if !asked.0.is_empty() { div.flow.narrow { (asked) } p { (what) } }
@@ -188,6 +189,16 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
         (live)
     };
     Screen::with_form(title, place, form, body)
+}
+
+/// Who can read what is published. The card itself is compared when it is approved.
+fn audience(language: Language, hubs: &[Membership]) -> Shown {
+    let is_for_members = hubs.iter().any(|hub| hub.members_only);
+    let now = match is_for_members {
+        true => language.with("review-members", [("hub", labels(hubs).into())]),
+        false => language.say("review-what"),
+    };
+    Shown::new().fact("audience", &is_for_members, now)
 }
 
 fn claim_name(site: &Site, language: Language, content: &Content, claim: &Claim, titles: &Titles) -> String {
@@ -373,7 +384,9 @@ fn record(language: Language, preview: &PreviewReport) -> Markup {
 /// Publishes what the card showed. Anything else is shown first.
 pub(super) async fn publish(site: &Site, language: Language, sent: Sent) -> Outcome {
     let mut form = Form::of(language, sent);
-    let offered = days_offered(&site.client().publication().hubs().await?);
+    let hubs = site.client().publication().hubs().await?;
+    let offered = days_offered(&hubs);
+    form.check(&audience(language, &hubs));
     let lease_ms = match form.sent.get("for") {
         "same" => site.status().await?.published_until.map(|until| until.since_ms(now())),
         days => days.parse::<u64>().ok().filter(|days| offered.contains(days)).map(|days| days * DAY_MS),
@@ -387,7 +400,7 @@ pub(super) async fn publish(site: &Site, language: Language, sent: Sent) -> Outc
     let proofs_from = form.sent.all("proof").map(str::to_owned).collect();
     let claims = form.sent.claims("show").iter().filter_map(|id| id.parse().ok()).collect();
     let approval = Approval { seen, unseen: ids("unseen"), claims, proofs_from, lease_ms, present };
-    if !form.sent.get("invitation").is_empty() {
+    if !form.has_faults() && !form.sent.get("invitation").is_empty() {
         admin::hubs::accept_as_visitor(site, &mut form).await?;
     }
     if !form.has_faults() {

@@ -16,14 +16,14 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Exit, inquiry::KeepReply},
+    api::{Error, Exit, inquiry::KeepReply},
     client::{
         inquiry::{Acceptance, Attachment},
         invitation::InvitationKind,
         issuer::CollectionState,
         wallet::{ImportOutcome, draft::ProfileDraft},
     },
-    page::{admin::hubs, app, issuer::collecting},
+    page::{admin::hubs, app, issuer::collecting, shown::Shown},
     system::is_browser,
 };
 
@@ -186,10 +186,12 @@ async fn draw_check(site: &Site, form: &Form) -> Outcome {
         0 => String::new(),
         count => language.with("upload-found", [("n", count.into())]) + " ",
     };
+    let shown = saved_profile(site, language).await?;
     let body = html! {
         (head(language, 3, &title, &(found + &language.say("start-check-what"))))
         form.flow.narrow method="post" action="/start/check" data-draft {
             input type="hidden" name="asks-town" value="yes";
+            (shown)
             (editor::fields(site, form))
             @if !draft.unread.is_empty() { p.hint { (language.with("upload-unread", [("names", draft.unread.join("; ").into())])) } }
             @if !draft.ignored.is_empty() { p.hint { (language.with("upload-ignored", [("details", draft.ignored.join("; ").into())])) } }
@@ -201,7 +203,15 @@ async fn draw_check(site: &Site, form: &Form) -> Outcome {
     Screen::with_form(title, place(), form, body)
 }
 
+/// The profile that the step replaces.
+async fn saved_profile(site: &Site, language: Language) -> Result<Shown, Error> {
+    let saved = editor::filled(site, language, None).await?.sent;
+    let values = editor::MERGED.map(|field| saved.all(field).collect::<Vec<_>>());
+    Ok(Shown::new().fact("profile", &values, language.say("start-saved-elsewhere")))
+}
+
 pub(super) async fn save(site: &Site, mut form: Form) -> Outcome {
+    form.check(&saved_profile(site, form.language).await?);
     let needs_claim = site.status().await?.credentials == 0;
     if !form.sent.get("asks-town").is_empty()
         && ["town", "no-town"].iter().all(|name| form.sent.get(name).is_empty())

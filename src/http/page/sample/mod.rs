@@ -47,10 +47,10 @@ impl Default for Sample {
 
 screens! { v:
     get "/sample" Local => v.site.0.sample.outside(|launcher| Ok(Answer::Screen(launcher.screen(v.language)))),
-    post "/sample" Local => v.site.0.sample.outside(|launcher| launcher.start(v.site.0.door.origin())),
+    post "/sample" Local [Independent] => v.site.0.sample.outside(|launcher| launcher.start(v.site.0.door.origin())),
     get "/sample/enter" Local => v.site.0.sample.outside(|launcher| launcher.enter(v.language)),
     get "/sample/view" Local => v.site.0.sample.view(v.sent.get("view")),
-    post "/sample/view" Local => v.site.0.sample.view(v.sent.get("view")),
+    post "/sample/view" Local [Independent] => v.site.0.sample.view(v.sent.get("view")),
 }
 
 impl Sample {
