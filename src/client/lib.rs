@@ -83,6 +83,8 @@ pub struct Client {
     connection: Connection,
     /// The account of a workspace that acts. Operations check its roles, and log its changes.
     actor: Option<u64>,
+    /// For a hub's client, the roles of its association's account that acts.
+    operator: Option<workspace::Roles>,
     /// Set for a workspace that runs in its hub's process.
     tenancy: Option<std::sync::Arc<workspace::Tenancy>>,
     contacts: hub::contacts::Contacts,
@@ -122,7 +124,15 @@ impl Client {
     #[doc(hidden)]
     pub fn connected(home: Option<&Home>, connection: Connection) -> Client {
         let contacts = hub::contacts::Contacts::of(home);
-        Client { home: home.cloned(), connection, actor: None, tenancy: None, contacts, errand: None }
+        Client {
+            home: home.cloned(),
+            connection,
+            actor: None,
+            operator: None,
+            tenancy: None,
+            contacts,
+            errand: None,
+        }
     }
 
     /// Runs the home's node and its [upkeep](Client::upkeep) in this process, as `knack up` does, until it is stopped.
@@ -272,7 +282,7 @@ impl Client {
     /// # Errors
     /// When the operation fails, or the home cannot be reached.
     pub async fn call<M: Method>(&self, params: M) -> Result<M::Output, Error> {
-        self.connection.call(Call::of(params).by(self.actor)).await?.take()
+        self.connection.call(Call::of(params).by(self.actor, self.operator.clone())).await?.take()
     }
 
     /// Asks another node, through the running node of this home.

@@ -32,7 +32,7 @@ use syn::{ImplItem, ItemFn, ItemImpl, parse_macro_input};
 /// | `Computer`, `Internal`, … | a variant of `api::method::Flag` |
 /// | `name = ListJobs` | the type's name, if it is not that of the method |
 /// | `tuple` | the type is a newtype, or a unit struct if the method has no argument |
-/// | `role = Recruiter` | the `Access` that an account of a workspace needs |
+/// | `role = Recruiter` | the `Access` that an account of a workspace needs. Without one, an account can only read with it |
 /// | `logs = "noted"` | its entry in a workspace's activity log, which is written in its transaction |
 /// | `job = number`, `conversation = number` | the field that names the entry's subject. A reviewer needs access to that job |
 /// | `schema = "Rejection"` | it is an HTTP body, of this name in OpenAPI. The arguments' doc comments describe the fields |

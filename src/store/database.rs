@@ -103,6 +103,10 @@ pub(super) struct Database {
     is_expedited: AtomicBool,
     /// The next commit may use a hub's reserve, as an ending does.
     is_essential: AtomicBool,
+    /// Changes are refused for now.
+    pub is_frozen: AtomicBool,
+    /// A change was refused for that reason.
+    pub has_refused: AtomicBool,
     /// The rows that were changed before the open transaction.
     changed_before: AtomicU64,
     /// A backup has delayed a checkpoint that erases something, or the log has room of the reserve.
@@ -303,6 +307,8 @@ impl Database {
             tap: None,
             is_expedited: AtomicBool::new(false),
             is_essential: AtomicBool::new(false),
+            is_frozen: AtomicBool::new(false),
+            has_refused: AtomicBool::new(false),
             changed_before: AtomicU64::new(0),
             owes_checkpoint: AtomicBool::new(false),
             muted: AtomicU64::new(0),
@@ -382,7 +388,9 @@ impl Database {
 
     /// Changes something: all that `change` does, or nothing of it. It is kept once [`Database::commit`] returns.
     pub fn write<T>(&self, change: impl FnOnce(&Connection) -> rusqlite::Result<T>) -> Result<T, StoreError> {
-        if self.read_only {
+        let is_frozen = self.is_frozen.load(Ordering::Relaxed);
+        if self.read_only || is_frozen {
+            self.has_refused.store(is_frozen, Ordering::Relaxed);
             return Err(StoreError::ReadOnly(self.path.clone()));
         }
         let connection = self.connection();

@@ -388,6 +388,19 @@ impl Store {
         self.database.draw_on_reserve();
     }
 
+    /// Refuses every change until [`Store::thaw`].
+    #[doc(hidden)]
+    pub fn freeze(&self) {
+        self.database.is_frozen.store(true, std::sync::atomic::Ordering::Relaxed);
+    }
+
+    /// Takes changes again, and says whether one was refused meanwhile.
+    #[doc(hidden)]
+    pub fn thaw(&self) -> bool {
+        self.database.is_frozen.store(false, std::sync::atomic::Ordering::Relaxed);
+        self.database.has_refused.swap(false, std::sync::atomic::Ordering::Relaxed)
+    }
+
     /// Undoes what was changed since the last flush.
     pub fn undo(&mut self) {
         self.database.undo();

@@ -86,10 +86,16 @@ impl Client {
         })
     }
 
-    /// The hub, if this home is its association's workspace.
+    /// The hub with the account's roles, if this home is its association's workspace and the account has a part of the console.
     pub(crate) async fn association_hub(&self) -> Result<Option<Client>, Error> {
         let Some(tenancy) = &self.tenancy else { return Ok(None) };
-        Ok(tenancy.is_association().await?.then(|| tenancy.hub().clone()))
+        if !tenancy.is_association().await? {
+            return Ok(None);
+        }
+        let Some(account) = self.actor else { return Ok(Some(tenancy.hub().clone())) };
+        let team = self.call(crate::api::workspace::GetTeam {}).await?;
+        let account = team.admitted(account).filter(|account| account.roles.issues());
+        Ok(account.map(|account| tenancy.hub().operated_with(&account.roles)))
     }
 }
 

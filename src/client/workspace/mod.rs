@@ -24,8 +24,8 @@ pub use self::{
     tenancy::Host,
 };
 pub use crate::api::workspace::{
-    Account, AccountState, Activity, Hosted, HostedChange, Notified, Provider, Roles, SessionRow, Subject,
-    Team, Topic, Waiting,
+    Account, AccountState, Activity, Concerned, Hosted, HostedChange, Notified, Provider, Roles, SessionRow,
+    Subject, Team, Topic, Waiting,
 };
 use crate::{
     Client,
@@ -89,6 +89,16 @@ impl Client {
     /// The same client, with the roles of a workspace's account, whose changes are logged as that account's.
     pub fn acting_as(&self, account: u64) -> Client {
         Client { actor: Some(account), ..self.clone() }
+    }
+
+    /// A hub's client, with the roles of an account of its association.
+    pub fn operated_with(&self, roles: &Roles) -> Client {
+        Client { operator: Some(roles.clone()), ..self.clone() }
+    }
+
+    /// For what must follow a change, even if that has taken the account's role.
+    fn without_account(&self) -> Client {
+        Client { actor: None, ..self.clone() }
     }
 
     pub fn actor(&self) -> Option<u64> {
@@ -181,8 +191,8 @@ impl Workspace<'_> {
     /// operation declares its own entry.
     pub async fn record(&self, action: &str, subject: Option<Subject>, topics: Vec<Topic>) {
         let Some(account) = self.client.actor.filter(|_| !crate::system::is_browser()) else { return };
-        let activity = Activity { at: now(), account, action: action.to_owned(), subject };
-        if let Err(error) = self.client.call(RecordActivity { activity, topics }).await {
+        let activity = Activity { subject, ..Activity::new(now(), account, action) };
+        if let Err(error) = self.client.without_account().call(RecordActivity { activity, topics }).await {
             tracing::warn!(%error, action, "the activity log lacks an entry");
         }
     }

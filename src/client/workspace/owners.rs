@@ -36,8 +36,8 @@ impl Workspace<'_> {
         {
             profile.contact = owner;
             // An owner who has removed herself has no role left.
-            let actor = self.client.actor.filter(|actor| team.owners().any(|one| one.number == *actor));
-            let client = Client { actor, ..self.client.clone() };
+            let is_owner = team.owners().any(|one| Some(one.number) == self.client.actor);
+            let client = if is_owner { self.client.clone() } else { self.client.without_account() };
             client.inquiry().set_organisation(profile).await?;
         }
         Ok(())

@@ -6,10 +6,8 @@ pub use crate::api::workspace::Access;
 pub enum Mark {
     /// It would connect a sample home to a real network.
     NotInSample,
-    /// The activity log names this workflow or read as this action, unless it is refused. An operation declares its own entry.
+    /// The activity log names this download or workflow as this action, unless it is refused. An operation declares its own entry.
     Logs(&'static str),
-    /// The same, only if it leads on to an address that begins so.
-    LogsAt(&'static str, &'static str),
     /// It needs a recent sign-in.
     Recent,
     /// It only adds something new, computes, or sets the reader's own preference, and relies on nothing that its page showed. Every

@@ -106,11 +106,11 @@ operations! {
     POST "/trust", Trust, Recruiter => trust::add, "Recognise or distrust an issuer, as `knack trust add`";
     POST "/trust/remove", Trust, Recruiter => trust::remove, "Remove an issuer's entry, as `knack trust remove`";
 
-    POST "/issue", Issue, Issuer [Logs("issued")] => issuing::issue, "Issue a badge to a DID, as `knack issue`";
-    POST "/issue/batch", Issue, Issuer [Logs("issued")] => issuing::batch, "Issue badges to everybody in a table, as `knack issue batch`";
-    POST "/issued/revoke", Revoke, Issuer [Ending, Logs("certificate")] => issuing::revoke, "Revoke a credential permanently, as `knack issuer revoke`";
-    POST "/issued/suspend", Revoke, Issuer [Ending, Logs("certificate")] => issuing::suspend, "Suspend a credential, as `knack issuer suspend`";
-    POST "/issued/reinstate", Revoke, Issuer [Logs("certificate")] => issuing::reinstate, "End a suspension, as `knack issuer reinstate`";
+    POST "/issue", Issue, Issuer => issuing::issue, "Issue a badge to a DID, as `knack issue`";
+    POST "/issue/batch", Issue, Issuer => issuing::batch, "Issue badges to everybody in a table, as `knack issue batch`";
+    POST "/issued/revoke", Revoke, Issuer [Ending] => issuing::revoke, "Revoke a credential permanently, as `knack issuer revoke`";
+    POST "/issued/suspend", Revoke, Issuer [Ending] => issuing::suspend, "Suspend a credential, as `knack issuer suspend`";
+    POST "/issued/reinstate", Revoke, Issuer => issuing::reinstate, "End a suspension, as `knack issuer reinstate`";
     POST "/status-lists/export", Revoke, Issuer [Fetches, Ending] => issuing::status_lists,
         "Sign the status lists, as `knack issuer status-list export`; publish each `text` at its `url`";
 
@@ -121,13 +121,13 @@ operations! {
 
     GET "/pickups", Read, Issuer => pickups::list, "At most 256 pickups without their codes, as `knack issuer pickup list`";
     GET "/pickups/{number}", Issue, Issuer => pickups::show, "A pickup with its collection code";
-    POST "/pickups", Issue, Issuer [Logs("issued")] => pickups::create, "Issue to names and e-mail addresses, as `knack issue --pickup`";
-    POST "/pickups/{number}/resend", Issue, Issuer [Logs("certificate")] => pickups::resend, "Replace a code, as `knack issuer pickup resend`";
-    POST "/pickups/{number}/correct", Issue, Issuer [Logs("certificate")] => pickups::correct, "Correct a name, as `knack issuer pickup correct`";
-    POST "/pickups/{number}/revoke", Issue, Issuer [Ending, Logs("certificate")] => pickups::revoke, "Revoke a pickup, as `knack issuer pickup revoke`";
+    POST "/pickups", Issue, Issuer => pickups::create, "Issue to names and e-mail addresses, as `knack issue --pickup`";
+    POST "/pickups/{number}/resend", Issue, Issuer => pickups::resend, "Replace a code, as `knack issuer pickup resend`";
+    POST "/pickups/{number}/correct", Issue, Issuer => pickups::correct, "Correct a name, as `knack issuer pickup correct`";
+    POST "/pickups/{number}/revoke", Issue, Issuer [Ending] => pickups::revoke, "Revoke a pickup, as `knack issuer pickup revoke`";
     GET "/collections", Read, Local => pickups::collections, "What became of the collection codes that this home was given";
     GET "/roll", Read, Owner => roll::list, "One page of the member roll";
-    POST "/roll", Issue, Owner [Logs("issued")] => roll::upload, "Preview or apply a member list, as `knack hub licences --members`";
+    POST "/roll", Issue, Owner => roll::upload, "Preview or apply a member list, as `knack hub licences --members`";
     POST "/collect", Publish, Local => pickups::collect, "Collect a certificate, as `knack import CODE`";
 
     GET "/preview", Read, Local => publication::preview, "The publication as a stranger would see it, as `knack preview`";
@@ -162,8 +162,8 @@ operations! {
     GET "/postings", Read, Recruiter => jobs::postings, "The open postings of this home";
     GET "/applications", Read, Local => jobs::applications, "Applications of this home, as `knack job applications`";
     POST "/jobs/advert", Query, Local => jobs::advert, "Fetch the advert of a posted job, as `knack job show --advert`";
-    POST "/postings", Publish, Recruiter [Logs("job-posted")] => jobs::post, "Post a job from its advert, as `knack job publish --until`";
-    POST "/postings/withdraw", Publish, Recruiter [Ending, Logs("withdrew")] => jobs::withdraw, "Withdraw a posting, and list those that are left";
+    POST "/postings", Publish, Recruiter => jobs::post, "Post a job from its advert, as `knack job publish --until`";
+    POST "/postings/withdraw", Publish, Recruiter [Ending] => jobs::withdraw, "Withdraw a posting, and list those that are left";
     POST "/applications", Publish, Local => jobs::apply, "Apply for a posted job, as `knack job apply --send`";
     POST "/applications/cancel", Publish, Local => jobs::cancel, "Cancel a waiting application, as `knack job apply --cancel`";
     GET "/job-alert", Read, Local => job_alert::show, "The weekly e-mail about new jobs, as `knack job alert`";
@@ -176,14 +176,14 @@ operations! {
     POST "/jobs/path", Read, Local => growth::path, "The courses that close that gap, as `knack job path`";
     GET "/enrolments", Read, Issuer => enrolments::list, "At most 256 enrolments that wait for a result";
     GET "/enrolments/{id}", Read, Issuer => enrolments::show, "An enrolment that waits for a result";
-    POST "/results", Issue, Issuer [Logs("results")] => enrolments::record, "Pass, fail or decline enrolled students; it is safe to repeat";
+    POST "/results", Issue, Issuer => enrolments::record, "Pass, fail or decline enrolled students; it is safe to repeat";
     GET "/courses", Read, Local => courses::list, "At most 256 posted courses, as `knack course list`";
     POST "/courses/draft", Read, Issuer => courses::draft, "Read a catalogue or a course page, as `knack course new`";
-    POST "/courses", Publish, Issuer [Logs("postings")] => courses::post, "Post courses, as `knack course publish`";
-    POST "/courses/withdraw", Publish, Issuer [Ending, Logs("withdrew")] => courses::withdraw, "Withdraw courses, as `knack course withdraw`";
+    POST "/courses", Publish, Issuer => courses::post, "Post courses, as `knack course publish`";
+    POST "/courses/withdraw", Publish, Issuer [Ending] => courses::withdraw, "Withdraw courses, as `knack course withdraw`";
 
     GET "/contracts", Team, Recruiter => contracts::list, "The contracts of this home, as `knack team status`";
-    POST "/contracts", Team, Recruiter [Logs("project")] => contracts::create, "Propose a contract, as `knack team new`";
+    POST "/contracts", Team, Recruiter => contracts::create, "Propose a contract, as `knack team new`";
     POST "/contracts/open", Team, Local => contracts::open,
         "Fetch a contract by its invitation and replicate it, as `knack team join` without a seat; nothing is signed";
     GET "/contracts/{id}", Team, Recruiter => contracts::status, "A contract with its applicants, as `knack team status ID`";
@@ -191,10 +191,10 @@ operations! {
         "Fetch the status of the presented credentials from their issuers, as `knack team status ID --fetch`";
     POST "/contracts/{id}/join", Team, Local => contracts::join,
         "Apply for a seat, which discloses the DID and the credentials that it needs, as `knack team join --seat`";
-    POST "/contracts/{id}/assign", Team, Recruiter [Logs("project")] => contracts::assign, "Assign seats to applicants, as `knack team assign`";
-    POST "/contracts/{id}/finish", Team, Recruiter [Logs("project")] => contracts::finish, "Declare success as the sponsor, as `knack team finish`";
+    POST "/contracts/{id}/assign", Team, Recruiter => contracts::assign, "Assign seats to applicants, as `knack team assign`";
+    POST "/contracts/{id}/finish", Team, Recruiter => contracts::finish, "Declare success as the sponsor, as `knack team finish`";
     POST "/contracts/{id}/agree", Team, Local => contracts::agree, "Confirm success as a member, as `knack team agree`";
-    POST "/contracts/{id}/forget", Team, Recruiter [Ending, Logs("project")] => contracts::forget, "Delete a contract from this home, as `knack team forget`";
+    POST "/contracts/{id}/forget", Team, Recruiter [Ending] => contracts::forget, "Delete a contract from this home, as `knack team forget`";
 
     GET "/demand", Read, Local => demand::current, "The skills that posted jobs ask for, as `knack job demand`";
     GET "/demand/trends", Read, Staff => demand::trends, "Which skills rise and fall, as `knack job demand --since`";
@@ -217,7 +217,7 @@ operations! {
     POST "/saved-jobs/{number}/turn-down", Inquire, Recruiter [Ending] => pass_on::<TurnDown>, "Turn down applicants, as `knack job turn-down`";
     POST "/saved-jobs/{number}/reopen", Query, Recruiter => hiring::reopen, "Open a filled job again, as `knack job saved reopen`";
     POST "/saved-jobs/{number}/copy", Query, Recruiter => hiring::copy, "Save a new job with the same advert, as `knack job saved copy`";
-    POST "/saved-jobs/{number}/posting", Publish, Recruiter [Logs("job-posted")] => hiring::posting, "Post a saved job, as `knack job saved post`";
+    POST "/saved-jobs/{number}/posting", Publish, Recruiter => hiring::posting, "Post a saved job, as `knack job saved post`";
     POST "/saved-jobs/{number}/fill", Inquire, Recruiter [Ending] => hiring::fill, "Mark the position as filled, as `knack job fill`";
     POST "/saved-jobs/{number}/delete", Publish, Recruiter [Ending] => hiring::delete, "Delete a saved job, as `knack job saved delete`";
 
@@ -248,9 +248,9 @@ operations! {
     GET "/templates", Read, Recruiter => conversations::templates, "Templates for messages, as `knack inquiry template`";
     POST "/templates", Inquire, Recruiter => conversations::change_template, "Add, replace or delete a template";
     GET "/rules", Read, Local => inquiring::rules, "The rules for incoming inquiries, as `knack inquiry rules`";
-    POST "/inquire", Inquire, Recruiter [Logs("contacted")] => inquiring::inquire, "Send inquiries to results of the last query, as `knack inquiry send`";
+    POST "/inquire", Inquire, Recruiter => inquiring::inquire, "Send inquiries to results of the last query, as `knack inquiry send`";
     POST "/message", Inquire, Recruiter => inquiring::message, "Send a message in an accepted inquiry, as `knack inquiry message`";
-    POST "/end", Inquire, Recruiter [Ending, Logs("ended")] => inquiring::end, "End an inquiry, as `knack inquiry end`";
+    POST "/end", Inquire, Recruiter [Ending] => inquiring::end, "End an inquiry, as `knack inquiry end`";
     POST "/extend", Inquire, Recruiter => inquiring::extend, "Ask to keep an application longer, as `knack inquiry extend`";
     POST "/extend/agree", Publish, Local => inquiring::agree, "Agree to that, as `knack inquiry extend --agree`";
     POST "/accept", Publish, Local => inquiring::accept, "Accept an inquiry, as `knack inquiry accept`";
@@ -258,7 +258,7 @@ operations! {
     POST "/block", Publish, Local => inquiring::block, "Block a sender, as `knack inquiry block`";
     GET "/inquiries/{number}/cv", Read, Recruiter [Logs("cv")] => inquiring::cv, "The CV that came with an answer, as `knack inquiry cv N`";
     GET "/organisation", Read, Staff => inquiring::organisation, "The organisation's profile, as `knack inquiry organisation`";
-    POST "/organisation", Publish, Staff => inquiring::set_organisation, "Replace the organisation's profile";
+    POST "/organisation", Publish, Owner => inquiring::set_organisation, "Replace the organisation's profile";
     POST "/organisation/verification", Publish, Staff [Logs("verification")] => inquiring::verification_file,
         "Sign the file that verifies the organisation's website";
     POST "/check-website", Publish, Recruiter [Fetches] => inquiring::check_website, "Check a website, as `knack inquiry check-website`";

@@ -19,7 +19,7 @@ use crate::{
 
 screens! { v:
     get "/ending" Staff => show(&v.site, v.language, &v.sent).await,
-    post "/ending" Staff [Ending, LogsAt("renewed", "/ending?")] => renew(&v.site, v.language, &v.sent).await,
+    post "/ending" Staff [Ending] => renew(&v.site, v.language, &v.sent).await,
 }
 
 /// Those that the reader may renew.

@@ -14,7 +14,7 @@ use crate::{
 #[knackmesh_macros::operations]
 impl OpenHome {
     /// Writes all of the home into one file, which replaces what an earlier command may have left.
-    #[operation(name = WriteArchive)]
+    #[operation(name = WriteArchive, role = Owner)]
     pub(crate) fn archive(&self) -> Result<Archived, Error> {
         let path = self.home.scratch()?.join(ARCHIVE);
         let _ = std::fs::remove_file(&path);
@@ -25,7 +25,7 @@ impl OpenHome {
     }
 
     /// The archive was encrypted, and is where it has to be.
-    #[operation(name = NoteBackedUp)]
+    #[operation(name = NoteBackedUp, role = Owner)]
     pub(crate) fn backed_up(&self) -> Result<(), Error> {
         self.store.set_muted(records::BACKED_UP, &now())?;
         Ok(())

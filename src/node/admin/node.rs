@@ -112,7 +112,7 @@ impl Node {
         Ok(self.send(network::Command::Join { addresses }).await?)
     }
 
-    #[operation(name = GetStatus, WithoutIndex)]
+    #[operation(name = GetStatus, WithoutIndex, role = Anyone)]
     pub(crate) async fn status(&mut self) -> Result<StatusReport, Error> {
         self.own.enforce_retention();
         let snapshot = match &self.network {

@@ -14,7 +14,7 @@ use tokio::sync::oneshot;
 use super::{Error, Exit};
 use crate::api::{
     Code,
-    workspace::{Access, Subject},
+    workspace::{Access, Roles, Subject},
 };
 
 /// The parameters of an operation, tied to the type of its result.
@@ -22,7 +22,7 @@ pub trait Method: Any + Send + Serialize + DeserializeOwned {
     /// Its name on the socket.
     const NAME: &'static str;
     const FLAGS: &'static [Flag];
-    /// Which accounts of a workspace may ask for it. Without one, any may.
+    /// Which accounts of a workspace may ask for it. Without one, they can only read with it.
     const ROLE: Option<Access> = None;
     /// What the activity log calls it.
     const LOGS: Option<&'static str> = None;
@@ -103,6 +103,8 @@ pub struct Call {
     pub(crate) params: Erased,
     /// The account of a workspace that asks. A token acts as its maker. Commands and duties have none, and may do everything.
     pub(crate) actor: Option<u64>,
+    /// The roles of the association's account that asks its hub, where it has no account.
+    pub(crate) operator: Option<Roles>,
     pub(crate) role: Option<Access>,
     pub(crate) logs: Option<&'static str>,
     pub(crate) subject: Option<Subject>,
@@ -115,6 +117,7 @@ impl Call {
             method: TypeId::of::<M>(),
             flags: M::FLAGS,
             actor: None,
+            operator: None,
             role: M::ROLE,
             logs: M::LOGS,
             subject: params.subject(),
@@ -122,9 +125,13 @@ impl Call {
         }
     }
 
-    /// The same call, made by an account of a workspace.
-    pub fn by(self, actor: Option<u64>) -> Call {
-        Call { actor, ..self }
+    /// The same call, made by an account of this workspace, or of this hub's association.
+    pub fn by(self, actor: Option<u64>, operator: Option<Roles>) -> Call {
+        Call { actor, operator, ..self }
+    }
+
+    pub(crate) fn is_of_account(&self) -> bool {
+        self.actor.is_some() || self.operator.is_some()
     }
 
     /// Fails where the phone app would. In virtual time a phone has every handler.

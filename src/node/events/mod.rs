@@ -15,7 +15,7 @@ use crate::{
 #[knackmesh_macros::operations]
 impl OpenHome {
     /// Without a cursor it begins at the oldest event.
-    #[operation(Computer)]
+    #[operation(Computer, role = Staff)]
     pub(crate) fn poll_events(
         &self,
         after: Option<u64>,

@@ -250,12 +250,12 @@ impl OpenHome {
         Ok(())
     }
 
-    #[operation(Computer)]
+    #[operation(Computer, role = Reviewer)]
     fn get_cv_reading(&mut self, inquiry: u64) -> Result<Option<CvReading>, Error> {
         Ok(self.store.inquiries.reading(inquiry)?)
     }
 
-    #[operation(Computer)]
+    #[operation(Computer, role = Reviewer)]
     fn put_cv_reading(&mut self, inquiry: u64, reading: CvReading) -> Result<(), Error> {
         Ok(self.store.inquiries.put_reading(inquiry, &reading)?)
     }

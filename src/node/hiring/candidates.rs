@@ -329,7 +329,7 @@ impl OpenHome {
     }
 
     /// The conversations at a stage whose CV is not read yet, the latest first.
-    #[operation(name = ListUnreadCvs, Computer)]
+    #[operation(name = ListUnreadCvs, Computer, role = Reviewer)]
     pub(crate) fn unread_cvs(&self, number: u64, stage: Stage) -> Result<Vec<u64>, Error> {
         let mut unread = Vec::new();
         for Head { standing, state } in self.conversation_index()?.of_job(number, None)?.into_iter().rev() {

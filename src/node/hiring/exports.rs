@@ -39,7 +39,7 @@ fn digest(person: &str) -> Id {
 #[knackmesh_macros::operations]
 impl OpenHome {
     /// By their numbers on the shortlist: of all on it, or of those of one job.
-    #[operation(name = GetBackgrounds, Computer)]
+    #[operation(name = GetBackgrounds, Computer, role = Recruiter)]
     pub(crate) fn backgrounds(&self, job: Option<u64>) -> Result<BTreeMap<u64, Background>, Error> {
         let index = self.conversation_index()?;
         let mut heads: Vec<Head> = match job {
@@ -83,7 +83,7 @@ impl OpenHome {
     }
 
     /// Records a file with these entries of the shortlist. Without a name it gets one with this extension.
-    #[operation(Computer)]
+    #[operation(Computer, role = Recruiter)]
     pub(crate) fn record_export(
         &self,
         entries: Vec<u64>,
@@ -104,7 +104,7 @@ impl OpenHome {
     }
 
     /// Records a file with data on one candidate, if that has a retention period.
-    #[operation(Computer)]
+    #[operation(Computer, role = Reviewer)]
     pub(crate) fn record_copy(&self, who: String, file: String) -> Result<(), Error> {
         let (candidate, mut ends) = (self.find_candidate(&who)?, Vec::new());
         for number in candidate.inquiries {
@@ -147,7 +147,7 @@ impl OpenHome {
         Ok(record)
     }
 
-    #[operation(name = ListExports, Computer)]
+    #[operation(name = ListExports, Computer, role = Recruiter)]
     pub(crate) fn exports(&self) -> Result<Vec<ExportRecord>, StoreError> {
         let row = |(record, _): (ExportRecord, _)| ExportRecord {
             is_due: record.erasure_requested || record.delete_by <= now(),

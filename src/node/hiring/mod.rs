@@ -123,7 +123,7 @@ impl OpenHome {
     }
 
     /// Records under which key a job is posted.
-    #[operation(Computer)]
+    #[operation(Computer, role = Recruiter)]
     pub(crate) fn link_posting(&self, number: u64, key: PublicKey) -> Result<(), Error> {
         let mut record = self.open_record(number)?;
         record.postings.retain(|known| *known != key);
@@ -151,7 +151,7 @@ impl OpenHome {
         self.put_record(number, &record)
     }
 
-    #[operation(name = MarkSeen, Computer)]
+    #[operation(name = MarkSeen, Computer, role = Reviewer, job = number)]
     pub(crate) fn mark_job_seen(&self, number: u64) -> Result<(), Error> {
         self.job_record(number)?;
         if !self.store.is_read_only() {
@@ -161,7 +161,7 @@ impl OpenHome {
     }
 
     /// By its number, the pseudonym of each entry of the shortlist, and the name given in the conversation that it is from.
-    #[operation(Computer)]
+    #[operation(Computer, role = Recruiter)]
     pub(crate) fn shortlist_people(&self) -> Result<BTreeMap<u64, (String, Option<String>)>, Error> {
         let (followed, mut people) = (self.store.shortlist.followed()?, BTreeMap::new());
         for (number, listed) in self.store.shortlist.all(now())? {
@@ -251,7 +251,7 @@ impl OpenHome {
         }
     }
 
-    #[operation]
+    #[operation(role = Anyone)]
     fn job_of_inquiry(&mut self, inquiry: u64) -> Result<Option<u64>, Error> {
         Ok(self.store.saved_jobs().job_of(inquiry)?)
     }

@@ -38,7 +38,7 @@ const DEADLINE_MS: u64 = 6_000;
 #[knackmesh_macros::operations]
 impl Node {
     /// Updates the matches from the local index and, unless `is_local`, from the network.
-    #[operation(Computer)]
+    #[operation(Computer, role = Recruiter)]
     pub(crate) async fn search_job(
         &mut self,
         number: u64,
@@ -207,7 +207,7 @@ impl Node {
     }
 
     /// Counts the people in the local index who match a query and, if given, fit a job.
-    #[operation(Computer)]
+    #[operation(Computer, role = Recruiter)]
     pub(crate) fn count_leads(&self, query: String, advert: Option<Advert>) -> Result<usize, Error> {
         let query = read_query(&query, &self.own.vocabulary)?.query;
         let criteria = advert.as_ref().map(|advert| Criteria::new(advert, &self.own.vocabulary));
@@ -251,7 +251,7 @@ impl Node {
         }
     }
 
-    #[operation(Computer)]
+    #[operation(Computer, role = Reviewer, job = number)]
     fn list_candidates(&mut self, params: ListCandidates) -> Result<CandidatePage, Error> {
         self.own.candidates(params, |view| self.peer.has_withdrawn(view))
     }

@@ -264,7 +264,7 @@ impl OpenHome {
     }
 
     /// Makes the journal follow `hub.toml`. Returns the passphrase if it needs a `key` that is wrapped with it.
-    #[operation(Computer)]
+    #[operation(Computer, role = Owner)]
     pub(crate) fn configure_replica(&self, key: Option<BackupKey>) -> Result<Option<String>, Error> {
         let target = match (HubSettings::load(&self.home)?.and_then(|hub| hub.backup), Target::of(&self.home))
         {
@@ -287,7 +287,7 @@ impl OpenHome {
 
     /// Begins to write a backup into a file that exists, and keeps the log in `folder` from now on. The caller supplies a `key` that
     /// `passphrase` wraps, to spare the hub scrypt's memory. Returns the numbers of credentials held and issued.
-    #[operation(Computer)]
+    #[operation(Computer, role = Owner)]
     pub(crate) fn begin_backup(
         &mut self,
         file: PathBuf,
@@ -306,7 +306,7 @@ impl OpenHome {
     }
 
     /// Begins to write a backup into the replica. Returns what `IsBackupDone` knows it by.
-    #[operation(Computer)]
+    #[operation(Computer, role = Owner)]
     pub(crate) fn begin_daily_backup(&mut self, occasion: Occasion) -> Result<PathBuf, Error> {
         let target = Target::of(&self.home).ok_or_else(|| failed(&"the hub has no replica"))?;
         let (workspaces, replica) =
@@ -329,7 +329,7 @@ impl OpenHome {
     }
 
     /// Whether that backup is written.
-    #[operation(Computer)]
+    #[operation(Computer, role = Owner)]
     pub(crate) fn is_backup_done(&mut self, file: &Path) -> Result<bool, Error> {
         let writing = self.backups.writing.get(file).ok_or_else(|| failed(&"the hub has stopped"))?;
         let Some(written) = writing.result_within(Duration::ZERO) else { return Ok(false) };

@@ -22,7 +22,7 @@ impl OpenHome {
     }
 
     /// Without a name, the issuer is removed.
-    #[operation(Computer)]
+    #[operation(Computer, role = Owner)]
     pub(crate) fn set_badge_issuer(&self, id: String, name: Option<String>) -> Result<(), Error> {
         let mut all = self.badge_issuers()?;
         all.retain(|one| one.id != id);
@@ -35,14 +35,14 @@ impl OpenHome {
     }
 
     /// All, or those of one licence number.
-    #[operation(name = ListConfirmations, Computer)]
+    #[operation(name = ListConfirmations, Computer, role = Issuer)]
     pub(crate) fn confirmations(&self, number: Option<Id>) -> Result<Vec<Confirmation>, Error> {
         let all = self.store.settings_under(CONFIRMATIONS)?.into_iter().map(|(_, one)| one);
         Ok(all.filter(|one| number.is_none() || one.number == number).collect())
     }
 
     /// Without `kept`, it is deleted.
-    #[operation(Computer)]
+    #[operation(Computer, role = Issuer)]
     pub(crate) fn set_confirmation(&self, pickup: u64, kept: Option<Confirmation>) -> Result<(), Error> {
         let row = CONFIRMATIONS.at(pickup);
         Ok(kept.map_or_else(|| self.store.remove(&row), |kept| self.store.put(&row, &kept))?)

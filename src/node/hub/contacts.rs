@@ -44,7 +44,7 @@ impl OpenHome {
         Ok(OwnHubs { memberships: self.memberships()?, joined: self.all_joined_hubs()? })
     }
 
-    #[operation]
+    #[operation(role = Anyone)]
     pub(crate) fn note_hubs(&mut self, notes: Vec<(NodeId, HubNote)>) -> Result<(), Error> {
         for (hub, note) in notes {
             match note {

@@ -26,6 +26,7 @@ use crate::{
         },
         jobs::postings::Listing,
         party::{Party, PartyStanding, Vouching, caveats::Override},
+        workspace::{Access, Concerned},
     },
     clock::now,
     open_home::OpenHome,
@@ -113,6 +114,16 @@ impl OpenHome {
         hub: &NodeId,
         change: AssociationChange,
     ) -> Result<bool, Error> {
+        match change {
+            AssociationChange::Follow(follows) => {
+                self.require(Access::Recruiter)?;
+                if let Some((_, known)) = self.associations()?.0.into_iter().find(|(known, _)| known == hub) {
+                    self.log_as(if follows { "list-followed" } else { "list-stopped" });
+                    self.concerns(Concerned::Named(known.name));
+                }
+            }
+            _ => self.require(Access::Staff)?,
+        }
         self.update_association(hub, |state| match change {
             AssociationChange::Follow(follows) => {
                 state.choice = if follows { Choice::Follows } else { Choice::Stopped }
@@ -140,7 +151,11 @@ impl OpenHome {
     }
 
     pub(crate) fn hear_anybody(&mut self, anybody: Option<bool>) -> Result<bool, Error> {
-        anybody.map_or(Ok(()), |anybody| self.store.put(records::HEARS_ANYBODY, &anybody))?;
+        if let Some(anybody) = anybody {
+            self.require(Access::Recruiter)?;
+            self.log_as("trust");
+            self.store.put(records::HEARS_ANYBODY, &anybody)?;
+        }
         let present = self.associations()?.0;
         let mut has_changed = anybody.is_some();
         for (hub, _) in self.store.settings_under(STATE)? {
@@ -355,7 +370,7 @@ impl OpenHome {
         Ok(self.store.get(APPEARANCE)?.unwrap_or_default())
     }
 
-    #[operation(Computer)]
+    #[operation(Computer, role = Owner)]
     pub(crate) fn set_appearance(&self, appearance: &Appearance) -> Result<(), Error> {
         Ok(self.store.put(APPEARANCE, appearance)?)
     }

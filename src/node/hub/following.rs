@@ -240,7 +240,7 @@ impl OpenHome {
     }
 
     /// Stores a signed `Federation` and an `Update`, which the next `TakeDirectories` applies.
-    #[operation(name = TakeLists)]
+    #[operation(name = TakeLists, role = Anyone)]
     pub(crate) fn take_followed_lists(
         &self,
         hub: NodeId,

@@ -32,7 +32,7 @@ impl OpenHome {
     /// Remembers where a node is a member.
     ///
     /// Adds a hub that somebody named. It comes first, and keeps addresses that are known already.
-    #[operation]
+    #[operation(role = Anyone)]
     pub(crate) fn note_node_hub(&mut self, node: NodeId, mut hub: HubAddress) -> Result<(), Error> {
         let mut hubs = self.hubs_of_node(&node)?;
         let known = hubs.iter().position(|known| known.node == hub.node).map(|at| hubs.remove(at));

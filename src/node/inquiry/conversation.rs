@@ -54,7 +54,7 @@ impl OpenHome {
         self.store.inquiries.post(parcel)
     }
 
-    #[operation(name = ListInquiries)]
+    #[operation(name = ListInquiries, role = Reviewer)]
     pub(crate) fn rows(&self, sent: bool) -> Result<Vec<InquiryRow>, Error> {
         let threads = self.store.inquiries.all(sent)?;
         let promises = if sent { BTreeMap::new() } else { self.promises(&threads)? };
@@ -151,7 +151,7 @@ impl OpenHome {
     /// With `quietly` its news stays news: a script looked, and not the owner.
     ///
     /// Shows one, which its owner has seen then, unless it is shown quietly.
-    #[operation]
+    #[operation(role = Reviewer, conversation = number)]
     pub(crate) async fn show_inquiry(&mut self, number: u64, quietly: bool) -> Result<InquiryReport, Error> {
         self.recall_presentable(number).await?;
         let mut thread = self.thread(number)?;
@@ -214,7 +214,7 @@ impl OpenHome {
     }
 
     /// The searcher is told only if there is a reason.
-    #[operation(name = DeclineInquiry)]
+    #[operation(name = DeclineInquiry, role = Recruiter)]
     pub(crate) fn decline(&mut self, number: u64, reason: Option<String>) -> Result<InquiryReport, Error> {
         let mut thread = self.received(number)?;
         thread.state = Progress::Declined;
@@ -342,7 +342,7 @@ impl OpenHome {
     /// `who` is the number of one of the searcher's inquiries, or their DID.
     ///
     /// Takes in nothing of a seeker from now on, and forgets what came, or lets them ask again.
-    #[operation(name = BlockSearcher)]
+    #[operation(name = BlockSearcher, role = Recruiter)]
     pub(crate) fn block(&mut self, who: &str, blocked: bool) -> Result<RulesReport, Error> {
         let seeker: PublicKey = match who.parse::<u64>() {
             Ok(number) => self.received(number)?.inquiry.body().seeker(),
@@ -383,7 +383,7 @@ impl OpenHome {
         Ok(report)
     }
 
-    #[operation]
+    #[operation(role = Recruiter, logs = "ended", conversation = number)]
     fn end_inquiry(&mut self, number: u64) -> Result<InquiryReport, Error> {
         self.write(number, knackmesh_protocol::letter::Tidings::Ended)
     }

@@ -49,7 +49,7 @@ pub(crate) fn waits_until(thread: &Thread, is_erased: bool, left: Timestamp) -> 
 #[knackmesh_macros::operations]
 impl OpenHome {
     /// Asks for the delivery state of inquiries, by number.
-    #[operation(tuple)]
+    #[operation(tuple, role = Anyone)]
     pub(crate) fn track(&self, numbers: Vec<u64>) -> Result<Tracked, Error> {
         let (outgoing, mut tracked) = (self.outgoing()?, BTreeMap::new());
         for number in numbers {

@@ -104,13 +104,13 @@ impl OpenHome {
         Ok(ConversationReader { home: self, outgoing: self.outgoing()?, notes: None })
     }
 
-    #[operation(name = GetConversation, Computer)]
+    #[operation(name = GetConversation, Computer, role = Reviewer, conversation = number)]
     pub(crate) fn conversation(&self, number: u64) -> Result<Conversation, Error> {
         Ok(self.conversation_reader()?.read(number, &self.thread(number)?)?.0)
     }
 
     /// Sent or received ones, the latest first.
-    #[operation(name = ListConversations)]
+    #[operation(name = ListConversations, role = Reviewer)]
     pub(crate) fn conversations(&self, sent: bool) -> Result<Vec<Conversation>, Error> {
         let (mut reader, mut all) = (self.conversation_reader()?, Vec::new());
         for (number, thread) in self.store.inquiries.all(sent)? {

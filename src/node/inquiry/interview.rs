@@ -138,7 +138,7 @@ impl OpenHome {
     /// `title` and `cancelled` are the words for an interview, and `retention` leads the day by which an employer must delete the event.
     ///
     /// An employer's file names the candidate, so it is recorded as an export.
-    #[operation(name = GetCalendar)]
+    #[operation(name = GetCalendar, role = Recruiter, conversation = number)]
     pub(crate) fn calendar(
         &self,
         number: u64,

@@ -80,7 +80,7 @@ impl OpenHome {
         Ok(listing)
     }
 
-    #[operation(name = PageConversations, tuple, Computer)]
+    #[operation(name = PageConversations, tuple, Computer, role = Reviewer)]
     pub(crate) fn conversation_page(&self, query: &ConversationQuery) -> Result<ConversationPage, Error> {
         let (listing, jobs) = (self.conversation_index()?, query.jobs.as_deref());
         let filter = ListingFilter { jobs, role: &query.role, words: &query.words };

@@ -10,7 +10,7 @@ use crate::{
     api::{
         Code, Error, Exit,
         inquiry::details::{Attachment, Directory, OrganisationProfile, WebsiteCheck, origin_of},
-        workspace::Topic,
+        workspace::{Access, Concerned, Topic},
     },
     open_home::OpenHome,
     store::records::{self, Key},
@@ -32,9 +32,10 @@ impl OpenHome {
         Ok(self.store.get(PROFILE)?.map(|profile| OrganisationProfile { logo, ..profile }))
     }
 
+    /// Whoever first needs the profile states it. After that only an owner changes it.
     #[operation(Computer, role = Staff, logs = "organisation")]
     pub(crate) fn set_organisation(
-        &self,
+        &mut self,
         profile: OrganisationProfile,
     ) -> Result<OrganisationProfile, Error> {
         let invalid = |message: String| {
@@ -45,6 +46,10 @@ impl OpenHome {
             let line = Some(shown(text)).filter(|line| !line.is_empty() && text.trim().len() <= most);
             line.ok_or_else(|| invalid(format!("the organisation's {field} must have 1 to {most} bytes")))
         };
+        if self.store.get(PROFILE)?.is_some() {
+            self.require(Access::Owner)?;
+        }
+        self.concerns(Concerned::Named(shown(&profile.name)));
         self.note_author(&Topic::Organisation)?;
         let OrganisationProfile { name, website, contact, logo } = profile;
         if logo.as_ref().is_some_and(|logo| logo.image_type().is_none() || logo.bytes.len() > LOGO_BYTES_MAX)
@@ -94,7 +99,7 @@ impl OpenHome {
         })
     }
 
-    #[operation]
+    #[operation(role = Staff)]
     fn record_website_check(&mut self, did: String, check: WebsiteCheck) -> Result<(), Error> {
         Ok(self.store.inquiries.put_website_check(&did, &check)?)
     }

@@ -51,7 +51,7 @@ impl OpenHome {
     }
 
     /// Asks for the texts of the credentials that were presented for an inquiry.
-    #[operation(name = GetPresented)]
+    #[operation(name = GetPresented, role = Reviewer, conversation = inquiry)]
     pub(crate) fn presented_texts(&self, inquiry: u64) -> Result<Vec<String>, Error> {
         Ok(self
             .presented_credentials(inquiry)?
@@ -283,7 +283,7 @@ impl OpenHome {
     }
 
     /// Asks for the texts of the published proofs of those credentials.
-    #[operation(Computer)]
+    #[operation(Computer, role = Recruiter)]
     fn get_published_beside(&mut self, inquiry: u64) -> Result<Vec<String>, Error> {
         self.published_beside(inquiry)
             .map(|all| all.iter().map(|one| one.text().to_owned()).collect::<Vec<_>>())

@@ -368,7 +368,7 @@ impl OpenHome {
     }
 
     /// The CV that came with an acceptance, under a name that is safe to save.
-    #[operation(name = GetCv)]
+    #[operation(name = GetCv, role = Reviewer, conversation = number)]
     pub(crate) fn received_cv(&self, number: u64) -> Result<Attachment, Error> {
         let thread = self.thread(number)?;
         match self.store.inquiries.attachment(number)? {

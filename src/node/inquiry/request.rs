@@ -25,7 +25,7 @@ use crate::{
 #[knackmesh_macros::operations]
 impl OpenHome {
     /// Sends a request to the order's recipients in the last query, then to the holders of `summaries`.
-    #[operation(name = SendRequests, Computer)]
+    #[operation(name = SendRequests, Computer, role = Recruiter, logs = "contacted")]
     pub(crate) fn inquire(
         &mut self,
         order: &InviteOrder,
@@ -145,7 +145,7 @@ impl OpenHome {
     }
 
     /// The states of inquiries. Unknown numbers are left out.
-    #[operation(name = GetStandings)]
+    #[operation(name = GetStandings, role = Reviewer)]
     pub(crate) fn standings(&self, numbers: &[u64]) -> Result<Vec<Standing>, Error> {
         let mut standings = Vec::new();
         for &number in numbers {
@@ -176,7 +176,7 @@ impl OpenHome {
     }
 
     /// Ends the sent inquiries among `numbers` that are still open, with a message unless that is empty. Returns those ended.
-    #[operation(Computer)]
+    #[operation(Computer, role = Recruiter, logs = "ended")]
     pub(crate) fn close_inquiries(&mut self, numbers: &[u64], last_message: &str) -> Result<Vec<u64>, Error> {
         self.close_deciding(numbers, None, last_message)
     }

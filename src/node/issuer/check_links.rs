@@ -21,7 +21,7 @@ use crate::{
 #[knackmesh_macros::operations]
 impl OpenHome {
     /// Gives pickups a link that have none. With `renew`, it replaces one that was ended.
-    #[operation(Computer)]
+    #[operation(Computer, role = Issuer)]
     pub(crate) fn add_check_links(&mut self, numbers: &[u64], renew: bool) -> Result<(), Error> {
         for number in numbers {
             let mut record = self.pickup_record(*number)?;

@@ -28,6 +28,7 @@ use crate::{
         jobs::enrolments::{
             CourseCertificate, CourseResult, EnrolledClass, NewResult, ResultReceipt, ResultStatus, Student,
         },
+        workspace::Concerned,
     },
     clock::now,
     open_home::OpenHome,
@@ -198,7 +199,7 @@ impl OpenHome {
         self.store.get(&CERTIFICATES.at(id))?.ok_or(StoreError::Entry("settings"))
     }
 
-    #[operation(name = ListEnrolledClasses, Computer)]
+    #[operation(name = ListEnrolledClasses, Computer, role = Issuer)]
     pub(crate) fn enrolled_classes(&self) -> Result<Vec<EnrolledClass>, Error> {
         let mut students = BTreeMap::<Id, Vec<Student>>::new();
         for (key, record) in self.store.settings_under(STUDENTS)? {
@@ -235,7 +236,7 @@ impl OpenHome {
 
     /// Records a result for those of these students who have none.
     /// Output: The numbers of the new pickups.
-    #[operation(Computer, Capacity)]
+    #[operation(Computer, Capacity, role = Issuer, logs = "results")]
     pub(crate) fn mark_results(&mut self, students: &[Id], passed: bool) -> Result<Vec<u64>, Error> {
         let result = if passed { CourseResult::Passed } else { CourseResult::Failed };
         let results = Vec::from_iter(students.iter().map(|&enrolment| NewResult { enrolment, result }));
@@ -244,7 +245,7 @@ impl OpenHome {
     }
 
     /// Results are deleted once their codes have expired.
-    #[operation(tuple, Computer, Capacity)]
+    #[operation(tuple, Computer, Capacity, role = Issuer, logs = "results")]
     pub(crate) fn record_results(&mut self, results: &[NewResult]) -> Result<Vec<ResultReceipt>, Error> {
         let (time, mut known) = (self.trusted_time()?, BTreeMap::new());
         for (key, record) in self.store.settings_under(STUDENTS)? {
@@ -282,6 +283,7 @@ impl OpenHome {
                 let mut pickup = self.draft_pickup(certificate)?;
                 self.new_check_link(&mut pickup)?;
                 self.store.pickups().put(&mut pickup)?;
+                self.concerns(Concerned::Recipient(pickup.number));
                 (Stage::Passed { pickup: pickup.number }, EventKind::EnrolmentPassed)
             }
             CourseResult::Failed => (Stage::Failed, EventKind::EnrolmentFailed),

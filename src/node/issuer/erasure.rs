@@ -13,6 +13,7 @@ use crate::{
     api::{
         Error,
         privacy::{ErasedMember, RegisterMatch},
+        workspace::Concerned,
     },
     open_home::OpenHome,
     store::{
@@ -106,14 +107,15 @@ impl OpenHome {
     }
 
     /// The pickups whose people have asked for erasure, and about which the issuer has not decided.
-    #[operation(name = ListErasureRequests, Computer)]
+    #[operation(name = ListErasureRequests, Computer, role = Issuer)]
     pub(crate) fn register_erasure_requests(&self) -> Result<Vec<u64>, Error> {
         let all = self.store.settings_under(ERASURE_REQUESTS)?.into_iter();
         Ok(all.filter(|(_, waits)| *waits).filter_map(|(number, _)| number.parse().ok()).collect())
     }
 
-    #[operation(Computer)]
-    pub(crate) fn keep_register_entry(&self, number: u64) -> Result<(), Error> {
+    #[operation(Computer, role = Issuer, logs = "recipient-kept")]
+    pub(crate) fn keep_register_entry(&mut self, number: u64) -> Result<(), Error> {
+        self.concerns(Concerned::Recipient(number));
         if self.is_erasure_requested(number)? {
             self.store.put(&ERASURE_REQUESTS.at(number), &false)?;
         }

@@ -28,6 +28,7 @@ use crate::{
         Code, Error, Exit, IssueOrder, Issued, SignOrder,
         issuer::{batch::Rejection, token_purpose},
         share::{REFERENCE_TYPE, WorkEvidence},
+        workspace::Concerned,
     },
     clock::now,
     home::{HomeError, IssuerSettings},
@@ -92,7 +93,7 @@ pub(super) fn credential_title(name: &str) -> Option<&str> {
 #[knackmesh_macros::operations]
 impl OpenHome {
     /// The output is the credential's text.
-    #[operation(name = IssueCredential, tuple, Computer)]
+    #[operation(name = IssueCredential, tuple, Computer, role = Issuer)]
     pub(crate) fn issue(&mut self, order: &IssueOrder) -> Result<String, Error> {
         self.require_trusted_clock()?;
         let issued = self.issue_one(order, false)?;
@@ -101,7 +102,7 @@ impl OpenHome {
     }
 
     /// Checks each order, and issues nothing.
-    #[operation(Computer)]
+    #[operation(Computer, role = Issuer)]
     pub(crate) fn check_badges(
         &mut self,
         orders: &[IssueOrder],
@@ -121,7 +122,7 @@ impl OpenHome {
     }
 
     /// Signs at most [`knackmesh_protocol::limits::ISSUE_AT_ONCE_MAX`], or with `dry` only checks them.
-    #[operation(name = IssueMany, Computer)]
+    #[operation(name = IssueMany, Computer, role = Issuer)]
     pub(crate) fn issue_each(
         &mut self,
         orders: &[IssueOrder],
@@ -142,7 +143,12 @@ impl OpenHome {
 
     /// Signs an achievement credential and keeps its record, which the caller makes durable.
     pub(super) fn issue_one(&mut self, order: &IssueOrder, dry: bool) -> Result<Issued, Error> {
-        self.issue_checked(order, (dry, true), &Extras::default(), None)
+        let issued = self.issue_checked(order, (dry, true), &Extras::default(), None)?;
+        if !dry && !issued.before {
+            self.log_as("issued");
+            self.concerns(Concerned::Holder(issued.id.clone()));
+        }
+        Ok(issued)
     }
 
     /// The same, for a wallet if one is given. A pickup that passed its trial can be collected, whoever may issue its licence now.
@@ -446,7 +452,7 @@ impl OpenHome {
     }
 
     /// Sets or removes the URL of status lists. The first lists exist from then on, so they can be published before anything is issued.
-    #[operation(Computer)]
+    #[operation(Computer, role = Issuer, logs = "revocation")]
     pub(crate) fn set_status_url(&mut self, url: Option<String>) -> Result<(), Error> {
         const KEY: &str = "issuer.status_url";
         let Some(url) = url else {

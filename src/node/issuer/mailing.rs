@@ -30,13 +30,13 @@ impl OpenHome {
         Ok(self.store.get(records::MAIL_RELAY)?.flatten())
     }
 
-    #[operation(name = SetRelay, Computer)]
+    #[operation(name = SetRelay, Computer, role = Issuer, logs = "mail-relay")]
     pub(crate) fn set_mail_relay(&self, relay: Option<MailSettings>) -> Result<(), Error> {
         self.store.put(records::MAIL_RELAY, &relay)?;
         Ok(self.store.mails().reschedule(now())?)
     }
 
-    #[operation(Computer)]
+    #[operation(Computer, role = Issuer, logs = "mailed")]
     pub(crate) fn queue_mails(
         &self,
         QueueMails { numbers, is_german: language, again }: QueueMails,

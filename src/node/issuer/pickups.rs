@@ -24,6 +24,7 @@ use crate::{
             PickupState, Prepared, ResendPickup, Verdict,
         },
         share::{Employment, WorkEvidence},
+        workspace::Concerned,
     },
     batch::{flaw, is_same_achievement, people::is_email},
     clock::now,
@@ -44,7 +45,7 @@ type Checked = Result<(Prepared, bool), Error>;
 #[knackmesh_macros::operations]
 impl OpenHome {
     /// Stores nothing.
-    #[operation(Computer)]
+    #[operation(Computer, role = Issuer)]
     pub(crate) fn check_pickups(
         &mut self,
         certificates: Vec<Certificate>,
@@ -69,7 +70,7 @@ impl OpenHome {
         Ok(certificates.into_iter().map(check).collect())
     }
 
-    #[operation(Computer, Capacity)]
+    #[operation(Computer, Capacity, role = Issuer)]
     pub(crate) fn create_pickups(&mut self, params: CreatePickups) -> Result<Vec<Prepared>, Error> {
         self.require_trusted_clock()?;
         check_count(&params.certificates)?;
@@ -78,6 +79,8 @@ impl OpenHome {
             if verdict == Verdict::New {
                 self.new_check_link(&mut record)?;
                 self.store.pickups().put(&mut record)?;
+                self.log_as("issued");
+                self.concerns(Concerned::Recipient(record.number));
             }
             Ok(Prepared { verdict, pickup: self.pickup_of(record, &params.addresses)? })
         };
@@ -200,7 +203,7 @@ impl OpenHome {
         line("the issuer's name", &name)
     }
 
-    #[operation(Computer)]
+    #[operation(Computer, role = Issuer)]
     pub(crate) fn list_pickups(&self, filter: &PickupFilter) -> Result<PickupPage, Error> {
         let (stage, expired) = match filter.state {
             None => (None, None),
@@ -224,7 +227,7 @@ impl OpenHome {
         Ok(PickupPage { rows, total })
     }
 
-    #[operation(name = ListClasses, Computer)]
+    #[operation(name = ListClasses, Computer, role = Issuer)]
     pub(crate) fn pickup_classes(&self, skip: u64, most: u64) -> Result<Vec<Class>, Error> {
         let class = |[newest, issued, collected, revoked]: [u64; 4]| {
             Ok(Class { newest: self.pickup_row(self.pickup_record(newest)?)?, issued, collected, revoked })
@@ -232,7 +235,7 @@ impl OpenHome {
         self.store.pickups().classes(skip, most.min(ROWS_MAX))?.into_iter().map(class).collect()
     }
 
-    #[operation(Computer)]
+    #[operation(Computer, role = Issuer)]
     pub(crate) fn get_pickups(&self, params: GetPickups) -> Result<Vec<Pickup>, Error> {
         params
             .numbers
@@ -242,8 +245,9 @@ impl OpenHome {
     }
 
     /// Makes a new code, which voids the old one. A corrected address gets a new check link, since a stranger may have the old.
-    #[operation(Computer, Capacity)]
+    #[operation(Computer, Capacity, role = Issuer, logs = "certificate-resent")]
     pub(crate) fn resend_pickup(&mut self, params: ResendPickup) -> Result<Pickup, Error> {
+        self.concerns(Concerned::Recipient(params.number));
         let mut record = self.pickup_record(params.number)?;
         if matches!(record.stage, Stage::Collected | Stage::Revoked) {
             let was = if record.stage == Stage::Revoked { "revoked" } else { "collected" };
@@ -269,8 +273,9 @@ impl OpenHome {
     }
 
     /// Voids the code, and revokes the credential if one was issued with a status.
-    #[operation(Computer)]
+    #[operation(Computer, role = Issuer, logs = "certificate-revoked")]
     pub(crate) fn revoke_pickup(&mut self, number: u64, reason: Option<String>) -> Result<PickupRow, Error> {
+        self.concerns(Concerned::Recipient(number));
         if reason.as_ref().is_some_and(|reason| reason.len() > STATUS_REASON_BYTES_MAX) {
             let message = format!("the reason is over {STATUS_REASON_BYTES_MAX} bytes");
             return Err(Error::new(Exit::Usage, message, "shorten it"));
@@ -299,8 +304,9 @@ impl OpenHome {
     }
 
     /// Revokes, then deletes what names the person. The status entries stay.
-    #[operation(Computer)]
+    #[operation(Computer, role = Issuer, logs = "recipient-erased")]
     pub(crate) fn erase_pickup(&mut self, number: u64) -> Result<PickupRow, Error> {
+        self.concerns(Concerned::Recipient(number));
         let stays_true = self.is_erasure_requested(number)?
             && self.pickup_mark(&self.pickup_record(number)?, &Purpose::Revocation)?.is_none();
         self.revoke_pickup(number, None)?;

@@ -32,6 +32,7 @@ use crate::{
         Code, Error, Exit, IssuedPage, IssuedRow, PublishedList, Standing, StatusListRow, StatusOrder,
         StatusRow,
         issuer::{copy_purpose, report::StatusChange, token_purpose},
+        workspace::Concerned,
     },
     clock::now,
     open_home::OpenHome,
@@ -48,7 +49,7 @@ pub(crate) const PURPOSES: [Purpose; 2] = [Purpose::Revocation, Purpose::Suspens
 
 #[knackmesh_macros::operations]
 impl OpenHome {
-    #[operation(name = ListIssued, Computer)]
+    #[operation(name = ListIssued, Computer, role = Issuer)]
     pub(crate) fn issued(&self, from: u64) -> Result<IssuedPage, Error> {
         let records = self.store.issued.records(from, ISSUED_ROWS_MAX)?;
         let full = records.len() == ISSUED_ROWS_MAX;
@@ -60,7 +61,7 @@ impl OpenHome {
     /// Credentials that were issued without a pickup, newest first. `next` is the `before` of the following page.
     ///
     /// Reads no more of the register than the page needs.
-    #[operation(name = ListIssuedDirectly, Computer)]
+    #[operation(name = ListIssuedDirectly, Computer, role = Issuer)]
     pub(crate) fn issued_directly(
         &self,
         text: String,
@@ -92,7 +93,7 @@ impl OpenHome {
     }
 
     /// Revokes, suspends or reinstates. What is revoked stays so.
-    #[operation(tuple, Computer)]
+    #[operation(tuple, Computer, role = Issuer)]
     pub(crate) fn set_status(&mut self, order: StatusOrder) -> Result<StatusChange, Error> {
         let issued = &self.store.issued;
         let Some(record) = issued.get(&order.id)? else {
@@ -141,6 +142,16 @@ impl OpenHome {
                 self.store.pickups().credential_revoked(&record.id)?;
             }
             self.status_changed(&record)?;
+            self.log_as(match (order.purpose == Purpose::Revocation, order.set) {
+                (true, _) => "certificate-revoked",
+                (false, true) => "certificate-suspended",
+                (false, false) => "certificate-reinstated",
+            });
+            let pickup = self.store.pickups().of_credential(&record.id)?;
+            self.concerns(pickup.map_or_else(
+                || Concerned::Holder(record.id.clone()),
+                |one| Concerned::Recipient(one.number),
+            ));
             self.store.flush()?;
         }
         let row = self.row(record)?;
@@ -167,7 +178,7 @@ impl OpenHome {
     }
 
     /// `name` is the last part of the list's URL.
-    #[operation(name = SignStatusList, Computer)]
+    #[operation(name = SignStatusList, Computer, role = Staff)]
     pub(crate) fn status_list(&mut self, name: &str, format: Format) -> Result<String, Error> {
         for (number, page, purpose) in self.lists_of_every_kind(|_, _| true)? {
             if name_of(&purpose, number, &page) == name {
@@ -195,7 +206,7 @@ impl OpenHome {
     /// Revocations in `published` that the home does not know of are taken over first.
     ///
     /// Every bitstring list. What is published now is read before.
-    #[operation(name = SignStatusLists, Computer)]
+    #[operation(name = SignStatusLists, Computer, role = Staff)]
     pub(crate) fn all_status_lists(
         &mut self,
         format: Format,
@@ -208,7 +219,7 @@ impl OpenHome {
     }
 
     /// Apart from `SignStatusLists`, whose callers read every row as a bitstring list.
-    #[operation(name = ListTokenStatusLists, Computer)]
+    #[operation(name = ListTokenStatusLists, Computer, role = Staff)]
     pub(crate) fn token_status_lists(&mut self) -> Result<Vec<StatusListRow>, Error> {
         let tokens: BTreeSet<u32> = self.store.get(records::TOKEN_PAGES)?.unwrap_or_default();
         let copies: BTreeSet<u32> = self.store.get(records::COPY_PAGES)?.unwrap_or_default();
@@ -257,7 +268,7 @@ impl OpenHome {
     }
 
     /// Records the URLs of exported status lists, and returns all that were ever exported.
-    #[operation(Computer)]
+    #[operation(Computer, role = Issuer)]
     pub(crate) fn exported_lists(&self, add: Vec<String>) -> Result<BTreeSet<String>, Error> {
         let mut urls: BTreeSet<String> = self.store.get(records::STATUS_EXPORTED)?.unwrap_or_default();
         if add.iter().any(|url| !urls.contains(url)) {

@@ -54,13 +54,13 @@ impl OpenHome {
         Ok(self.store.roll().lapses(now(), now().plus_ms(ROLL_WARNING_MS))?)
     }
 
-    #[operation(Computer)]
+    #[operation(Computer, role = Owner)]
     pub(crate) fn find_in_roll(&self, email: &str) -> Result<Vec<RollRecord>, Error> {
         Ok(self.store.roll().of_address(email)?)
     }
 
     /// Entries after an id, and where the next page begins. The last page adds the confirmations made on request.
-    #[operation(Computer)]
+    #[operation(Computer, role = Owner)]
     pub(crate) fn list_roll(
         &self,
         subject: &str,
@@ -101,7 +101,7 @@ impl OpenHome {
     }
 
     /// Signs nothing. It is refused unless the roll has this revision, which it raises by one.
-    #[operation(Computer, Capacity)]
+    #[operation(Computer, Capacity, role = Owner, logs = "roll")]
     pub(crate) fn write_roll(
         &mut self,
         subject: String,
@@ -147,7 +147,7 @@ impl OpenHome {
     /// Enters the confirmations that earlier releases made from lists.
     ///
     /// Each keeps its end, which the roll enforces from now on. Of one person's confirmations, the newest is entered.
-    #[operation(Computer)]
+    #[operation(Computer, role = Owner)]
     pub(crate) fn adopt_confirmations(&self) -> Result<(), Error> {
         let roll = self.store.roll();
         let methods =
@@ -168,7 +168,7 @@ impl OpenHome {
     }
 
     /// Brings some due pickups in line with their entries, and returns when the next is due.
-    #[operation(Computer)]
+    #[operation(Computer, role = Owner)]
     pub(crate) fn reconcile_roll(&mut self) -> Result<Option<Timestamp>, Error> {
         let time = self.trusted_time()?;
         self.store.roll().recall_current(time)?;

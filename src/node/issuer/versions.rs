@@ -24,7 +24,7 @@ use super::{
     pickups::{order, recipient},
 };
 use crate::{
-    api::{Code, Error, Exit},
+    api::{Code, Error, Exit, workspace::Concerned},
     clock::now,
     open_home::{OpenHome, random_id},
     store::{
@@ -35,8 +35,9 @@ use crate::{
 
 #[knackmesh_macros::operations]
 impl OpenHome {
-    #[operation(Computer)]
+    #[operation(Computer, role = Issuer, logs = "certificate-corrected")]
     pub(crate) fn correct_name(&mut self, number: u64, name: &str) -> Result<(), Error> {
+        self.concerns(Concerned::Recipient(number));
         let mut record = self.pickup_record(number)?;
         record.name = recipient(name, "")?.0;
         self.revise_pickup(&mut record)

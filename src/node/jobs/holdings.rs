@@ -13,7 +13,7 @@ impl OpenHome {
     ///
     /// Every claim of the home. A skill may stand there twice: at the level that an issuer proved, and at a higher one that is
     /// the holder's word.
-    #[operation(name = ListHoldings)]
+    #[operation(name = ListHoldings, role = Anyone)]
     pub(crate) async fn holdings(&mut self) -> Result<(Vec<Holding>, Vec<String>), Error> {
         let (mut own, badges) = (self.claimed()?, self.held_badges().await?);
         own.extend(badges.iter().map(|badge| (badge.claim.clone(), Level::MIN)));

@@ -128,7 +128,7 @@ impl OpenHome {
     }
 
     /// A hosting for each of these postings that is open.
-    #[operation(Computer)]
+    #[operation(Computer, role = Staff)]
     pub(crate) fn sign_hostings(
         &self,
         postings: &[PublicKey],
@@ -148,7 +148,7 @@ impl OpenHome {
     /// The order that ends a hosting. `None` if the hub should have the posting.
     ///
     /// A posting that has only moved to another hub gets no tombstone, nor does one that this home never knew.
-    #[operation(Computer)]
+    #[operation(Computer, role = Staff)]
     pub(crate) fn sign_unhosting(
         &self,
         hub: &NodeId,
@@ -173,7 +173,7 @@ impl OpenHome {
         Ok(Some(Cbor(Action::Unhost { posting, tombstone })))
     }
 
-    #[operation(Computer)]
+    #[operation(Computer, role = Staff)]
     pub(crate) fn note_hosting(
         &self,
         receipts: Vec<HostingReceipt>,
@@ -205,7 +205,7 @@ impl OpenHome {
         Ok(())
     }
 
-    #[operation(Computer)]
+    #[operation(Computer, role = Recruiter, logs = "postings")]
     pub(crate) fn set_on_board(&self, posting: PublicKey, is_on: bool) -> Result<(), Error> {
         let mut own = self.own_notices()?;
         let Some(open) = own.notices.iter_mut().find(|own| own.key() == posting && own.is_open(now())) else {

@@ -296,7 +296,7 @@ impl OpenHome {
     }
 
     /// Keeps a text that was fetched and checked against its digest.
-    #[operation]
+    #[operation(role = Anyone)]
     fn store_advert(&mut self, digest: Id, text: String) -> Result<(), Error> {
         Ok(self.store.add_fetched_advert(digest, &text)?)
     }

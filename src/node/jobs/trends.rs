@@ -236,7 +236,7 @@ impl OpenHome {
         self.count_imported_on(jobs, crate::clock::today())
     }
 
-    #[operation(Computer)]
+    #[operation(Computer, role = Anyone)]
     fn get_trends(&mut self, params: GetTrends) -> Result<TrendReport, Error> {
         self.trends(&params, crate::clock::today())
     }

@@ -153,7 +153,7 @@ impl OpenHome {
         Ok(self.store.put(REPLACEMENT, &Replacement { is_reviewed: true, ..state })?)
     }
 
-    #[operation(Computer, Internal)]
+    #[operation(Computer, Internal, role = Owner)]
     pub(crate) fn record_download(&self, account: u64) -> Result<(), StoreError> {
         let download = Download { at: now(), account, root: self.identity.root.public() };
         self.store.expedite();

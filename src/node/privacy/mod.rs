@@ -74,7 +74,7 @@ impl OpenHome {
     }
 
     /// `who` is the number of an inquiry, a candidate number, a pseudonym or a DID. It looks wherever an erasure request would.
-    #[operation(Computer)]
+    #[operation(Computer, role = Recruiter)]
     pub(crate) fn find_candidate(&self, who: &str) -> Result<CandidateRecord, Error> {
         let unknown = || {
             let message = format!(

@@ -47,7 +47,7 @@ impl Asking {
 #[knackmesh_macros::operations]
 impl Node {
     /// Sends a client's request to another node.
-    #[operation]
+    #[operation(role = Anyone)]
     pub(crate) async fn send_request(
         &mut self,
         params: SendRequest,

@@ -66,6 +66,8 @@ pub(crate) struct OpenHome {
     pub activity: Option<crate::api::workspace::Activity>,
     /// The account of a workspace whose operation is running.
     pub actor: Option<u64>,
+    /// Its roles, or at a hub those of the association's account that asks.
+    pub roles: Option<crate::api::workspace::Roles>,
     /// The same for single inquiries, whose queued messages or routes have changed.
     pub touched: BTreeSet<Id>,
     /// The end of the last publication that this process had while it was connected.
@@ -135,6 +137,7 @@ impl OpenHome {
             over_https: BTreeMap::new(),
             activity: None,
             actor: None,
+            roles: None,
             touched: BTreeSet::new(),
             shared_until: None,
             untold: BTreeSet::new(),

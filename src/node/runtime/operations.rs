@@ -12,6 +12,7 @@ use crate::{
     },
     jobs::index::PostingSource,
     system::IS_BROWSER_BUILD,
+    workspace::acting::lacks_role,
 };
 
 type PostingQuery = fn(PostingSource<'_>, &Erased) -> Result<Erased, Error>;
@@ -93,10 +94,8 @@ impl OpenHome {
         };
         self.enforce_retention();
         self.admit(&call)?;
-        self.actor = call.actor;
         let result = handle(self, call.params).await;
-        self.actor = None;
-        self.commit_logged(result)
+        self.commit_logged(call.name, result)
     }
 }
 
@@ -115,13 +114,21 @@ pub(crate) async fn invoke(node: &mut Node, call: Call, sender: ErasedSender) ->
     let unchanged = call.has(Flag::Internal).then(|| node.own.store.changes());
     let result = match handler {
         Some(Handler::Postings(query)) => {
+            node.own.dismiss();
             query(PostingSource::Node(&node.own, node.posting_index.of(&node.notices)), &call.params)
         }
         Some(Handler::Node(handle)) => {
             let output = handle(node, call.params).await;
-            node.own.commit_logged(output)
+            node.own.commit_logged(call.name, output)
         }
-        Some(Handler::Later(handle)) => return handle(node, call.params, sender).await,
+        Some(Handler::Later(handle)) => {
+            // Its work outlasts the call, so only a declared role can guard it.
+            node.own.dismiss();
+            match call.is_of_account() && call.role.is_none() {
+                true => Err(lacks_role(call.name)),
+                false => return handle(node, call.params, sender).await,
+            }
+        }
         Some(Handler::Home(_)) | None => node.own.invoke(call).await,
     };
     if affects_capacity {

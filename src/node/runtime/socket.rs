@@ -79,6 +79,8 @@ struct NamedCall {
     params: Value,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     actor: Option<u64>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    operator: Option<crate::api::workspace::Roles>,
 }
 
 /// How a method's parameters and output are written on the socket.
@@ -271,9 +273,12 @@ pub async fn serve(stream: Incoming, node: Handle) -> io::Result<()> {
     }
 }
 
-async fn answer(NamedCall { method, params, actor }: NamedCall, node: &Handle) -> Result<Value, Error> {
+async fn answer(
+    NamedCall { method, params, actor, operator }: NamedCall,
+    node: &Handle,
+) -> Result<Value, Error> {
     let codec = Codec::named(&method)?;
-    let output = node.send((codec.decode_call)(params)?.by(actor)).await?;
+    let output = node.send((codec.decode_call)(params)?.by(actor, operator)).await?;
     (codec.encode_output)(&output)
 }
 
@@ -300,7 +305,15 @@ pub async fn call(socket: &Path, call: Call) -> Result<Result<Erased, Error>, Ca
     }
     let encoded = Codec::named(call.name).and_then(|codec| Ok((codec, (codec.encode_params)(&call.params)?)));
     let (codec, named) = match encoded {
-        Ok((codec, params)) => (codec, NamedCall { method: call.name.to_owned(), params, actor: call.actor }),
+        Ok((codec, params)) => (
+            codec,
+            NamedCall {
+                method: call.name.to_owned(),
+                params,
+                actor: call.actor,
+                operator: call.operator.clone(),
+            },
+        ),
         Err(error) => return Ok(Err(error)),
     };
     let answer = match call.is::<Stop>() {
@@ -347,6 +360,7 @@ fn question(method: &str) -> Versioned<NamedCall> {
         method: method.to_owned(),
         params: Value::Object(Default::default()),
         actor: None,
+        operator: None,
     })
 }
 

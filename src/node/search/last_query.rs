@@ -145,7 +145,7 @@ impl OpenHome {
     }
 
     /// Has the results of the last query judged by this advert from now on.
-    #[operation(Computer)]
+    #[operation(Computer, role = Recruiter)]
     pub(crate) fn remember_advert(&self, advert: &Advert) -> Result<(), StoreError> {
         let value = named(ADVERT, &serde_json::to_string(advert).unwrap_or_default());
         self.store.replace_query_values(ADVERT, vec![value])

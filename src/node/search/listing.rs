@@ -167,7 +167,7 @@ impl OpenHome {
     }
 
     /// Explains entries of a listing, without their score statements.
-    #[operation(name = ExplainResults, Computer)]
+    #[operation(name = ExplainResults, Computer, role = Recruiter)]
     pub(crate) fn explain_entries(
         &self,
         scoring: Bytes,

@@ -58,7 +58,7 @@ impl Node {
         self.own.store.shortlist.all(now())?.into_iter().map(row).collect()
     }
 
-    #[operation(name = ListPresence, Computer)]
+    #[operation(name = ListPresence, Computer, role = Recruiter)]
     pub(crate) async fn presence(&mut self, asked: ListPresence) -> Result<Vec<Presence>, Error> {
         let at_host: Vec<Presence> = match self.host.as_ref().map(|host| host.handle.clone()) {
             Some(host) => host.call(asked.clone()).await?,
@@ -78,29 +78,29 @@ impl Node {
         asked.views.iter().enumerate().map(presence).collect()
     }
 
-    #[operation]
+    #[operation(role = Recruiter)]
     fn list_shortlist(&mut self) -> Result<Vec<ListedRow>, Error> {
         self.shortlist_after(|_| Ok(()))
     }
 
     /// Adds people who proved a skill in the last query.
-    #[operation]
+    #[operation(role = Recruiter)]
     fn shortlist_ranks(&mut self, ranks: Vec<usize>, note: String) -> Result<Vec<ListedRow>, Error> {
         self.shortlist_after(|home| ranks.iter().try_for_each(|rank| home.list_found(*rank, &note)))
     }
 
-    #[operation]
+    #[operation(role = Recruiter)]
     fn shortlist_accepted(&mut self, inquiry: u64, note: String) -> Result<Vec<ListedRow>, Error> {
         self.shortlist_after(|home| home.shortlist_accepted(inquiry, &note))
     }
 
-    #[operation]
+    #[operation(role = Recruiter)]
     fn remove_from_shortlist(&mut self, number: u64) -> Result<Vec<ListedRow>, Error> {
         self.shortlist_after(|home| home.remove_from_shortlist(number))
     }
 
     /// Runs a query, which becomes the last query.
-    #[operation(Computer)]
+    #[operation(Computer, role = Recruiter)]
     pub(crate) fn run_search(
         &mut self,
         order: QueryOrder,
@@ -111,7 +111,7 @@ impl Node {
     }
 
     /// Runs a query, which becomes the last query. With an advert, those who match it come first.
-    #[operation(Computer)]
+    #[operation(Computer, role = Recruiter)]
     pub(crate) fn list_results(
         &mut self,
         order: QueryOrder,
@@ -123,7 +123,7 @@ impl Node {
     }
 
     /// The pseudonyms that a query finds now, and whether some may be missing. No holder is asked, and the last query stays.
-    #[operation(Computer)]
+    #[operation(Computer, role = Recruiter)]
     pub(crate) fn list_leads(
         &mut self,
         order: QueryOrder,
@@ -193,7 +193,7 @@ impl Node {
     }
 
     /// A view's newest record in the distributed hash table.
-    #[operation(WithoutIndex)]
+    #[operation(WithoutIndex, role = Recruiter)]
     pub(crate) async fn look_up_record(
         &mut self,
         view: Did,
@@ -254,7 +254,7 @@ impl Node {
 
     /// Fetches the status lists of a saved job's matches, or else of what was presented in conversations, into the cache.
     /// Returns whether any was due.
-    #[operation(Computer)]
+    #[operation(Computer, role = Recruiter)]
     pub(crate) async fn refresh_proofs(
         &mut self,
         job: Option<u64>,
@@ -265,7 +265,7 @@ impl Node {
     }
 
     /// Fetches the status lists that are due for these entries into the cache.
-    #[operation(Computer, WithoutIndex)]
+    #[operation(Computer, WithoutIndex, role = Recruiter)]
     pub(crate) async fn refresh_results(
         &mut self,
         entries: &[Entry],
@@ -275,7 +275,7 @@ impl Node {
     }
 
     /// The same for the shortlist.
-    #[operation(Computer, WithoutIndex)]
+    #[operation(Computer, WithoutIndex, role = Recruiter)]
     pub(crate) async fn refresh_shortlist(&mut self, sender: Sender<bool>) -> Result<(), NodeError> {
         let due = self
             .own

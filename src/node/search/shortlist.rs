@@ -206,7 +206,7 @@ impl OpenHome {
     }
 
     /// All that the score of a result was made from.
-    #[operation(name = GetScoreFile, Computer)]
+    #[operation(name = GetScoreFile, Computer, role = Recruiter)]
     pub(crate) fn score_file(&self, rank: usize) -> Result<ScoreFile, Error> {
         let (report, summary) = self.found_at(rank)?;
         let found = report.results.into_iter().find(|row| row.rank == rank).ok_or_else(|| {

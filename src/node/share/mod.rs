@@ -110,7 +110,7 @@ impl OpenHome {
         Ok(hubs)
     }
 
-    #[operation]
+    #[operation(role = Staff)]
     pub(crate) fn add_folder_hub(&self, hub: FolderHub) -> Result<(), Error> {
         let mut hubs = self.folder_hubs()?;
         if hubs.iter().any(|old| old.hub.node == hub.hub.node && old.origin != hub.origin) {
@@ -124,7 +124,7 @@ impl OpenHome {
     }
 
     /// Gives the present site the links and status lists of every hub that the home has left.
-    #[operation(Computer)]
+    #[operation(Computer, role = Staff)]
     pub(crate) fn move_shares(&self) -> Result<MovedShares, Error> {
         let hint = "join another hub first: `knack join LINK`";
         let site = self
@@ -207,7 +207,7 @@ impl OpenHome {
     }
 
     /// Gives the check links that end next their whole lifetime again, and returns their new end.
-    #[operation(name = RenewCheckLinks, Computer)]
+    #[operation(name = RenewCheckLinks, Computer, role = Issuer, logs = "renewed")]
     pub(crate) fn extend_check_links(&self) -> Result<Timestamp, Error> {
         let (shares, until) = (self.store.shares(), now().plus_ms(SHARE_TTL_MAX_MS));
         let last = now().plus_ms(CHECK_LINK_RENEWAL_MS);
@@ -243,7 +243,7 @@ impl OpenHome {
     }
 
     /// As much as one order holds. Changed lists go alone and first, so that a full folder holds no revocation up.
-    #[operation(name = ListDueUploads)]
+    #[operation(name = ListDueUploads, role = Staff)]
     pub(crate) fn due_uploads(&mut self, hub: &NodeId) -> Result<DueUploads, Error> {
         let uploaded = self.store.get(&records::UPLOADED_LISTS.at(hub))?.unwrap_or_default();
         let is_current = |name: &str, digest: Id| {
@@ -284,7 +284,7 @@ impl OpenHome {
     }
 
     /// Each share with whether it was uploaded as ended.
-    #[operation]
+    #[operation(role = Staff)]
     pub(crate) fn note_uploaded(
         &self,
         hub: NodeId,
@@ -308,7 +308,7 @@ impl OpenHome {
     /// Compares a page of a hub's folder with what the hub should have.
     ///
     /// Takes over what was ended at the hub, and makes due what the hub has lost.
-    #[operation]
+    #[operation(role = Staff)]
     pub(crate) fn compare_folder(
         &self,
         hub: NodeId,
@@ -408,7 +408,7 @@ impl OpenHome {
     }
 
     /// The site, or else the hubs that could become it.
-    #[operation]
+    #[operation(role = Staff)]
     fn get_share_site(&mut self) -> Result<Option<Result<ShareSite, Vec<FolderHub>>>, Error> {
         self.share_site().map(Some)
     }

@@ -22,7 +22,7 @@ impl OpenHome {
     /// Replaces the layout of the same digest. An empty one is forgotten.
     ///
     /// Past the limit, the layout that was chosen longest ago is forgotten.
-    #[operation(Computer)]
+    #[operation(Computer, role = Staff)]
     pub(crate) fn remember_layout(&self, layout: Layout) -> Result<(), Error> {
         let mut all = self.layouts()?;
         all.retain(|known| known.digest != layout.digest);

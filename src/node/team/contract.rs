@@ -40,7 +40,7 @@ fn not_arrived() -> Error {
 #[knackmesh_macros::operations]
 impl OpenHome {
     /// A contract is named by its id or the beginning of it. Its report is `None` until it has arrived.
-    #[operation(tuple)]
+    #[operation(tuple, role = Recruiter, logs = "project")]
     pub(crate) async fn propose_contract(
         &mut self,
         proposal: Proposal,
@@ -49,14 +49,14 @@ impl OpenHome {
         self.current_report(contract).await
     }
 
-    #[operation]
+    #[operation(role = Recruiter)]
     pub(crate) async fn get_contract(&mut self, contract: &str) -> Result<Option<ContractReport>, Error> {
         let contract = self.contract_named(contract)?;
         self.current_report(contract).await
     }
 
     /// The texts of the credentials that were presented for a contract.
-    #[operation(name = ListContractCredentials)]
+    #[operation(name = ListContractCredentials, role = Recruiter)]
     pub(crate) fn contract_credentials(&self, contract: &str) -> Result<Vec<String>, Error> {
         let shown = self.shown_for(self.contract_named(contract)?)?;
         Ok(shown.iter().map(|credential| credential.text().to_owned()).collect())
@@ -66,7 +66,7 @@ impl OpenHome {
     ///
     /// Another team voids the sponsor's result and the agreements to it. So once it has finished, a seat that holds changes
     /// only with `reopen`.
-    #[operation]
+    #[operation(role = Recruiter, logs = "project")]
     pub(crate) async fn assign_seats(
         &mut self,
         contract: &str,
@@ -77,13 +77,13 @@ impl OpenHome {
         self.current_report(contract).await
     }
 
-    #[operation]
+    #[operation(role = Recruiter, logs = "project")]
     pub(crate) async fn agree_to_finish(&mut self, contract: &str) -> Result<Option<ContractReport>, Error> {
         let contract = self.agree(contract, None).await?;
         self.current_report(contract).await
     }
 
-    #[operation(name = ForgetContract)]
+    #[operation(name = ForgetContract, role = Recruiter, logs = "project")]
     pub(crate) fn forget_named_contract(&mut self, contract: &str) -> Result<(), Error> {
         self.forget_contract(self.contract_named(contract)?)?;
         Ok(())
@@ -265,7 +265,7 @@ impl OpenHome {
     }
 
     /// Asks a node for a contract, and holds it from then on.
-    #[operation(tuple)]
+    #[operation(tuple, role = Recruiter)]
     pub(crate) fn follow_contract(&mut self, invitation: &Invitation) -> Result<(), Error> {
         let mut team =
             self.store.teams.get(invitation.contract)?.unwrap_or(Team { since: now(), ..Team::default() });
@@ -292,7 +292,7 @@ impl OpenHome {
     /// `seat` is a name or a number.
     ///
     /// Signs for a seat, and shows what it needs and no more.
-    #[operation(name = JoinContract)]
+    #[operation(name = JoinContract, role = Recruiter, logs = "project")]
     pub(crate) async fn join_team(
         &mut self,
         contract: &str,

@@ -343,7 +343,7 @@ impl Node {
     }
 
     /// Fetches the status lists of what was presented for the owner's contracts into the cache.
-    #[operation(Computer, WithoutIndex)]
+    #[operation(Computer, WithoutIndex, role = Recruiter)]
     pub(crate) async fn refresh_seats(&mut self, sender: Sender<bool>) -> Result<(), NodeError> {
         let due = self.own.seat_credentials();
         self.fetch_safe_needs(due, sender).await

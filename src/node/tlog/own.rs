@@ -343,7 +343,7 @@ impl OpenHome {
     }
 
     /// Adds something else that the home signed, such as a status list. Without a log it does nothing.
-    #[operation(Computer)]
+    #[operation(Computer, role = Issuer)]
     fn enter_in_log(&mut self, credential: Id, file: String) -> Result<(), Error> {
         self.append(credential, Some(&file), false)
     }

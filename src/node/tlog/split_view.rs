@@ -109,7 +109,7 @@ impl OpenHome {
     }
 
     /// Takes in a state that came with a credential, and has it told to other nodes. Says whether the log has two histories.
-    #[operation(name = NoteCheckpoint, Computer)]
+    #[operation(name = NoteCheckpoint, Computer, role = Staff)]
     pub(crate) fn seen(&mut self, log: &str, state: &str) -> Result<bool, StoreError> {
         let Ok(rumour) = Rumour::read(&format!("{log}\n{state}")) else { return Ok(false) };
         if self.store.is_read_only() {

@@ -22,7 +22,7 @@ use serde_json::json;
 use crate::{
     api::{
         Change, ChangeRow, Error, Exit, FollowOrder, FollowReport, FollowedRow, TrustReport, TrustRow,
-        format_of,
+        format_of, workspace::Concerned,
     },
     clock::now,
     issuer::issuance::refusal,
@@ -82,16 +82,23 @@ impl Recognised {
     }
 }
 
+/// An issuer in the activity log. Anybody can take a name, so its DID is there too.
+fn in_log(issuer: &Did, entry: &TrustEntry) -> Concerned {
+    Concerned::Named(
+        entry.name.as_ref().map_or_else(|| issuer.to_string(), |name| format!("{name} ({issuer})")),
+    )
+}
+
 #[knackmesh_macros::operations]
 impl OpenHome {
-    #[operation]
+    #[operation(role = Anyone)]
     pub(crate) fn list_trusted(&mut self) -> Result<TrustReport, Error> {
         self.trust.refresh();
         Ok(self.trust_report())
     }
 
     /// Adds an own entry, or changes it. An absent name and empty skills stay as they were.
-    #[operation(role = Recruiter, logs = "trust")]
+    #[operation(role = Recruiter)]
     pub(crate) fn add_trusted(
         &mut self,
         issuer: Did,
@@ -109,6 +116,8 @@ impl OpenHome {
             false => skills.into_iter().collect(),
         };
         let entry = TrustEntry { name: name.or(before.name), distrusted, skills };
+        self.log_as(if distrusted { "distrusted" } else { "trusted" });
+        self.concerns(in_log(&issuer, &entry));
         trusted.state(issuer, entry).map_err(|e| {
             Error::new(Exit::Refused, e.to_string(), "remove issuers that you no longer need")
         })?;
@@ -116,15 +125,17 @@ impl OpenHome {
         Ok(self.trust_report())
     }
 
-    #[operation(role = Recruiter, logs = "trust")]
+    #[operation(role = Recruiter, logs = "trust-removed")]
     pub(crate) fn remove_trusted(&mut self, issuer: &Did) -> Result<TrustReport, Error> {
         let mut trusted = self.trust.from.clone();
+        let entry = trusted.own().get(issuer).cloned().unwrap_or_default();
         trusted.retract(issuer).ok_or_else(|| not_own(&trusted, issuer))?;
+        self.concerns(in_log(issuer, &entry));
         self.keep_trust(trusted)?;
         Ok(self.trust_report())
     }
 
-    #[operation]
+    #[operation(role = Recruiter, logs = "trust")]
     pub(crate) fn unfollow_list(&mut self, keeper: &Did) -> Result<TrustReport, Error> {
         let mut trusted = self.trust.from.clone();
         trusted.unfollow(keeper).ok_or_else(|| {
@@ -166,7 +177,7 @@ impl OpenHome {
     }
 
     /// Follows a list that its keeper signed, if its keeper was named or is followed already.
-    #[operation(tuple)]
+    #[operation(tuple, role = Recruiter, logs = "trust")]
     pub(crate) async fn follow_list(&mut self, order: FollowOrder) -> Result<FollowReport, Error> {
         const HINT: &str = "name a list signed by `knack trust export`";
         self.trust.refresh();

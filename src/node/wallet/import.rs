@@ -140,7 +140,7 @@ impl OpenHome {
     /// Those whose ids begin with `names`; without names, a page of all.
     ///
     /// Credentials and badges kept, with their checks as of now: those named, or else all but the first `skip`, at most `most`.
-    #[operation(name = ListCredentials)]
+    #[operation(name = ListCredentials, role = Anyone)]
     pub(crate) async fn credentials(
         &mut self,
         names: &[String],
@@ -254,7 +254,7 @@ impl OpenHome {
     }
 
     /// The badges whose titles the holder claims. A status that is merely out of date ends none.
-    #[operation(name = ListHeldBadges)]
+    #[operation(name = ListHeldBadges, role = Anyone)]
     pub(crate) async fn held_badges(&mut self) -> Result<Vec<HeldBadge>, Error> {
         let mut held = Vec::new();
         for (id, kept) in self.store.unbound(UNPROVEN_NAMED_MAX)?.0 {

@@ -10,7 +10,7 @@ use crate::{
 #[knackmesh_macros::operations]
 impl Node {
     /// Reading takes long enough to hold up other requests.
-    #[operation(Computer, WithoutIndex)]
+    #[operation(Computer, WithoutIndex, role = Anyone)]
     pub(crate) fn review_cv(
         &self,
         asked: ReviewCv,

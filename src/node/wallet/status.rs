@@ -22,7 +22,7 @@ impl OpenHome {
     /// The owner's credentials whose status at a hub is not fresh: the id, the text, and whether the hub or the issuer is one that she has chosen.
     ///
     /// One credential for each set of lists.
-    #[operation(name = ListStaleCredentials)]
+    #[operation(name = ListStaleCredentials, role = Anyone)]
     pub(crate) async fn stale_credentials(&mut self) -> Result<Vec<(String, String, bool)>, Error> {
         let (hubs, mut seen) = (self.hub_urls()?, BTreeSet::new());
         if hubs.is_empty() && self.has_large_wallet()? {

@@ -24,7 +24,7 @@ impl OpenHome {
     }
 
     /// Forgets some names, remembers others, and returns all.
-    #[operation(Computer)]
+    #[operation(Computer, role = Recruiter)]
     pub(crate) fn settle_names(
         &self,
         names: Vec<SettledName>,

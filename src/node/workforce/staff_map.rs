@@ -65,7 +65,7 @@ fn ticket_id(ticket: &StatusTicket) -> Id {
 #[knackmesh_macros::operations]
 impl OpenHome {
     /// The fragment of the link, for the hub with this key. `None` while the organisation has no name.
-    #[operation(name = GetStaffCode, Computer)]
+    #[operation(name = GetStaffCode, Computer, role = Recruiter)]
     pub(crate) fn staff_code(&self, hub: PublicKey) -> Result<Option<String>, Error> {
         let Some(organisation) = self.read_organisation(false)? else { return Ok(None) };
         let invitation = Invitation {
@@ -80,7 +80,7 @@ impl OpenHome {
         Ok(invitation.code(&self.identity.root))
     }
 
-    #[operation(tuple, Computer)]
+    #[operation(tuple, Computer, role = Recruiter, logs = "staff-map")]
     pub(crate) fn change_staff_map(&mut self, change: StaffChange) -> Result<(), Error> {
         let (mut settings, erases) = (self.staff_settings()?, matches!(change, StaffChange::ReplaceLink));
         match change {
@@ -161,7 +161,7 @@ impl OpenHome {
     /// The status tickets to ask the hub about, each with its hash.
     ///
     /// Those whose answers are oldest come first.
-    #[operation(name = ListDueTickets, Computer)]
+    #[operation(name = ListDueTickets, Computer, role = Recruiter)]
     pub(crate) fn due_tickets(&self) -> Result<Vec<(Id, StatusTicket)>, Error> {
         let (tickets, known) = (self.held_tickets()?, self.store.get(TICKETS)?.unwrap_or_default());
         let age_ms = (tickets.len() as u64 * 1000).min(ANSWER_AGE_MAX_MS);
@@ -172,7 +172,7 @@ impl OpenHome {
     }
 
     /// Records whether each is revoked, where the hub knew.
-    #[operation(Computer)]
+    #[operation(Computer, role = Recruiter)]
     pub(crate) fn note_tickets(&self, answers: &[(Id, Option<bool>)]) -> Result<(), Error> {
         let (tickets, mut known) = (self.held_tickets()?, self.store.get(TICKETS)?.unwrap_or_default());
         for (id, is_revoked) in answers {
@@ -183,7 +183,7 @@ impl OpenHome {
         Ok(self.store.set_muted(TICKETS, &known)?)
     }
 
-    #[operation(Computer)]
+    #[operation(Computer, role = Recruiter)]
     pub(crate) fn count_staff(&self, pools: bool) -> Result<StaffCounts, Error> {
         let (known, counts_issued) =
             (self.store.get(TICKETS)?.unwrap_or_default(), !self.staff_settings()?.omits_issued);

@@ -281,13 +281,34 @@ impl Team {
     }
 }
 
-/// An entry of the activity log. It holds no candidate's name or text.
+/// An entry of the activity log. It holds no name or text of a candidate or a recipient.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Activity {
     pub at: Timestamp,
     pub account: u64,
     pub action: String,
     pub subject: Option<Subject>,
+    /// Whom it concerned.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub concerned: Vec<Concerned>,
+}
+
+impl Activity {
+    pub fn new(at: Timestamp, account: u64, action: &str) -> Activity {
+        Activity { at, account, action: action.to_owned(), subject: None, concerned: Vec::new() }
+    }
+}
+
+/// Somebody in the activity log. A recipient's name stays in the register, so that an erasure takes it from the log too.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Concerned {
+    /// By the number of the pickup.
+    Recipient(u64),
+    /// By the id of a credential that was issued to a DID.
+    Holder(String),
+    /// An issuer, a hub, the own organisation or a posting, as it was called then.
+    Named(String),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -11,7 +11,7 @@ use crate::{
 #[knackmesh_macros::operations]
 impl OpenHome {
     /// Ends all conversations with candidates, undecided ones with this message. Returns the numbers of all.
-    #[operation(Computer, Internal)]
+    #[operation(Computer, Internal, role = Owner)]
     pub(crate) fn close_conversations(&mut self, message: &str) -> Result<Vec<u64>, Error> {
         let all = self.store.inquiries.all(true)?;
         for (number, thread) in &all {

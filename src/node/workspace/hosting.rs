@@ -88,7 +88,7 @@ impl OpenHome {
         self.remember([(format!("arrived {id}"), now().unix_ms())], u64::MAX)
     }
 
-    #[operation(Computer)]
+    #[operation(Computer, role = Owner)]
     pub(crate) fn set_school_request(&self, id: &str, asks: bool) -> Result<(), Error> {
         let Some(hosted) = self.hosted_workspaces()?.remove(id) else { return Ok(()) };
         Ok(self.store.put(&REGISTER.at(id), &Hosted { asks_as_school: asks, ..hosted })?)
@@ -166,7 +166,7 @@ impl OpenHome {
         Ok(self.hub_rules().successions(&self.store.mailboxes())?)
     }
 
-    #[operation(Computer)]
+    #[operation(Computer, role = Owner)]
     pub(crate) fn set_key_request(&self, id: &str, request: Option<KeyRequest>) -> Result<(), Error> {
         let hosted = self.store.get(&REGISTER.at(id))?.ok_or(Denial::NotMember)?;
         // A repeat keeps its time, and so causes no further e-mail.

@@ -1,6 +1,6 @@
 //! A workspace's team, activity log and sessions, and its checks after a restore from a backup.
 
-mod acting;
+pub(crate) mod acting;
 pub mod api;
 pub(crate) mod closing;
 pub(crate) mod erased_members;
@@ -17,13 +17,14 @@ use knackmesh_protocol::{
 use crate::{
     api::{
         Code, Error, Exit,
-        workspace::{Account, Activity, Roles, SessionRow, Team, Topic},
+        workspace::{Access, Account, Activity, Concerned, Roles, SessionRow, Team, Topic},
     },
     clock::now,
     hub_settings::HubSettings,
     open_home::OpenHome,
     store::{
         Mark, Place,
+        pickups::PickupRecord,
         records::{self, Key, Prefix},
         workspace::{Ending, authors_of},
     },
@@ -60,6 +61,20 @@ fn changes_access(before: &Team, after: &Team) -> bool {
         || before.accounts.iter().map(account).ne(after.accounts.iter().map(account))
 }
 
+/// Whether a change touches only what a colleague may change in her own account.
+fn is_own_change(before: &Team, after: &Team, number: u64) -> bool {
+    let mut allowed = before.clone();
+    if let (Ok(own), Some(new)) = (allowed.account_mut(number), after.account(number)) {
+        *own = Account {
+            email: own.email.clone(),
+            roles: own.roles.clone(),
+            state: own.state.clone(),
+            ..new.clone()
+        };
+    }
+    wire::encode(&allowed) == wire::encode(after)
+}
+
 #[knackmesh_macros::operations]
 impl OpenHome {
     /// The domain of the hub that runs this home, and can read what is sent to it.
@@ -72,12 +87,15 @@ impl OpenHome {
         Ok(self.store.get(TEAM)?.unwrap_or_default())
     }
 
-    /// False if the stored revision is another.
-    #[operation(Computer)]
+    /// False if the stored revision is another. Only an owner changes more than her own account.
+    #[operation(Computer, role = Anyone)]
     pub(crate) fn put_team(&self, mut team: Team) -> Result<bool, Error> {
         let before = self.workspace_team()?;
         if before.revision != team.revision {
             return Ok(false);
+        }
+        if !self.actor.is_some_and(|account| is_own_change(&before, &team, account)) {
+            self.require(Access::Owner)?;
         }
         if team.accounts.len() > WORKSPACE_ACCOUNTS_MAX {
             let message = format!("a workspace has at most {WORKSPACE_ACCOUNTS_MAX} accounts");
@@ -116,7 +134,7 @@ impl OpenHome {
     }
 
     /// The latest first, each with the position that continues after it.
-    #[operation(Computer, Internal)]
+    #[operation(Computer, Internal, role = Owner)]
     pub(crate) fn list_activity(
         &self,
         before: Option<&str>,
@@ -124,6 +142,26 @@ impl OpenHome {
     ) -> Result<Vec<(String, Activity)>, Error> {
         let oldest = activity_row(now().minus_ms(WORKSPACE_ACTIVITY_TTL_MS));
         Ok(self.store.settings_between(ACTIVITY, &oldest, before.unwrap_or("~"), most)?)
+    }
+
+    /// What each is called now. An erased recipient has no name.
+    #[operation(Computer, Internal, role = Owner)]
+    fn name_concerned(&self, concerned: Vec<Concerned>) -> Result<Vec<Option<String>>, Error> {
+        let recipient =
+            |record: PickupRecord| Some(record.name).filter(|name| *name != format!("#{}", record.number));
+        let name = |whom| {
+            Ok(match whom {
+                Concerned::Recipient(number) => self.store.pickups().get(number)?.and_then(recipient),
+                Concerned::Holder(id) => match self.store.pickups().of_credential(&id)? {
+                    Some(record) => recipient(record),
+                    None => (self.store.issued.get(&id)?).and_then(|record| {
+                        record.registered.name.or(record.subject.map(|did| did.to_string()))
+                    }),
+                },
+                Concerned::Named(name) => Some(name),
+            })
+        };
+        concerned.into_iter().map(name).collect()
     }
 
     #[operation(name = GetAuthors, Computer, Internal)]

@@ -80,7 +80,7 @@ screens! { v:
     post "/console/members" Owner [Ending] => page!(v, members::act),
     post "/console/members/list" Owner => page!(v, roll::upload),
     get "/console/members/list/{draft}" Owner => page!(v, roll::show, v.number(3)),
-    post "/console/members/list/{draft}" Owner [LogsAt("issued", "/console/members?applied")] => page!(v, roll::save, v.number(3)),
+    post "/console/members/list/{draft}" Owner => page!(v, roll::save, v.number(3)),
     get "/console/licences" Issuer => page!(v, licences::list),
     get "/console/licences/{case}" Issuer => page!(v, licences::show, v.number(2)),
     post "/console/licences/{case}" Issuer => page!(v, licences::decide, v.number(2)),
@@ -114,7 +114,10 @@ impl Page {
     /// `None` in any other workspace or home.
     fn of(site: &Site, language: Language) -> Option<Page> {
         let (hub, by) = match site.seat() {
-            Some(seat) => (seat.place.hub_of_association()?.clone(), seat.account.label().to_owned()),
+            Some(seat) => (
+                seat.place.hub_of_association()?.operated_with(&seat.account.roles),
+                seat.account.label().to_owned(),
+            ),
             None => (is_hub(site).then(|| site.client().clone())?, String::new()),
         };
         Some(Page { site: site.clone(), language, hub, by })

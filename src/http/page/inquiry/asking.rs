@@ -238,7 +238,6 @@ pub(super) async fn send(site: &Site, language: Language, sent: Sent) -> Outcome
             .await
         {
             Ok(_) => {
-                site.client().workspace().record("contacted", None, Vec::new()).await;
                 return Ok(Answer::Go("/inbox".to_owned()));
             }
             Err(error) => form.error("", &error),

@@ -25,7 +25,7 @@ use crate::{
             delivery::{Delivery, Tracking},
         },
     },
-    client::workspace::{Subject, Topic},
+    client::workspace::Topic,
     links::linked,
     system::is_browser,
 };
@@ -357,9 +357,6 @@ pub(super) async fn act(site: &Site, language: Language, sent: Sent) -> Outcome 
         _ => return Err(incomplete()),
     };
     let Err(error) = result else {
-        if action == "end" {
-            site.client().workspace().record("ended", Some(Subject::Conversation(number)), Vec::new()).await;
-        }
         return Ok(Answer::Go(to));
     };
     form.error(field, &error);

@@ -13,6 +13,6 @@ screens! { v:
     ; computer:
     get "/staff" Recruiter => map::show(&v.site, Form::of(v.language, v.sent), None).await,
     post "/staff" Recruiter => map::settle(&v.site, Form::of(v.language, v.sent)).await,
-    post "/staff/table" Recruiter [Logs("staff-map")] => map::upload(&v.site, Form::of(v.language, v.sent)).await,
-    post "/staff/settings" Recruiter [Ending, Logs("staff-map")] => map::change(&v.site, &v.sent).await,
+    post "/staff/table" Recruiter => map::upload(&v.site, Form::of(v.language, v.sent)).await,
+    post "/staff/settings" Recruiter [Ending] => map::change(&v.site, &v.sent).await,
 }

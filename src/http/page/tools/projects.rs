@@ -35,11 +35,11 @@ const PLACE: &str = "/projects";
 
 screens! { v:
     get "/projects" Recruiter => list(&v.site, Form::new(v.language)).await,
-    post "/projects" Recruiter [Ending, Logs("project")] => change(&v.site, Form::of(v.language, v.sent)).await,
+    post "/projects" Recruiter [Ending] => change(&v.site, Form::of(v.language, v.sent)).await,
     get "/projects/{contract}" Recruiter => show(&v.site, &Form::new(v.language), v.segment(1)).await,
     ; computer:
     get "/projects/new" Recruiter => drafting::begin(&v.site, v.language).await,
-    post "/projects/new" Recruiter [LogsAt("project", "/projects/")] => drafting::create(&v.site, Form::of(v.language, v.sent)).await,
+    post "/projects/new" Recruiter => drafting::create(&v.site, Form::of(v.language, v.sent)).await,
 }
 
 fn is_running(state: State) -> bool {

@@ -270,7 +270,6 @@ async fn run(route: Route, asked: Asked, visit: Visit) -> Outcome {
     let action = route.marks.iter().find_map(|mark| match (mark, answer.as_ref().ok()?) {
         (_, Answer::Refused(_) | Answer::Asked(_) | Answer::Nothing) => None,
         (Mark::Logs(action), _) => Some(*action),
-        (Mark::LogsAt(action, start), Answer::Go(to)) if to.starts_with(start) => Some(*action),
         _ => None,
     });
     if let Some(action) = action {

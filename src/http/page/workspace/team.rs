@@ -106,6 +106,7 @@ pub(super) async fn show(seat: &Seat, form: Form, notice: Option<Markup>) -> Out
     let (language, team, jobs) =
         (form.language, seat.client.call(GetTeam {}).await?, seat.client.hiring().list().await?);
     let recent = seat.client.call(ListActivity { before: None, most: RECENT }).await?;
+    let recent = activity::list(seat, language, (&team, &jobs), &recent).await?;
     let title = language.say("colleagues");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("colleagues-how")) } }
@@ -135,7 +136,7 @@ pub(super) async fn show(seat: &Seat, form: Form, notice: Option<Markup>) -> Out
             div.flow {
                 section.stays {
                     h2 { (language.say("activity")) }
-                    (activity::list(language, &team, &jobs, &recent))
+                    (recent)
                     p { a href="/activity" { (language.say("activity-all")) } }
                 }
                 p { a href="/workspace" { (language.say("workspace-settings")) } }

@@ -25,7 +25,7 @@ pub(crate) fn gate(peer: &mut Peer, input: &Input, take_find: impl FnOnce(&NodeI
 #[knackmesh_macros::operations]
 impl Node {
     /// Remembers a hub that has admitted this node, and connects to it.
-    #[operation(Computer)]
+    #[operation(Computer, role = Anyone)]
     pub(crate) async fn add_joined_hub(&mut self, admission: Admission) -> Result<(), Error> {
         let added = self.own.add_joined_hub(admission);
         self.own.commit(added)?;

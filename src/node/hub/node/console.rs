@@ -5,10 +5,10 @@ use std::net::IpAddr;
 use knackmesh_protocol::{
     advert,
     hub::{
-        cases::{Report, Reported},
+        cases::{Outcome, Report, Reported},
         moderation::{
-            Entry, Matter, MemberRecord, Named, Objection, OrganisationRecord, Partner, PostingRecord, Ruled,
-            Ruling, Status, Target,
+            Entry, Matter, Measure, MemberRecord, Named, Objection, OrganisationRecord, Partner,
+            PostingRecord, Ruled, Ruling, Status, Target,
         },
         rules::Hub,
         storage::StorageError,
@@ -29,10 +29,11 @@ use crate::{
         carried::Cbor,
         hub::{
             confirmations::Requester,
-            console::{CaseFile, CaseRow, Desk, PassedPosting, RuledReport, Visit},
+            console::{CaseFile, CaseKind, CaseRow, Desk, PassedPosting, RuledReport, Visit},
         },
         jobs::postings::Listing,
         search::number::person,
+        workspace::Access,
     },
     clock::now,
     runtime::Node,
@@ -63,8 +64,16 @@ impl Node {
         Ok(server.transact(store, |hub, table| call(hub, table))?)
     }
 
-    #[operation(Computer, WithoutIndex)]
+    #[operation(Computer, WithoutIndex, role = Issuer)]
     pub(crate) async fn rule(&mut self, ruling: &Ruling) -> Result<RuledReport, Error> {
+        // An issuer decides licence checks. `case_file` refuses her any other case.
+        match (&ruling.measure, ruling.case) {
+            (Measure::Close(Outcome::LicenceConfirmed | Outcome::LicenceDeclined, _), Some(case)) => {
+                self.case_file(case).map(drop)?
+            }
+            (Measure::Record(_), None) => {}
+            _ => self.own.require(Access::Owner)?,
+        }
         let Ruled { entry, letters, effects, restored } = self.record_ruling(ruling)?;
         self.carry_out_effects(effects);
         self.change_directories(|_| Ok(true)).await?;
@@ -77,7 +86,7 @@ impl Node {
             self.tend_hub_postings()?;
         }
         self.ring_workspaces()?;
-        if matches!(ruling.measure, knackmesh_protocol::hub::moderation::Measure::ReplaceKey(_)) {
+        if matches!(ruling.measure, Measure::ReplaceKey(_)) {
             // The supervisor restarts the workspace.
             self.change_register(|_| Ok(()))?;
         }
@@ -91,7 +100,7 @@ impl Node {
         Ok(())
     }
 
-    #[operation(name = GetDesk, Computer, WithoutIndex)]
+    #[operation(name = GetDesk, Computer, WithoutIndex, role = Issuer)]
     pub(crate) fn desk(&mut self) -> Result<Desk, Error> {
         let mut desk = self.moderate(|hub, table| {
             Ok(Desk {
@@ -115,7 +124,7 @@ impl Node {
         }
     }
 
-    #[operation(name = GetCase, Computer, WithoutIndex)]
+    #[operation(name = GetCase, Computer, WithoutIndex, role = Issuer)]
     pub(crate) fn case_file(&mut self, number: u64) -> Result<Option<CaseFile>, Error> {
         let mut file = self.moderate(|hub, table| {
             let Some(case) = hub.case(table, number)? else { return Ok(None) };
@@ -141,12 +150,15 @@ impl Node {
                 requester,
             }))
         })?;
+        if file.as_ref().is_some_and(|file| file.row.kind != CaseKind::Licence) {
+            self.own.require(Access::Owner)?;
+        }
         file.iter_mut().for_each(|file| self.name_signer(&mut file.row));
         Ok(file)
     }
 
     /// The open licence checks, each with its number and its time.
-    #[operation(name = ListLicenceCases, Computer, WithoutIndex, Internal)]
+    #[operation(name = ListLicenceCases, Computer, WithoutIndex, Internal, role = Issuer)]
     pub(crate) fn licence_cases(&mut self) -> Result<Vec<(u64, Timestamp, Option<Requester>)>, Error> {
         self.moderate(|hub, table| {
             let checks = hub.open_cases(table)?.into_iter().filter(|case| case.matter == Matter::Licence);
@@ -154,7 +166,7 @@ impl Node {
         })
     }
 
-    #[operation(name = GetRequester, Computer, WithoutIndex, Internal)]
+    #[operation(name = GetRequester, Computer, WithoutIndex, Internal, role = Issuer)]
     pub(crate) fn requester(&mut self, view: PublicKey) -> Result<Option<Requester>, Error> {
         self.moderate(|hub, table| requester(hub, table, Some(view)))
     }
@@ -168,7 +180,7 @@ impl Node {
     }
 
     /// A page, and where the next begins.
-    #[operation(name = ListPassedPostings, Computer, WithoutIndex)]
+    #[operation(name = ListPassedPostings, Computer, WithoutIndex, role = Owner)]
     pub(crate) fn passed_postings(
         &mut self,
         after: Option<PublicKey>,
@@ -183,7 +195,7 @@ impl Node {
         Ok((records.into_iter().map(|record| self.passed(record)).collect(), next))
     }
 
-    #[operation(name = GetPassedPosting, Computer, WithoutIndex)]
+    #[operation(name = GetPassedPosting, Computer, WithoutIndex, role = Owner)]
     pub(crate) fn passed_posting(
         &mut self,
         key: PublicKey,
@@ -198,7 +210,7 @@ impl Node {
     }
 
     /// By pseudonym, label or e-mail address.
-    #[operation(Computer, WithoutIndex)]
+    #[operation(Computer, WithoutIndex, role = Owner)]
     pub(crate) fn find_members(&mut self, query: &str) -> Result<Vec<MemberRecord>, Error> {
         let query = query.trim();
         let (label, key) = (query.rsplit(' ').next().unwrap_or_default(), query.parse::<PublicKey>().ok());
@@ -247,7 +259,7 @@ impl Node {
     }
 
     /// Renews the directory. Returns the organisations whose websites are due for a check, and the partners.
-    #[operation(Computer, WithoutIndex)]
+    #[operation(Computer, WithoutIndex, role = Owner)]
     pub(crate) async fn tend_directory(&mut self) -> Result<(Vec<(Did, String)>, Vec<Partner>), Error> {
         let issuers = self.own.trust.own_list().clone();
         let (fits, organisations, partners, issued) = self.moderate(|hub, table| {
@@ -281,9 +293,15 @@ impl Node {
         Ok(organisations.iter().filter_map(next_check).chain(renewals).min())
     }
 
-    #[operation(Computer, WithoutIndex)]
+    /// An issuer gets only the decisions about licence checks.
+    #[operation(Computer, WithoutIndex, role = Issuer)]
     fn get_log(&mut self, before: Option<u64>, most: usize) -> Result<Vec<Entry>, Error> {
-        self.moderate(|hub, table| hub.log(table, before, most))
+        let mut entries = self.moderate(|hub, table| hub.log(table, before, most))?;
+        if !self.own.allows(Access::Owner) {
+            let checks = [Outcome::LicenceConfirmed, Outcome::LicenceDeclined].map(|outcome| outcome.name());
+            entries.retain(|entry| checks.contains(&entry.action.as_str()));
+        }
+        Ok(entries)
     }
 
     #[operation(Computer, WithoutIndex)]
@@ -291,27 +309,27 @@ impl Node {
         self.moderate(|hub, table| Ok(hub.case_of_token(table, token)?.as_ref().map(Into::into)))
     }
 
-    #[operation(Computer, WithoutIndex)]
+    #[operation(Computer, WithoutIndex, role = Owner)]
     fn name_invitation(&mut self, code: String, named: Named) -> Result<(), Error> {
         self.moderate(|hub, table| hub.name_invitation(table, &code, named))
     }
 
-    #[operation(Computer, WithoutIndex)]
+    #[operation(Computer, WithoutIndex, role = Owner)]
     fn address_invitation(&mut self, code: String, address: String) -> Result<(), Error> {
         self.moderate(|hub, table| hub.address_invitation(table, &code, address))
     }
 
-    #[operation(Computer, WithoutIndex)]
+    #[operation(Computer, WithoutIndex, role = Owner)]
     fn get_invited_address(&mut self, code: String) -> Result<Option<String>, Error> {
         self.moderate(|hub, table| hub.invited_address(table, crate::clock::now(), &code))
     }
 
-    #[operation(Computer, WithoutIndex)]
+    #[operation(Computer, WithoutIndex, role = Owner)]
     fn get_invited_name(&mut self, code: String) -> Result<Option<Named>, Error> {
         self.moderate(|hub, table| hub.named_by(table, crate::clock::now(), &code))
     }
 
-    #[operation(Computer, WithoutIndex)]
+    #[operation(Computer, WithoutIndex, role = Owner)]
     fn note_domain(&mut self, did: Did, domain: Option<String>) -> Result<(), Error> {
         self.moderate(|hub, table| hub.note_domain(table, crate::clock::now(), &did, domain))
     }

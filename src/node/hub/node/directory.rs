@@ -112,23 +112,23 @@ impl Node {
         Ok(found)
     }
 
-    #[operation(WithoutIndex)]
+    #[operation(WithoutIndex, role = Anyone)]
     async fn take_directories(&mut self, params: TakeDirectories) -> Result<(), Error> {
         self.change_directories(|home| home.take_directories(params)).await
     }
 
-    #[operation(Internal)]
+    #[operation(Internal, role = Anyone)]
     async fn take_excerpts(&mut self, params: TakeExcerpts) -> Result<(), Error> {
         self.change_directories(|home| home.take_excerpts(params)).await
     }
 
-    #[operation(WithoutIndex)]
+    #[operation(WithoutIndex, role = Anyone)]
     async fn change_association(&mut self, hub: NodeId, change: AssociationChange) -> Result<(), Error> {
         self.change_directories(|home| home.change_association(&hub, change)).await
     }
 
     /// `None` only drops what the home has of hubs that it has left.
-    #[operation(WithoutIndex)]
+    #[operation(WithoutIndex, role = Anyone)]
     async fn hear_anybody(&mut self, anybody: Option<bool>) -> Result<(), Error> {
         self.change_directories(|home| home.hear_anybody(anybody)).await
     }

@@ -201,7 +201,7 @@ impl Node {
     }
 
     /// Has every channel fetched; with `waits`, it answers when that is done.
-    #[operation]
+    #[operation(role = Anyone)]
     pub(crate) fn fetch_now(&mut self, waits: bool, sender: Sender<()>) -> Result<(), NodeError> {
         let exchange = &mut self.post.exchange;
         // A workspace's hub announces its messages.

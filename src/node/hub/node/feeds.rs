@@ -71,7 +71,7 @@ impl Content {
 
 #[knackmesh_macros::operations]
 impl Node {
-    #[operation(name = ListFeeds, Computer, WithoutIndex)]
+    #[operation(name = ListFeeds, Computer, WithoutIndex, role = Owner)]
     pub(crate) fn feeds(&mut self) -> Result<Vec<Feed>, Error> {
         self.operated_hub()?;
         let mut feeds = Vec::new();
@@ -85,7 +85,7 @@ impl Node {
     }
 
     /// A feed that was removed meanwhile stays so.
-    #[operation(Computer, WithoutIndex)]
+    #[operation(Computer, WithoutIndex, role = Owner)]
     pub(crate) fn save_feed(&mut self, feed: &Feed) -> Result<(), Error> {
         if self.is_source_retired(&feed.id)? {
             return Ok(());
@@ -94,14 +94,14 @@ impl Node {
     }
 
     /// Ends a feed or a job of the operator for good, by its id.
-    #[operation(Computer, WithoutIndex)]
+    #[operation(Computer, WithoutIndex, role = Owner)]
     pub(crate) fn retire_source(&mut self, id: &str) -> Result<(), Error> {
         self.moderate(|hub, table| hub.retire_source(table, id))?;
         self.write_feed_rows(|store| store.remove(&FEEDS.at(id)))
     }
 
     /// A page, by descending id.
-    #[operation(name = ListOutsideJobs, Computer, WithoutIndex)]
+    #[operation(name = ListOutsideJobs, Computer, WithoutIndex, role = Owner)]
     pub(crate) fn outside_jobs(&mut self, after: Option<Id>) -> Result<Vec<OutsideJob>, Error> {
         let to = after.map_or("~".to_owned(), |id| id.to_string());
         let mut jobs = Vec::new();
@@ -112,7 +112,7 @@ impl Node {
         Ok(jobs)
     }
 
-    #[operation(Computer, WithoutIndex)]
+    #[operation(Computer, WithoutIndex, role = Owner)]
     pub(crate) fn put_outside_job(
         &mut self,
         draft: OutsideDraft,
@@ -143,7 +143,7 @@ impl Node {
     }
 
     /// Signs a new lease if one is due, or closes a job that is over.
-    #[operation(Computer, WithoutIndex, Internal)]
+    #[operation(Computer, WithoutIndex, Internal, role = Owner)]
     pub(crate) fn renew_outside_job(&mut self, id: Id) -> Result<(), Error> {
         let origin: Option<JobOrigin> = self.own.store.get(&ORIGINS.at(id))?;
         let content: Option<Content> = self.own.store.get(&CONTENTS.at(id))?;
@@ -164,7 +164,7 @@ impl Node {
     }
 
     /// When the listed jobs that the operator has posted close. A feed decides that for its own.
-    #[operation(name = ListOperatorJobEndings, Computer, WithoutIndex, Internal)]
+    #[operation(name = ListOperatorJobEndings, Computer, WithoutIndex, Internal, role = Issuer)]
     pub(crate) fn operator_job_endings(&mut self) -> Result<Vec<Ending>, Error> {
         let mut all = Vec::new();
         for (_, JobOrigin { id, feed, .. }) in self.own.store.settings_under(ORIGINS)? {
@@ -180,7 +180,7 @@ impl Node {
     }
 
     /// Moves such a job's closing date to the default of a new one, and returns its end.
-    #[operation(Computer, WithoutIndex)]
+    #[operation(Computer, WithoutIndex, role = Owner)]
     pub(crate) fn extend_operator_job(&mut self, id: &str) -> Result<Timestamp, Error> {
         let closed = || {
             Error::new(Exit::Usage, "this job is not listed", "post it again")
@@ -196,7 +196,7 @@ impl Node {
         Ok(zone().end_of(closes))
     }
 
-    #[operation(Computer, WithoutIndex)]
+    #[operation(Computer, WithoutIndex, role = Owner)]
     pub(crate) fn close_outside_job(&mut self, id: Id) -> Result<(), Error> {
         let key = self.outside_job_key(id);
         self.moderate(|hub, table| hub.close_outside_job(table, now(), &key))?;

@@ -14,7 +14,7 @@ use crate::{
 #[knackmesh_macros::operations]
 impl Node {
     /// By pseudonym or candidate number.
-    #[operation(Computer)]
+    #[operation(Computer, role = Owner)]
     pub(crate) fn find_profiles(&mut self, query: &str) -> Result<Vec<OtherProfile>, Error> {
         let (query, mut found) = (query.trim(), Vec::new());
         let mut views = Vec::from_iter(query.parse::<PublicKey>().ok());

@@ -238,7 +238,7 @@ impl Node {
     /// Sends a test e-mail from the node's own process, in the name `from`. Without a recipient, it only logs in.
     ///
     /// The relay may take minutes, so the node does not wait for it.
-    #[operation(Computer)]
+    #[operation(Computer, role = Owner)]
     pub(crate) fn test_mail(
         &mut self,
         from: String,

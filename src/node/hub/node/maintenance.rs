@@ -145,7 +145,7 @@ impl Node {
     }
 
     /// The owner says that the clock is right. Returns what it shows.
-    #[operation(Computer, WithoutIndex)]
+    #[operation(Computer, WithoutIndex, role = Owner)]
     pub(crate) fn confirm_clock(&mut self) -> Result<Timestamp, Error> {
         if self.own.home.host().is_some() {
             let hint = "run the command in the hub's home";

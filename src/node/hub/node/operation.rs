@@ -38,7 +38,7 @@ impl Node {
     }
 
     /// Applies `hub.toml`.
-    #[operation(Computer, Capacity)]
+    #[operation(Computer, Capacity, role = Owner)]
     pub(crate) async fn reload_hub(&mut self) -> Result<(), Error> {
         let settings = HubSettings::load(&self.own.home)?.ok_or_else(no_hub)?;
         self.own.store.seal(&self.own.home);
@@ -60,7 +60,7 @@ impl Node {
         self.ring_workspaces()
     }
 
-    #[operation(name = GetHubStatus, Computer)]
+    #[operation(name = GetHubStatus, Computer, role = Issuer)]
     pub(crate) async fn hub_status(&mut self) -> Result<HubStatus, Error> {
         let running = self.network.is_some();
         let turned_away = self.turned_away().await.0;
@@ -69,7 +69,7 @@ impl Node {
         Ok(HubStatus { turned_away, index, index_hubs, ..server.status(store, running)? })
     }
 
-    #[operation(Computer)]
+    #[operation(Computer, role = Owner)]
     pub(crate) fn create_invitation(
         &mut self,
         uses: u32,
@@ -89,7 +89,7 @@ impl Node {
         Ok(Invitation { code, uses, expires, for_employers })
     }
 
-    #[operation(Computer)]
+    #[operation(Computer, role = Owner)]
     pub(crate) async fn remove_mailbox(&mut self, member: PublicKey) -> Result<(), Error> {
         let (server, store) = self.operated_hub()?;
         if !server.hub.has_mailbox(&store.mailboxes(), &member)? {

@@ -29,13 +29,13 @@ impl Node {
     }
 
     /// Partners, requests and exceptions, with the addresses that the hub may dial.
-    #[operation(name = ListKnownHubs, Computer, WithoutIndex)]
+    #[operation(name = ListKnownHubs, Computer, WithoutIndex, role = Owner)]
     pub(crate) fn known_hubs(&mut self) -> Result<Vec<Partner>, Error> {
         let all = self.moderate(|hub, table| hub.known_hubs(table))?;
         Ok(all.into_iter().map(|one| self.guarded(one)).collect())
     }
 
-    #[operation(Computer, WithoutIndex)]
+    #[operation(Computer, WithoutIndex, role = Owner)]
     pub(crate) async fn change_partner(&mut self, change: PartnerChange) -> Result<(), Error> {
         self.own.store.expedite();
         self.moderate(|rules, table| match change {
@@ -69,7 +69,7 @@ impl Node {
     }
 
     /// With the answer, if there was one.
-    #[operation(Computer, WithoutIndex)]
+    #[operation(Computer, WithoutIndex, role = Owner)]
     pub(crate) async fn take_update(
         &mut self,
         from: &PublicKey,
@@ -125,17 +125,17 @@ impl Node {
         Ok(())
     }
 
-    #[operation(Computer, WithoutIndex)]
+    #[operation(Computer, WithoutIndex, role = Owner)]
     fn get_greeting(&mut self) -> Result<Greeting, Error> {
         self.moderate(|hub, table| hub.greeting(table))
     }
 
-    #[operation(Computer, WithoutIndex, Internal)]
+    #[operation(Computer, WithoutIndex, Internal, role = Owner)]
     fn note_partner_version(&mut self, hub: PublicKey, version: OtherVersion) -> Result<(), Error> {
         self.moderate(|rules, table| rules.note_version(table, &hub, version))
     }
 
-    #[operation(Computer, WithoutIndex, Internal)]
+    #[operation(Computer, WithoutIndex, Internal, role = Owner)]
     fn note_partner_alarm(&mut self, hub: PublicKey) -> Result<(), Error> {
         self.moderate(|rules, table| rules.note_alarm(table, &hub))
     }

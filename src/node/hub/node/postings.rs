@@ -141,7 +141,7 @@ impl Node {
         }
     }
 
-    #[operation(Computer)]
+    #[operation(Computer, role = Owner)]
     pub(crate) fn list_hosted_postings(
         &mut self,
         mut after: Option<PublicKey>,
@@ -163,7 +163,7 @@ impl Node {
         Ok(rows)
     }
 
-    #[operation(Computer)]
+    #[operation(Computer, role = Owner)]
     pub(crate) async fn remove_hosted_posting(&mut self, posting: PublicKey) -> Result<(), Error> {
         let unknown =
             Error::new(Exit::Refused, "this hub hosts no such posting", "`knack hub jobs` lists them");

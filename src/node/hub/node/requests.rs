@@ -114,7 +114,7 @@ impl Node {
     }
 
     /// Records the receiver's response; without one, that a hub has taken the request.
-    #[operation]
+    #[operation(role = Anyone)]
     pub(crate) fn note_response(
         &mut self,
         to: NodeId,
@@ -144,7 +144,7 @@ impl Node {
     /// Handles requests that waited at a hub, and returns the actions that answer them.
     ///
     /// What is refused as `busy` stays at the hub, and so does whatever its party sent later.
-    #[operation]
+    #[operation(role = Anyone)]
     pub(crate) async fn answer_requests(
         &mut self,
         messages: Cbor<Vec<Stored>>,

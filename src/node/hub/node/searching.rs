@@ -49,7 +49,7 @@ impl Node {
     }
 
     /// `None` for a home without hubs.
-    #[operation]
+    #[operation(role = Recruiter)]
     async fn prepare_hub_search(&mut self, subject: Subject) -> Result<Option<PreparedSearch>, Error> {
         let hubs = self.own.own_hubs()?;
         if hubs.joined.is_empty() && !hubs.memberships.iter().any(Membership::is_used) {
@@ -70,7 +70,7 @@ impl Node {
     /// The summaries that match a query, in the own index and among what hubs found, and whether there may be more.
     ///
     /// Leads alone: no holder is asked, and the last query stays as it is.
-    #[operation]
+    #[operation(role = Recruiter)]
     pub(crate) fn find_similar(
         &self,
         query: String,

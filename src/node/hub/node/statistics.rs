@@ -86,7 +86,7 @@ impl Node {
     }
 
     /// Every month since counting began. The present one is the last.
-    #[operation(name = GetStatistics, Computer, WithoutIndex)]
+    #[operation(name = GetStatistics, Computer, WithoutIndex, role = Owner)]
     pub(crate) fn hub_statistics(&mut self) -> Result<Vec<MonthlyTotals>, Error> {
         let (record, present) = (self.update_statistics()?, month_of(now()));
         let employers = self.own.store.settings_under(records::WORKSPACE_TOTALS)?;

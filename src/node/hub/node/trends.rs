@@ -169,7 +169,7 @@ impl Node {
     }
 
     /// Asks the hub that this home runs.
-    #[operation(Computer, WithoutIndex)]
+    #[operation(Computer, WithoutIndex, role = Anyone)]
     fn get_hub_trends(&mut self, query: TrendQuery) -> Result<Trends, Error> {
         self.report_trends(query, None)
     }

@@ -46,7 +46,7 @@ impl Node {
     /// Counts the replica's backup for the trial, if there is one.
     ///
     /// The replica names a backup only once it has read it back.
-    #[operation(Computer)]
+    #[operation(Computer, role = Owner)]
     pub(crate) fn prove_backup(&mut self) -> Result<(), Error> {
         let Some(server) = &mut self.hub_server else { return Ok(()) };
         if server.hub.settings().trial_lacks.contains(&Safeguard::Backup)
@@ -58,7 +58,7 @@ impl Node {
     }
 
     /// Counts the test e-mail that had this code.
-    #[operation(Computer)]
+    #[operation(Computer, role = Owner)]
     pub(crate) fn prove_mail(&mut self, code: &str) -> Result<(), Error> {
         let (server, store) = self.operated_hub()?;
         if code.trim() != server.hub.test_mail_code() {

@@ -205,13 +205,13 @@ impl Node {
         self.answer_hub_call(&request.0, Some(from), sender, Requester::Workspace).await
     }
 
-    #[operation(Computer, Internal)]
+    #[operation(Computer, Internal, role = Owner)]
     fn set_hosted_node(&mut self, id: String, node: NodeId) -> Result<(), Error> {
         self.change_register(|home| home.set_hosted_node(&id, node))
     }
 
     /// Registers a workspace and admits it as an employer, by an invitation if one is named.
-    #[operation(Computer, WithoutIndex)]
+    #[operation(Computer, WithoutIndex, role = Owner)]
     fn add_hosted(
         &mut self,
         hosted: Hosted,
@@ -221,7 +221,7 @@ impl Node {
         self.change_register(|home| home.add_hosted(&hosted, code.as_deref(), named.as_ref()))
     }
 
-    #[operation(Computer, WithoutIndex)]
+    #[operation(Computer, WithoutIndex, role = Owner)]
     fn change_hosted(&mut self, id: String, change: HostedChange) -> Result<(), Error> {
         self.change_register(|home| home.change_hosted(&id, change))
     }

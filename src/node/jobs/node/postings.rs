@@ -27,6 +27,7 @@ use crate::{
             hosting::ListCursor,
             postings::{Listing, PostingOptions},
         },
+        workspace::{Access, Concerned},
     },
     clock::{now, zone},
     jobs::postings::{Own, OwnNotice, SETTING, naming_hub, retention_terms},
@@ -50,7 +51,7 @@ impl Node {
     }
 
     /// Announces roles and offers for as long as `lease_ms`, each in the place of what has its title.
-    #[operation(WithoutIndex)]
+    #[operation(WithoutIndex, role = Staff)]
     pub(crate) fn announce(&mut self, contents: Vec<Announced>, lease_ms: u64) -> Result<Posted, Error> {
         self.own.require_trusted_clock()?;
         let at = now();
@@ -58,6 +59,7 @@ impl Node {
         let (mut signed, hub) = (Vec::new(), self.own.posting_hub()?);
         for content in contents {
             let earlier = own.notices.iter().position(|own| has_title_of(own, &content));
+            self.answer_for(&content, "postings")?;
             let posting = naming_hub(content.into(), hub.as_ref());
             signed.push(self.sign_notice(&mut own, earlier, posting, lease_ms, at)?);
         }
@@ -68,7 +70,7 @@ impl Node {
 
     /// Posts jobs or courses with details.
     /// Output: The postings, and whether a node runs.
-    #[operation(name = Post, Computer, WithoutIndex)]
+    #[operation(name = Post, Computer, WithoutIndex, role = Staff)]
     pub(crate) fn post_with_details(
         &mut self,
         contents: Vec<Announced>,
@@ -108,6 +110,10 @@ impl Node {
             // A tombstone covers every sequence up to the millisecond in which it was signed.
             let delay_ms = u64::from(paused.is_some());
             let (at, lease_ms) = (at.plus_ms(delay_ms), lease_ms.min(left_ms - delay_ms));
+            self.answer_for(
+                &content,
+                if content.is_role() && open.is_none() { "job-posted" } else { "postings" },
+            )?;
             let posted = earlier.and_then(|place| own.notices[place].details().posted).unwrap_or(at);
             let (keep_days, days) =
                 retention_terms(earlier.map(|place| &own.notices[place]), options.keep_days, closes);
@@ -128,7 +134,7 @@ impl Node {
     }
 
     /// Moves a posting's closing date to the default of a new one, and returns its end. Its terms stay, as in an edit.
-    #[operation(Computer, WithoutIndex)]
+    #[operation(Computer, WithoutIndex, role = Staff)]
     pub(crate) fn extend_posting(&mut self, key: &str) -> Result<Timestamp, Error> {
         let (at, usual) = (now(), PostingOptions::usual_closing_date());
         let mut own = self.open_notices(at)?;
@@ -137,6 +143,7 @@ impl Node {
                 .with_code(Code::POSTING_NOT_FOUND)
         })?;
         let (key, mut posting) = (own.notices[place].key(), own.notices[place].notice.body().posting());
+        self.answer_for(&posting.content, "renewed")?;
         let closes = posting.details.closes.map_or(usual, |day| day.max(usual));
         posting.details.close_on(closes, zone().offset_ending(closes));
         let text =
@@ -211,7 +218,7 @@ impl Node {
     /// Output: When the next one is due.
     ///
     /// Renews the postings. While its hub bars a workspace they count as withdrawn, and afterwards they are signed again.
-    #[operation(name = RenewPostings, tuple, Computer, WithoutIndex, Internal)]
+    #[operation(name = RenewPostings, tuple, Computer, WithoutIndex, Internal, role = Anyone)]
     pub(crate) async fn tend_postings(&mut self) -> Result<Option<Timestamp>, Error> {
         let next = self.renew_postings()?;
         if self.host.is_none() && self.is_hosted {
@@ -300,7 +307,7 @@ impl Node {
     /// `names` are titles or the beginnings of ids. `of_roles` limits titles to those of jobs, or of courses.
     ///
     /// Ends notices of the owner's, by their titles or the beginnings of their ids.
-    #[operation(name = Unannounce, WithoutIndex)]
+    #[operation(name = Unannounce, WithoutIndex, role = Staff)]
     pub(crate) fn withdraw_notices(
         &mut self,
         names: &[String],
@@ -323,14 +330,23 @@ impl Node {
     }
 
     /// Withdraws a posting, unless it has ended.
-    #[operation(tuple, Computer, WithoutIndex)]
+    #[operation(tuple, Computer, WithoutIndex, role = Staff)]
     pub(crate) fn withdraw_posting(&mut self, key: PublicKey) -> Result<(), Error> {
         self.end_notices(|own| own.key() == key).map(drop)
+    }
+
+    /// Jobs are a recruiter's, and courses an issuer's. The activity log names each.
+    fn answer_for(&mut self, content: &Announced, action: &str) -> Result<(), Error> {
+        self.own.require(if content.is_role() { Access::Recruiter } else { Access::Issuer })?;
+        self.own.log_as(action);
+        self.own.concerns(Concerned::Named(knackmesh_protocol::text::shown(content.title())));
+        Ok(())
     }
 
     fn end_notices(&mut self, is_meant: impl Fn(&OwnNotice) -> bool) -> Result<Vec<OwnNotice>, Error> {
         let (at, mut own) = (now(), self.own.own_notices()?);
         let ended: Vec<OwnNotice> = own.notices.extract_if(.., |own| is_meant(own)).collect();
+        ended.iter().try_for_each(|own| self.answer_for(own.notice.body().content(), "withdrew"))?;
         own.withdrawn.extend(ended.iter().filter_map(OwnNotice::withdrawal));
         own.paused.extend(ended.iter().filter(|own| own.notice.body().content().is_role()).cloned());
         own.paused.drain(..own.paused.len().saturating_sub(OWN_NOTICES_MAX));
@@ -354,14 +370,14 @@ impl Node {
     /// Keeps encoded `NoticeItem`s, and then the cursor.
     ///
     /// Keeps what a hub has listed. The cursor moves only once that is on the disk.
-    #[operation(WithoutIndex)]
+    #[operation(WithoutIndex, role = Anyone)]
     pub(crate) async fn take_listed(&mut self, items: Vec<Bytes>, cursor: ListCursor) -> Result<(), Error> {
         self.take_postings(&items).await?;
         self.own.set_list_cursor(cursor)
     }
 
     /// Takes postings that a hub has sent apart from its list.
-    #[operation]
+    #[operation(role = Anyone)]
     pub(crate) async fn take_postings(&mut self, items: &[Bytes]) -> Result<(), Error> {
         for item in items.iter().filter_map(|Bytes(item)| NoticeItem::decode(item).ok()) {
             self.notices.learn(now(), &item);
@@ -469,7 +485,7 @@ impl Node {
     }
 
     /// Asks for the `job_digest` of each job that others posted.
-    #[operation(WithoutIndex)]
+    #[operation(WithoutIndex, role = Anyone)]
     fn list_job_digests(&mut self) -> Result<Vec<u64>, Error> {
         self.posting_index.of(&self.notices).job_digests(&self.own)
     }

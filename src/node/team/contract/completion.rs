@@ -22,7 +22,7 @@ pub(super) fn refused(message: impl Into<String>, hint: &str) -> Error {
 #[knackmesh_macros::operations]
 impl OpenHome {
     /// A result that was stated stays.
-    #[operation(name = FinishContract)]
+    #[operation(name = FinishContract, role = Recruiter, logs = "project")]
     pub(crate) async fn finish_team(&mut self, contract: &str) -> Result<Option<ContractReport>, Error> {
         let (contract, held) = self.having(contract).await?;
         self.check_sponsor(&held)?;
@@ -33,7 +33,7 @@ impl OpenHome {
     }
 
     /// Replaces an earlier result, until the members have agreed to one.
-    #[operation(Computer)]
+    #[operation(Computer, role = Recruiter, logs = "project")]
     pub(crate) async fn state_result(
         &mut self,
         contract: &str,
@@ -82,7 +82,7 @@ impl OpenHome {
         self.say(contract, &[Part::Result(Signed::sign(result, &self.identity.root))])
     }
 
-    #[operation]
+    #[operation(role = Recruiter, logs = "project")]
     pub(crate) async fn agree_to_result(
         &mut self,
         contract: &str,

@@ -60,7 +60,7 @@ impl OpenHome {
         Ok(rows)
     }
 
-    #[operation(name = GetStaffing)]
+    #[operation(name = GetStaffing, role = Recruiter)]
     pub(crate) fn staffing(&self, contract: Id) -> Result<Staffing, Error> {
         let mut staffing = Staffing::default();
         let Some(held) = self.held(contract)? else { return Ok(staffing) };

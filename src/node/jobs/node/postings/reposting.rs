@@ -24,7 +24,7 @@ impl Node {
     /// Brings the store up to date with keys that were replaced while the home was closed.
     ///
     /// Does nothing unless the keys were replaced since it last ran.
-    #[operation(Computer, WithoutIndex)]
+    #[operation(Computer, WithoutIndex, role = Owner)]
     pub(crate) fn adopt_keys(&mut self) -> Result<(), Error> {
         let generation = self.own.former.len();
         if IS_BROWSER_BUILD || generation == 0 || self.own.replacement()?.generation == generation {
