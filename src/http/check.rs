@@ -55,11 +55,12 @@ pub(crate) fn router(client: Client, origin: &str, serves_own_lists: bool) -> Ro
         rate_limit: Arc::new(Mutex::new(RateLimit::new(CHECKS_BURST, CHECKS_EVERY_MS))),
         verifying: Arc::new(Semaphore::new(CHECKS_AT_ONCE_MAX)),
     };
+    let control = Router::new().route(&format!("{CONTROL_PATH}/{{key}}"), get(personal).post(act));
     let mut routes = Router::new()
         .route(&format!("{CHECK_PATH}/{{key}}"), get(check))
         .route(&format!("{CHECK_PATH}/{{key}}/file"), get(download))
         .route(&format!("{CHECK_PATH}/{{key}}/status"), get(ended_status))
-        .route(&format!("{CONTROL_PATH}/{{key}}"), get(personal).post(act))
+        .merge(crate::page::submission::public::acting_once(control))
         .route(&format!("{}/{{folder}}/{{name}}", share::STATUS_PATH), get(hosted_list));
     if serves_own_lists {
         routes = routes.route(&format!("{STATUS_PATH}/{{name}}"), get(own_list));

@@ -224,7 +224,8 @@ test("a mail scanner that opens links and submits their forms signs nobody in an
 
   const guesser = new Visitor(setting, guild.work);
   const [unknown, known] = [await guesser.post("/sign-in", { email: "nobody@example.org" }), await guesser.post("/sign-in", { email: "sam@example.org" })];
-  assert.equal(unknown.text.replace("nobody@", "sam@"), known.text);
+  const withoutTickets = (/** @type {string} */ text) => text.replace(/name="ticket" value="\w+/g, "");
+  assert.equal(withoutTickets(unknown.text).replace("nobody@", "sam@"), withoutTickets(known.text));
   for (let tries = 0; tries < 5; tries += 1) await guesser.post("/sign-in/code", { code: "0" });
   assert.match((await guesser.post("/sign-in/code", { code: await setting.code("sam@example.org") })).text, /This sign-in has ended/);
 

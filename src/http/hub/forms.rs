@@ -1,10 +1,8 @@
 //! What visitors send without an account: reports, an organisation's request, and a certificate's number.
 
-use std::time::Duration;
-
 use axum::{
     Router,
-    extract::{self, DefaultBodyLimit, Path, Request},
+    extract::{self, Path, Request},
     http::{Method, StatusCode},
     response::{IntoResponse, Redirect, Response},
     routing::get,
@@ -37,25 +35,19 @@ use crate::{
     words::{Language, Translate},
 };
 
-const FORM_BYTES_MAX: usize = 32 * 1024;
-const FORM_PATIENCE: Duration = Duration::from_secs(10);
-
 pub(super) fn routes() -> Router<State> {
     Router::new()
         .route("/report", get(report).post(report))
         .route("/hire", get(hire).post(hire))
         .route("/check", get(check))
         .route("/case/{token}", get(outcome))
-        .layer(DefaultBodyLimit::max(FORM_BYTES_MAX))
 }
 
 /// The query of a GET or the form of a POST, and which of the two.
 async fn read(request: Request) -> Result<(Sent, bool), Response> {
     let is_sent = request.method() == Method::POST;
     let sent = match is_sent {
-        true => tokio::time::timeout(FORM_PATIENCE, Sent::read(request))
-            .await
-            .map_err(|_| StatusCode::REQUEST_TIMEOUT.into_response())?,
+        true => Sent::read(request).await,
         false => Sent::of(request.uri().query().unwrap_or_default().as_bytes()),
     };
     sent.map(|sent| (sent, is_sent)).map_err(|_| StatusCode::PAYLOAD_TOO_LARGE.into_response())

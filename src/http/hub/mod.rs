@@ -35,7 +35,7 @@ use crate::{
     client::Client,
     home::Home,
     hub_settings::HubSettings,
-    page::workspace::Workspaces,
+    page::{submission::public::acting_once, workspace::Workspaces},
     wallet_settings::Served,
     words::Language,
     workspace_settings::WorkspaceSettings,
@@ -167,9 +167,7 @@ fn router(client: Client, settings: Arc<HubSettings>, banner: Option<Banner>) ->
         .route("/logo.png", get(look::logo))
         .merge(listing::routes())
         .merge(board::routes())
-        .merge(forms::routes())
-        .merge(mail_links::routes())
-        .merge(alert_links::routes())
+        .merge(acting_once(forms::routes().merge(mail_links::routes()).merge(alert_links::routes())))
         .route_layer(axum::middleware::from_fn_with_state(state.clone(), look::refresh))
         .route(REQUEST_PATH, post(requests::answer))
         .route(WELL_KNOWN_PATH, get(requests::describe))

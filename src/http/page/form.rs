@@ -183,6 +183,11 @@ impl<'f> Field<'f> {
         Field { complete: Some(token), ..self }
     }
 
+    /// Text such as a code or an invitation, which neither the browser nor a draft keeps.
+    pub(crate) fn secret(self) -> Self {
+        self.complete("off")
+    }
+
     /// Offers what this address suggests for the text typed.
     pub(crate) fn suggest(self, address: &'f str) -> Self {
         Field { suggest: Some(address), ..self }
@@ -208,7 +213,7 @@ impl Render for Field<'_> {
                     }
                     Control::Lines(rows) => {
                         textarea id=(name) name=(name) rows=(rows) required[is_required] aria-invalid=[invalid]
-                            aria-describedby=[described] { (value) }
+                            aria-describedby=[described] autocomplete=[self.complete] { (value) }
                     }
                     Control::Select(options) => {
                         select id=(name) name=(name) required[is_required] aria-invalid=[invalid] aria-describedby=[described] {

@@ -51,6 +51,7 @@ mod server;
 pub(crate) mod shown;
 mod site;
 mod staff;
+pub(crate) mod submission;
 mod suggesting;
 pub mod tokens;
 pub(crate) mod tools;

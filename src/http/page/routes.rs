@@ -6,7 +6,7 @@ use axum::{
     Router,
     extract::{Request, State},
     http::{HeaderMap, HeaderValue, Method, StatusCode, header},
-    response::{IntoResponse, Response},
+    response::{Html, IntoResponse, Response},
     routing::{MethodFilter, on},
 };
 use futures::future::BoxFuture;
@@ -19,8 +19,9 @@ use super::{
     preferences::Preferences,
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
+    submission::{self, ticket::{self, Ticket}},
     suggesting,
-    words::Language,
+    words::{Language, ON_SERVER, Translate},
 };
 use crate::{
     api::{Code, Error, Exit},
@@ -138,8 +139,15 @@ pub(super) fn of_computer() -> Vec<Route> {
 
 /// The router of a home's owner, who may use every route.
 pub(super) fn router(routes: Vec<Route>) -> Router<Site> {
-    routes.into_iter().fold(Router::new(), |router, Route { method, path, screen, .. }| {
-        router.route(path, on(filter(&method), move |State(site), request| respond(site, request, screen)))
+    routes.into_iter().fold(Router::new(), |router, Route { method, path, marks, screen, .. }| {
+        let is_change = method == Method::POST;
+        let in_turn = move |visit: Visit| -> BoxFuture<'static, Outcome> {
+            Box::pin(async move {
+                let _turn = if is_change { visit.site.0.turns.take(marks).await } else { None };
+                screen(visit).await
+            })
+        };
+        router.route(path, on(filter(&method), move |State(site), request| respond(site, request, in_turn)))
     })
 }
 
@@ -158,19 +166,22 @@ pub(super) async fn respond(
     screen: impl FnOnce(Visit) -> BoxFuture<'static, Outcome> + Send + 'static,
 ) -> Response {
     let (language, limit) = (language(request.headers()), Duration::from_millis(API_TIMEOUT_MS));
+    let is_change = request.method() == Method::POST;
     let here = (request.method() == Method::GET).then(|| request.uri().to_string());
-    let (own, (on_arrival, arrival)) = (site.clone(), tokio::sync::oneshot::channel::<()>());
-    let mut work = tokio::spawn(async move {
-        let visit = tokio::time::timeout(limit, visit(own, language, request)).await.map_err(|_| {
+    let (own, (on_arrival, arrival)) = (site.clone(), tokio::sync::oneshot::channel());
+    let work = async move {
+        let mut visit = tokio::time::timeout(limit, visit(own, language, request)).await.map_err(|_| {
             let message =
                 format!("the upload did not arrive within {} s, so nothing was done", limit.as_secs());
             Error::new(Exit::Failed, message, "send a smaller file, or use a faster connection")
         })??;
-        drop(on_arrival);
-        screen(visit).await
-    });
+        let ticket = Ticket::take(&mut visit.sent).filter(|_| is_change);
+        let _ = on_arrival.send(ticket.as_ref().map(|ticket| ticket.page.clone()));
+        submission::run(visit, ticket, screen).await
+    };
+    let mut work = tokio::spawn(ON_SERVER.scope(site.seat().is_some(), work));
     // An answer before the request's end would cut an upload off.
-    let _ = arrival.await;
+    let page = arrival.await.ok().flatten().or_else(|| here.clone());
     let outcome = match tokio::time::timeout(limit, &mut work).await {
         Ok(outcome) => outcome.unwrap_or_else(|_| Err(failed())),
         #[cfg(not(target_os = "wasi"))]
@@ -182,7 +193,7 @@ pub(super) async fn respond(
                 .with_code(Code::TOO_SLOW))
         }
     };
-    framed(&site, language, here, outcome).await
+    framed_after(&site, language, here, page, outcome).await
 }
 
 /// The error of a screen whose task has panicked.
@@ -219,6 +230,17 @@ pub(super) async fn framed(
     here: Option<String>,
     outcome: Outcome,
 ) -> Response {
+    framed_after(site, language, here.clone(), here, outcome).await
+}
+
+/// `page` is the last one that the browser has asked for by its address.
+async fn framed_after(
+    site: &Site,
+    language: Language,
+    here: Option<String>,
+    page: Option<String>,
+    outcome: Outcome,
+) -> Response {
     let (status, screen) = match outcome {
         Ok(Answer::Go(to)) => return go(&to),
         Ok(Answer::Response(response)) => return response,
@@ -236,10 +258,12 @@ pub(super) async fn framed(
         }
         Ok(Answer::Screen(screen) | Answer::Asked(screen)) => (StatusCode::OK, screen),
         Ok(Answer::Refused(screen)) => (StatusCode::UNPROCESSABLE_ENTITY, screen),
+        Ok(Answer::Failed(status, screen)) => (status, screen),
         Ok(Answer::Document(screen)) => return frame::bare(language, &screen).into_response(),
         Ok(Answer::Nothing) => (StatusCode::NOT_FOUND, frame::nothing(language)),
         Err(refusal) => (status_of(&refusal), frame::trouble(language, &refusal)),
     };
+    let page = page.as_deref().unwrap_or(screen.place);
     #[cfg(not(target_os = "wasi"))]
     if let Some(seat) = site.seat() {
         let (here, recruits) = (here.as_deref().unwrap_or("/"), site.allows(Access::Recruiter));
@@ -263,7 +287,7 @@ pub(super) async fn framed(
             banner: maud::html! { (super::workspace::gate::banner(seat, language)) (super::association::banner(site, language, here).await) (super::lifetimes::banner(site, language, here).await) (exports) },
             ..Frame::of_workspace(language, here)
         };
-        return (status, frame.around(&screen)).into_response();
+        return (status, with_forms(site, language, page, frame.around(&screen))).into_response();
     }
     // A screen without the node's state says so itself.
     let state = site.status().await.or_log("the node's state");
@@ -290,7 +314,18 @@ pub(super) async fn framed(
         name: site.client().inquiry().organisation_name().await.or_log("the organisation's name").flatten(),
         banner: maud::html! { (site.0.sample.banner(language)) (replaced) (super::association::banner(site, language, here).await) (unpublished) (direct) (super::lifetimes::banner(site, language, here).await) (exports) },
     };
-    (status, frame.around(&screen)).into_response()
+    (status, with_forms(site, language, page, frame.around(&screen))).into_response()
+}
+
+/// Gives a page's forms their tickets, and tells its script whose drafts it keeps.
+fn with_forms(site: &Site, language: Language, address: &str, Html(page): Html<String>) -> Html<String> {
+    let mut page = ticket::issue(&page, address);
+    let drafts = maud::html! {
+        div #drafts hidden data-reader=(submission::reader(site)) data-restored=(language.say("form-restored"))
+            data-discard=(language.say("form-discard")) {}
+    };
+    page.insert_str(page.rfind("</body>").unwrap_or(page.len()), &drafts.0);
+    Html(page)
 }
 
 pub(super) fn status_of(error: &Error) -> StatusCode {

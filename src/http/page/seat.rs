@@ -27,6 +27,7 @@ use crate::{
 pub(crate) struct Drafts {
     pub searches: Searches,
     pub tables: awarding::Tables,
+    pub files: super::submission::kept::KeptFiles,
     #[cfg(not(target_os = "wasi"))]
     pub(super) slow_screens: super::waiting::SlowScreens,
 }

@@ -103,13 +103,9 @@ impl Sent {
         (!text.is_empty()).then(|| text.parse().map_err(invalid)).transpose()
     }
 
-    /// A field that names a path of this site: `//` and `/\` would name another.
+    /// A field that names a path of this site.
     pub(super) fn local_path(&self, name: &str) -> Option<&str> {
-        Some(self.get(name)).filter(|path| {
-            path.starts_with('/')
-                && !path.starts_with("//")
-                && path.bytes().all(|b| b.is_ascii_graphic() && b != b'\\')
-        })
+        Some(self.get(name)).filter(|path| is_local_path(path))
     }
 
     /// Replaces the values of a field by one.
@@ -141,6 +137,11 @@ impl Sent {
     pub fn all<'s>(&'s self, name: &'s str) -> impl Iterator<Item = &'s str> {
         self.fields.iter().filter(move |(found, _)| found == name).map(|(_, value)| value.trim())
     }
+}
+
+/// `//` and `/\` would name another site.
+pub(super) fn is_local_path(path: &str) -> bool {
+    path.starts_with('/') && !path.starts_with("//") && path.bytes().all(|b| b.is_ascii_graphic() && b != b'\\')
 }
 
 fn too_much() -> Error {

@@ -21,6 +21,7 @@ use super::{
     profile::memory::Memory,
     sample::Sample,
     seat::{Drafts, Seat},
+    submission::{kept::KeptFiles, once::Submissions, turn::Turns},
 };
 use crate::{
     api::{Error, Exit, StatusReport},
@@ -46,6 +47,8 @@ pub(crate) struct Known {
     vocabulary: OnceLock<Vocabulary>,
     pub pack: super::labels::Pack,
     drafts: Drafts,
+    pub submissions: Submissions,
+    pub turns: Turns,
     #[cfg(not(target_os = "wasi"))]
     runs: super::tools::simulating::Runs,
     profile: Mutex<Memory>,
@@ -68,6 +71,8 @@ pub(crate) enum Answer {
     Refused(Screen),
     /// A question before a form is acted on.
     Asked(Screen),
+    /// The error of a form's action, with the text that was typed.
+    Failed(axum::http::StatusCode, Screen),
     /// A document of its own without the menu, such as one to print.
     Document(Screen),
     /// Another address of the page, which shows what became of it.
@@ -133,6 +138,8 @@ impl Site {
                 vocabulary,
                 pack: Default::default(),
                 drafts,
+                submissions: Submissions::default(),
+                turns: Turns::default(),
                 #[cfg(not(target_os = "wasi"))]
                 runs: Default::default(),
                 profile,
@@ -176,6 +183,10 @@ impl Site {
 
     pub(super) fn searches(&self) -> &Searches {
         &self.drafts().searches
+    }
+
+    pub(super) fn kept_files(&self) -> &KeptFiles {
+        &self.drafts().files
     }
 
     pub(super) fn tables(&self) -> &awarding::Tables {

@@ -61,6 +61,8 @@ pub(super) async fn show(site: &Site, language: Language, number: &str) -> Outco
     let read = |result: &mut Option<Outcome>| match result {
         Some(Ok(Answer::Screen(screen))) => Ok(Answer::Screen(screen.clone())),
         Some(Ok(Answer::Refused(screen))) => Ok(Answer::Refused(screen.clone())),
+        Some(Ok(Answer::Asked(screen))) => Ok(Answer::Asked(screen.clone())),
+        Some(Ok(Answer::Failed(status, screen))) => Ok(Answer::Failed(*status, screen.clone())),
         _ => result.replace(Ok(Answer::Nothing)).unwrap_or_else(|| Err(failed())),
     };
     match tokio::time::timeout(PATIENCE, slow.result(read)).await {

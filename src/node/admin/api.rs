@@ -49,6 +49,9 @@ impl Code {
     /// What a form showed has changed since.
     #[doc(hidden)]
     pub const FORM_STALE: Code = Code::new("form_stale");
+    /// The file of a refused form is no longer kept.
+    #[doc(hidden)]
+    pub const FORM_FILE_GONE: Code = Code::new("form_file_gone");
     /// A request of the web UI took too long, and goes on in the background.
     #[doc(hidden)]
     pub const TOO_SLOW: Code = Code::new("too_slow");

@@ -47,7 +47,7 @@ pub(super) fn section(form: &Form, list: &HubList) -> Markup {
                 form.panel.flow method="post" action="/settings/hubs" {
                     @let is_standby = used == 1 && !list.used().any(|hub| hub.lost);
                     @if is_standby { p { (language.say("hubs-standby-why")) } }
-                    (form.field("hub-link", "hubs-link").hint("hubs-link-hint").required())
+                    (form.field("hub-link", "hubs-link").secret().hint("hubs-link-hint").required())
                     button { (language.say(if is_standby { "hubs-add-standby" } else { "hubs-use" })) }
                 }
             }

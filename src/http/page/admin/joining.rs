@@ -23,7 +23,7 @@ pub(super) fn section(form: &Form, condition: &ConditionReport) -> Markup {
         section #join {
             h2 { (language.say("join-title")) }
             form.panel.flow method="post" action="/join" {
-                (form.field("invitation", "join-by").hint("join-hint").required())
+                (form.field("invitation", "join-by").secret().hint("join-hint").required())
                 button.main-action[is_alone] { (language.say("join-now")) }
             }
         }

@@ -24,7 +24,7 @@ pub(super) async fn show(site: &Site, form: Form) -> Outcome {
             }
             form.panel.flow method="post" action="/restore" {
                 h2 { (language.say("app-move-here")) }
-                (form.field("link", "app-move-link").hint("app-move-then").required())
+                (form.field("link", "app-move-link").secret().hint("app-move-then").required())
                 button { (language.say("app-move-now")) }
             }
         } @else {

@@ -52,7 +52,7 @@ pub(super) struct Arrival {
 /// Hidden unless it is wrong or missing.
 fn invitation(form: &Form, arrival: Arrival) -> Markup {
     html! {
-        @if arrival.lacks_invitation || form.is_faulty("invitation") { (form.field("invitation", "app-invitation").hint("app-invitation-hint").required()) }
+        @if arrival.lacks_invitation || form.is_faulty("invitation") { (form.field("invitation", "app-invitation").secret().hint("app-invitation-hint").required()) }
         @else { input type="hidden" name="invitation" value=(form.sent.get("invitation")); }
     }
 }

@@ -48,7 +48,7 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
     let actions = &["key_stolen", "key_lost", "key_keep"][..2 + usize::from(request.is_some())];
     let fields = html! {
         input type="hidden" name="did" value=(known.did);
-        @if hosted.as_ref().is_none_or(|one| one.leaving.is_some()) { (form.field("code", "console-key-code").hint("console-key-code-hint")) }
+        @if hosted.as_ref().is_none_or(|one| one.leaving.is_some()) { (form.field("code", "console-key-code").secret().hint("console-key-code-hint")) }
     };
     let body = html! { div.cols {
         section.box { h2 { (page.say("console-known")) } div.pad.flow {

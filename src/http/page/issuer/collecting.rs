@@ -34,7 +34,7 @@ pub(crate) async fn show(site: &Site, form: Form) -> Outcome {
         (waiting(site, language).await?)
         form.flow.class-form method="post" action="/collect" {
             @if is_linked { input type="hidden" name="code" value=(form.sent.get("code")); }
-            @else { (form.field("code", "collect-code").lines(5).hint("collect-code-hint").required()) }
+            @else { (form.field("code", "collect-code").secret().lines(5).hint("collect-code-hint").required()) }
             button.main-action { (language.say("collect-now")) }
             p.hint { (language.say("collect-privacy")) }
         }

@@ -149,7 +149,7 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
             input type="hidden" name="seen" value=(digest(all));
             (audience(language, &hubs))
             input type="hidden" name="step" value=(sent.get("step"));
-            @if is_visitor { (form.field("invitation", "app-invitation").hint("review-visitor").required()) }
+            @if is_visitor { (form.field("invitation", "app-invitation").secret().hint("review-visitor").required()) }
             @if !asked.0.is_empty() { div.flow.narrow { (asked) } p { (what) } }
             div.split {
                 div.flow {

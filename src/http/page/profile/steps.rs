@@ -54,7 +54,7 @@ pub(super) async fn invitation(site: &Site, form: &Form) -> Outcome {
         }
         form.flow.narrow method="post" action="/start" {
             (form.summary())
-            (form.field("invitation", "start-invitation").hint("start-invitation-hint").lines(4))
+            (form.field("invitation", "start-invitation").secret().hint("start-invitation-hint").lines(4))
             p.soft { (language.say("hubs-invitation")) }
             (hubs::explanation(language))
             p.actions {

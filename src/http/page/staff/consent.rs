@@ -51,7 +51,7 @@ pub(super) async fn show(site: &Site, mut form: Form) -> Outcome {
         details open[all.is_empty() || form.has_faults()] {
             summary { (language.say("counted-paste")) }
             form.flow action=(CONSENT_PATH) {
-                (form.field("link", "counted-link").required())
+                (form.field("link", "counted-link").secret().required())
                 button { (language.say("counted-open")) }
             }
         }

@@ -1,6 +1,6 @@
 //! The routes that need no sign-in, and what their small forms have in common.
 
-use std::{net::IpAddr, sync::Arc, time::Duration};
+use std::{net::IpAddr, sync::Arc};
 
 use axum::{
     Extension, Router,
@@ -26,7 +26,6 @@ use crate::{
 /// The cookie that ties a sign-in to the browser that began it.
 pub(super) const ATTEMPT_COOKIE: &str = "__Host-sign-in";
 const FORM_BYTES_MAX: usize = 16 * 1024;
-const FORM_PATIENCE: Duration = Duration::from_secs(10);
 
 /// A request of somebody who is not signed in, or signs in again.
 pub(super) struct Entry {
@@ -87,10 +86,7 @@ async fn serve(
     let attempt = attempt.map(|cookie| blake3::hash(cookie.value().as_bytes()));
     let sent = match is_read {
         true => Sent::of(request.uri().query().unwrap_or_default().as_bytes()),
-        false => match tokio::time::timeout(FORM_PATIENCE, Sent::read(request)).await {
-            Ok(sent) => sent,
-            Err(_) => return StatusCode::REQUEST_TIMEOUT.into_response(),
-        },
+        false => Sent::read(request).await,
     };
     let step = async {
         let (form, known) = (Form::of(language, sent?), sessions::resume(&server, &session).await?);

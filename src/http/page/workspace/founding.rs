@@ -134,7 +134,7 @@ pub(super) async fn show_new(entry: Entry) -> Step {
     let body = html! {
         form.flow.job-form method="post" action="/new" {
             // The script fills it in from the link's fragment, and hides it.
-            div data-from-fragment { (form.field("invitation", "founding-invitation").required()) }
+            div data-from-fragment { (form.field("invitation", "founding-invitation").secret().required()) }
             (form.field("organisation", "hire-organisation-name").complete("organization").required())
             (form.field("email", "signin-email").kind("email").complete("username").required())
             (personal_fields(&entry).await?)

@@ -34,6 +34,7 @@ use crate::{
         routes::{self, Route, Visit, go},
         seat::{Seat, not_allowed},
         site::{Answer, Outcome, Site},
+        submission::{public::acting_once, turn::Turn},
         tokens::{self, Permission},
     },
     words::{Language, ON_SERVER, Translate},
@@ -77,8 +78,9 @@ pub(super) fn router(server: &Arc<Server>) -> Router {
     screens
         .merge(api::workspace_router())
         .layer(DefaultBodyLimit::max(WORKSPACE_BODY_BYTES_MAX))
-        .merge(entrance::router())
         .layer(sessions::layer(server))
+        // Around the session, so that the answer to a second press has the cookies too.
+        .merge(acting_once(entrance::router().layer(sessions::layer(server))))
         .fallback(nothing)
         .method_not_allowed_fallback(nothing)
         .layer(middleware::from_fn_with_state(server.clone(), sealed))
@@ -154,7 +156,7 @@ async fn screen(server: Arc<Server>, session: Session, route: Route, request: Re
     };
     let zone = zone(&request);
     // The screen has a task of its own, and its frame is made in this one.
-    let screen = move |visit| ON_SERVER.scope(true, dates::ZONE.scope(zone, run(route, asked, visit)));
+    let screen = move |visit| dates::ZONE.scope(zone, run(route, asked, visit));
     ON_SERVER.scope(true, routes::respond(site, request, move |visit| Box::pin(screen(visit)))).await
 }
 
@@ -279,14 +281,13 @@ async fn run(route: Route, asked: Asked, visit: Visit) -> Outcome {
 }
 
 /// Waits for colleagues where a route needs that, and refuses a change whose sender has lost her rights while it was on its way.
-pub(in crate::page) async fn take_turn<'s>(
-    seat: &'s Seat,
+pub(in crate::page) async fn take_turn(
+    seat: &Seat,
     marks: &[Mark],
     asked: Asked,
-) -> Result<Option<tokio::sync::MutexGuard<'s, ()>>, Error> {
+) -> Result<Option<Turn>, Error> {
     let (workspace, then) = (&seat.place.workspace, &seat.account);
-    let compares = asked.is_change && !marks.contains(&Mark::Independent);
-    let turn = if compares { Some(workspace.turn.lock().await) } else { None };
+    let turn = if asked.is_change { workspace.site.0.turns.take(marks).await } else { None };
     if asked.is_change {
         let team = workspace.team().await?;
         team.admitted(then.number)

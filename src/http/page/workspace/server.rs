@@ -77,7 +77,6 @@ pub(super) struct Workspace {
     pub is_leaving: watch::Sender<bool>,
     /// Whether it has an identity provider, as of the last look at its team.
     has_provider: Mutex<bool>,
-    pub turn: tokio::sync::Mutex<()>,
     pub requests: Arc<Semaphore>,
     pub uploads: Arc<Semaphore>,
     heavy: Arc<Semaphore>,
@@ -162,7 +161,6 @@ impl Server {
             is_association,
             is_leaving: watch::Sender::new(is_leaving),
             has_provider: Mutex::default(),
-            turn: Default::default(),
             requests: Arc::new(Semaphore::new(WORKSPACE_OWN_REQUESTS_MAX)),
             uploads: Arc::new(Semaphore::new(WORKSPACE_UPLOADS_MAX)),
             heavy: Arc::new(Semaphore::new(1)),

@@ -177,7 +177,7 @@ pub(super) async fn sign_out(seat: &Seat) -> Outcome {
         session.flush().await.map_err(failed)?;
     }
     let forget = [
-        (HeaderName::from_static("clear-site-data"), "\"cache\""),
+        (HeaderName::from_static("clear-site-data"), "\"cache\", \"storage\""),
         // The layer's own removal lacks `Secure`, without which browsers ignore it for this name.
         (header::SET_COOKIE, "__Host-session=; Path=/; Secure; Max-Age=0"),
     ];
