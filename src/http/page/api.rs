@@ -102,7 +102,7 @@ operations! {
     POST "/credentials/remove", Profile, Local => wallet::remove, "Remove credentials, as `knack credential remove`";
     POST "/credentials/refresh", Profile, Local => wallet::refresh,
         "Fetch each credential's status from its issuer, as `knack credential list --fetch`";
-    POST "/verify", Verify, Staff [Fetches] => trust::verify, "Verify a file, as `knack verify --offline` unless `fetch` is set";
+    POST "/verify", Verify, Staff [Independent, Fetches] => trust::verify, "Verify a file, as `knack verify --offline` unless `fetch` is set";
     POST "/trust", Trust, Recruiter => trust::add, "Recognise or distrust an issuer, as `knack trust add`";
     POST "/trust/remove", Trust, Recruiter => trust::remove, "Remove an issuer's entry, as `knack trust remove`";
 
@@ -111,7 +111,7 @@ operations! {
     POST "/issued/revoke", Revoke, Issuer [Ending] => issuing::revoke, "Revoke a credential permanently, as `knack issuer revoke`";
     POST "/issued/suspend", Revoke, Issuer [Ending] => issuing::suspend, "Suspend a credential, as `knack issuer suspend`";
     POST "/issued/reinstate", Revoke, Issuer => issuing::reinstate, "End a suspension, as `knack issuer reinstate`";
-    POST "/status-lists/export", Revoke, Issuer [Fetches, Ending] => issuing::status_lists,
+    POST "/status-lists/export", Revoke, Issuer [Independent, Fetches, Ending] => issuing::status_lists,
         "Sign the status lists, as `knack issuer status-list export`; publish each `text` at its `url`";
 
     GET "/hubs", Read, Local => hubs::list, "The hubs that this home uses, as `knack hub list`";
@@ -147,7 +147,7 @@ operations! {
     POST "/shortlist/exports/{number}/deleted", Export, Recruiter [Ending] => hiring::forget_export, "Report an export as deleted";
     GET "/board/feeds", Board, Owner => feeds::list, "The job feeds of this hub, as `knack hub feed`";
     POST "/board/feeds", Board, Owner [Fetches, NotInSample] => feeds::add, "Add a job feed, as `knack hub feed --add`";
-    POST "/board/feeds/read", Board, Owner [Fetches, NotInSample] => feeds::read, "Read a job feed now, as `knack hub feed --read`";
+    POST "/board/feeds/read", Board, Owner [Independent, Fetches, NotInSample] => feeds::read, "Read a job feed now, as `knack hub feed --read`";
     POST "/board/feeds/remove", Board, Owner [Ending] => feeds::remove, "Remove a job feed and its jobs, as `knack hub feed --remove`";
     POST "/board/jobs", Board, Owner => feeds::post, "Post a job for an employer, as `knack hub post`";
     POST "/board/jobs/close", Board, Owner [Ending] => feeds::close, "Close such a job, as `knack hub post --close`";
@@ -155,7 +155,7 @@ operations! {
     POST "/joined-hubs", Publish, Local => joined_hubs::join, "Join a members-only hub as an employer, as `knack hub join LINK`";
     POST "/joined-hubs/mail", Publish, Local => joined_hubs::set_mail, "Have a joined hub e-mail about replies, as `knack hub join --mail`";
     POST "/joined-hubs/confirm", Publish, Local => joined_hubs::confirm, "Confirm that address, as `knack hub confirm`";
-    POST "/query", Query, Recruiter => search::query, "Search the network for candidates, as `knack query`";
+    POST "/query", Query, Recruiter [Independent] => search::query, "Search the network for candidates, as `knack query`";
     POST "/query/feedback", Query, Local => search::feedback, "Re-sort the last results by thumbs up and down, as `knack feedback`";
 
     GET "/jobs", Read, Local => jobs::list, "At most 256 posted jobs: near ones first, then the best matches";
@@ -169,7 +169,7 @@ operations! {
     GET "/job-alert", Read, Local => job_alert::show, "The weekly e-mail about new jobs, as `knack job alert`";
     POST "/job-alert", Publish, Local => job_alert::change, "Start, change or end that e-mail, as `knack job alert`";
 
-    POST "/jobs/draft", Read, Recruiter => growth::draft, "Draft or change a job's requirements, as `knack job new`";
+    POST "/jobs/draft", Read, Recruiter [Independent] => growth::draft, "Draft or change a job's requirements, as `knack job new`";
     POST "/jobs/show", Read, Local => growth::show, "The requirements of a job, as `knack job show`";
     POST "/jobs/matches", Read, Local => growth::matches, "The posted jobs that fit best, as `knack job matches`";
     POST "/jobs/gap", Read, Local => growth::gap, "What the holder lacks for a job, as `knack job gap`";
@@ -178,7 +178,7 @@ operations! {
     GET "/enrolments/{id}", Read, Issuer => enrolments::show, "An enrolment that waits for a result";
     POST "/results", Issue, Issuer => enrolments::record, "Pass, fail or decline enrolled students; it is safe to repeat";
     GET "/courses", Read, Local => courses::list, "At most 256 posted courses, as `knack course list`";
-    POST "/courses/draft", Read, Issuer => courses::draft, "Read a catalogue or a course page, as `knack course new`";
+    POST "/courses/draft", Read, Issuer [Independent] => courses::draft, "Read a catalogue or a course page, as `knack course new`";
     POST "/courses", Publish, Issuer => courses::post, "Post courses, as `knack course publish`";
     POST "/courses/withdraw", Publish, Issuer [Ending] => courses::withdraw, "Withdraw courses, as `knack course withdraw`";
 
@@ -201,12 +201,12 @@ operations! {
     POST "/demand/import", Demand, Local => demand::import, "Count dated job postings, as `knack job demand --import`";
 
     GET "/saved-jobs", Read, Recruiter => hiring::list, "Saved jobs, as `knack job saved`";
-    POST "/saved-jobs", Query, Recruiter => hiring::save, "Save a job from its advert and search for it, as `knack job save`";
+    POST "/saved-jobs", Query, Recruiter [Independent] => hiring::save, "Save a job from its advert and search for it, as `knack job save`";
     POST "/saved-jobs/{number}", Publish, Recruiter => hiring::edit,
         "Replace a saved job and its posting, as `knack job save --replace N`";
     POST "/saved-jobs/{number}/settle", Publish, Recruiter => hiring::settle,
         "Settle a requirement that was not compared, as `knack job saved settle`";
-    POST "/saved-jobs/{number}/search", Query, Recruiter => hiring::search, "Search for a saved job now";
+    POST "/saved-jobs/{number}/search", Query, Recruiter [Independent] => hiring::search, "Search for a saved job now";
     GET "/saved-jobs/{number}/candidates", Read, Recruiter => hiring::candidates,
         "At most 256 candidates of one stage, as `knack job candidates`; new matches stay new";
     POST "/saved-jobs/{number}/contact", Inquire, Recruiter => hiring::contact, "Contact matches, as `knack job contact`";
@@ -261,12 +261,12 @@ operations! {
     POST "/organisation", Publish, Owner => inquiring::set_organisation, "Replace the organisation's profile";
     POST "/organisation/verification", Publish, Staff [Logs("verification")] => inquiring::verification_file,
         "Sign the file that verifies the organisation's website";
-    POST "/check-website", Publish, Recruiter [Fetches] => inquiring::check_website, "Check a website, as `knack inquiry check-website`";
+    POST "/check-website", Publish, Recruiter [Independent, Fetches] => inquiring::check_website, "Check a website, as `knack inquiry check-website`";
     POST "/rules", Publish, Local => inquiring::change_rules, "Change the rules for incoming inquiries";
 
-    POST "/maps/build", Workforce, Recruiter => workforce::build, "Map a staff export, as `knack workforce build --from`";
-    POST "/maps/show", Workforce, Recruiter => workforce::show, "Read a map of either kind, as `knack workforce show FILE`";
-    POST "/maps/whatif", Workforce, Recruiter => workforce::whatif,
+    POST "/maps/build", Workforce, Recruiter [Independent] => workforce::build, "Map a staff export, as `knack workforce build --from`";
+    POST "/maps/show", Workforce, Recruiter [Independent] => workforce::show, "Read a map of either kind, as `knack workforce show FILE`";
+    POST "/maps/whatif", Workforce, Recruiter [Independent] => workforce::whatif,
         "Shortfalls and a training plan for one or two maps, as `knack workforce whatif`";
     GET "/maps/names", Workforce, Recruiter => workforce::names, "The settled names of exports, as `knack workforce names`";
     POST "/maps/names", Workforce, Recruiter => workforce::settle, "Settle or forget names of exports";

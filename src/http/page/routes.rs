@@ -19,7 +19,10 @@ use super::{
     preferences::Preferences,
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
-    submission::{self, ticket::{self, Ticket}},
+    submission::{
+        self,
+        ticket::{self, Ticket},
+    },
     suggesting,
     words::{Language, ON_SERVER, Translate},
 };
@@ -170,11 +173,12 @@ pub(super) async fn respond(
     let here = (request.method() == Method::GET).then(|| request.uri().to_string());
     let (own, (on_arrival, arrival)) = (site.clone(), tokio::sync::oneshot::channel());
     let work = async move {
-        let mut visit = tokio::time::timeout(limit, visit(own, language, request)).await.map_err(|_| {
-            let message =
-                format!("the upload did not arrive within {} s, so nothing was done", limit.as_secs());
-            Error::new(Exit::Failed, message, "send a smaller file, or use a faster connection")
-        })??;
+        let mut visit =
+            tokio::time::timeout(limit, visit(own, language, request)).await.map_err(|_| {
+                let message =
+                    format!("the upload did not arrive within {} s, so nothing was done", limit.as_secs());
+                Error::new(Exit::Failed, message, "send a smaller file, or use a faster connection")
+            })??;
         let ticket = Ticket::take(&mut visit.sent).filter(|_| is_change);
         let _ = on_arrival.send(ticket.as_ref().map(|ticket| ticket.page.clone()));
         submission::run(visit, ticket, screen).await

@@ -141,7 +141,9 @@ impl Sent {
 
 /// `//` and `/\` would name another site.
 pub(super) fn is_local_path(path: &str) -> bool {
-    path.starts_with('/') && !path.starts_with("//") && path.bytes().all(|b| b.is_ascii_graphic() && b != b'\\')
+    path.starts_with('/')
+        && !path.starts_with("//")
+        && path.bytes().all(|b| b.is_ascii_graphic() && b != b'\\')
 }
 
 fn too_much() -> Error {

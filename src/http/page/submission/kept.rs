@@ -54,7 +54,10 @@ struct Chosen {
 }
 
 /// Gives an action the kept files that its form names, and keeps its files if it shows the form again.
-pub(super) async fn around(mut visit: Visit, action: impl FnOnce(Visit) -> BoxFuture<'static, Outcome>) -> Outcome {
+pub(super) async fn around(
+    mut visit: Visit,
+    action: impl FnOnce(Visit) -> BoxFuture<'static, Outcome>,
+) -> Outcome {
     let (site, language, address) = (visit.site.clone(), visit.language, visit.sent.address.clone());
     let store = site.kept_files();
     let chosen = store.attach(&mut visit.sent)?;
@@ -86,13 +89,16 @@ impl KeptFiles {
         for file in &sent.files {
             match chosen.iter_mut().find(|one| one.field == file.field) {
                 Some(one) => one.files.push(file.clone()),
-                None => chosen.push(Chosen { field: file.field.clone(), files: vec![file.clone()], value: None }),
+                None => {
+                    chosen.push(Chosen { field: file.field.clone(), files: vec![file.clone()], value: None })
+                }
             }
         }
         for value in Vec::from_iter(sent.all(FIELD).map(str::to_owned)) {
             let field = value.split_once(' ').unwrap_or_default().1.to_owned();
             if chosen.iter().all(|one| one.field != field) {
-                let files = self.all().iter().find(|kept| kept.value == value).ok_or_else(gone)?.files.clone();
+                let files =
+                    self.all().iter().find(|kept| kept.value == value).ok_or_else(gone)?.files.clone();
                 sent.files.extend(files.iter().cloned());
                 chosen.push(Chosen { field, files, value: Some(value) });
             }
@@ -127,7 +133,8 @@ impl KeptFiles {
 
     /// Says below their field in a page that the files are kept, or that they must be chosen again. Files with a fault are not kept.
     fn offer(&self, page: &mut String, address: &str, language: Language, chosen: Chosen) {
-        let is_field = |tag: &Tag<'_>| tag.get("type") == Some("file") && tag.get("name") == Some(&*chosen.field);
+        let is_field =
+            |tag: &Tag<'_>| tag.get("type") == Some("file") && tag.get("name") == Some(&*chosen.field);
         let mut own_form = tags::of(page).skip_while(|tag| tag.get("action") != Some(address));
         let Some(field) = own_form.find(is_field).or_else(|| tags::of(page).find(is_field)) else { return };
         drop(own_form);
@@ -142,7 +149,9 @@ impl KeptFiles {
                 (PreEscaped(field.without("required")))
                 label.pick.kept { input type="checkbox" name=(FIELD) value=(value) form=[form.map(PreEscaped)] checked; (said("form-file-kept")) }
             },
-            None => html! { (PreEscaped(&page[field.at..field.end()])) span.wrong { (said("form-file-again")) } },
+            None => {
+                html! { (PreEscaped(&page[field.at..field.end()])) span.wrong { (said("form-file-again")) } }
+            }
         };
         let place = field.at..field.end();
         page.replace_range(place, &offer.0);

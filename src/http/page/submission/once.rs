@@ -43,7 +43,11 @@ enum Claim {
 
 impl Submissions {
     /// Runs `action` unless it has run. `None` if it has, and its answer is forgotten. A refusal or a question is not remembered.
-    pub(super) async fn run(&self, key: blake3::Hash, action: impl Future<Output = Outcome>) -> Option<Outcome> {
+    pub(super) async fn run(
+        &self,
+        key: blake3::Hash,
+        action: impl Future<Output = Outcome>,
+    ) -> Option<Outcome> {
         let _running = loop {
             match self.claim(key) {
                 Claim::First(running) => break running,
@@ -93,7 +97,9 @@ impl Submissions {
             }
         });
         all.push_back((key, State::Answered { answer: Box::new(answer), _expiry }));
-        let size = |(_, state): &(_, State)| if let State::Answered { answer, .. } = state { answer.bytes() } else { 0 };
+        let size = |(_, state): &(_, State)| {
+            if let State::Answered { answer, .. } = state { answer.bytes() } else { 0 }
+        };
         let mut excess = all.iter().map(size).sum::<usize>().saturating_sub(FORM_ANSWERS_BYTES_MAX);
         forget(&mut all, |_, answer| {
             let is_over = excess > 0;
@@ -104,7 +110,10 @@ impl Submissions {
 }
 
 /// Forgets answers, oldest first. A download leaves its page and ticket in place, so its button then works again.
-fn forget(all: &mut VecDeque<(blake3::Hash, State)>, mut is_meant: impl FnMut(blake3::Hash, &Remembered) -> bool) {
+fn forget(
+    all: &mut VecDeque<(blake3::Hash, State)>,
+    mut is_meant: impl FnMut(blake3::Hash, &Remembered) -> bool,
+) {
     all.retain_mut(|(key, state)| {
         let State::Answered { answer, .. } = &*state else { return true };
         if !is_meant(*key, answer) {

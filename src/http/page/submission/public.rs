@@ -31,7 +31,10 @@ async fn serve(State(submissions): State<Submissions>, request: Request, next: N
         true => submit(submissions, request, next).await.unwrap_or_else(IntoResponse::into_response),
         false => next.run(request).await,
     };
-    let is_page = response.headers().get(header::CONTENT_TYPE).is_some_and(|kind| kind.as_bytes().starts_with(b"text/html"));
+    let is_page = response
+        .headers()
+        .get(header::CONTENT_TYPE)
+        .is_some_and(|kind| kind.as_bytes().starts_with(b"text/html"));
     if !is_page {
         return response;
     }

@@ -85,7 +85,7 @@ pub(crate) fn issue(html: &str, address: &str) -> String {
 
 fn is_text(tag: &Tag<'_>) -> bool {
     let is_line = tag.name() == "input" && matches!(tag.get("type"), None | Some("text" | "email" | "url"));
-    let is_secret =
-        tag.get("data-suggest").is_none() && tag.get("autocomplete").is_some_and(|what| SECRET.contains(&what));
+    let is_secret = tag.get("data-suggest").is_none()
+        && tag.get("autocomplete").is_some_and(|what| SECRET.contains(&what));
     (is_line || tag.name() == "textarea") && !is_secret
 }
