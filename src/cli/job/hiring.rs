@@ -514,7 +514,7 @@ impl Fill {
         let hires = client.hiring().hires(&client.hiring().job(number).await?).await?;
         let report = FilledPosition { ended, hired: hires.iter().map(|one| one.view.clone()).collect() };
         screen.show(&report, || {
-            let label = |one: &hiring::Candidate| one.name.as_deref().map_or_else(|| short(&one.view), shown);
+            let label = |one: &Candidate| one.name.as_deref().map_or_else(|| short(&one.view), shown);
             let names = hires.iter().map(label).reduce(|all, name| format!("{all}, {name}"));
             data!("hired {}", names.as_deref().unwrap_or("nobody"));
             print_ended(&report.ended);

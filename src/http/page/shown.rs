@@ -37,6 +37,13 @@ impl Shown {
         self
     }
 
+    /// These facts, and those of `other`.
+    pub(crate) fn and(mut self, other: Shown) -> Shown {
+        self.digests.0.extend(other.digests.0);
+        self.sentences.extend(other.sentences);
+        self
+    }
+
     /// For an action on some rows of a list: the facts that the page showed beyond these are not compared.
     pub(crate) fn part(self) -> Shown {
         Shown { is_part: true, ..self }

@@ -1,9 +1,10 @@
 //! The buttons of a job's screen. Each saves the open notes, does its one thing, and leads back to where it was pressed.
 
 use super::{
-    Access,
+    Access, JOBS,
     form::Form,
-    notes, pipeline,
+    marks, notes, pipeline,
+    question::Question,
     sent::Sent,
     site::{Answer, Outcome, Site},
     view::View,
@@ -34,24 +35,59 @@ pub(super) async fn act(site: &Site, number: u64, mut form: Form) -> Outcome {
     {
         return Ok(both);
     }
-    match carry_out(site, &View { number, sent: &form.sent }).await {
-        Ok(Some(address)) => return Ok(Answer::Go(address)),
-        Ok(None) => form.fault("", form.language.say("hire-select-somebody")),
-        Err(error) => form.error("", &error),
+    let (language, sent) = (form.language, form.sent.clone());
+    let (view, (name, value)) = (View { number, sent: &sent }, pressed(&sent));
+    let moves = matches!((name, value), ("shortlist" | "unlist" | "unhire", _) | ("do", "move"));
+    let rates = matches!((name, value), ("good" | "bad" | "clear", _) | ("do", "dismiss"));
+    let meant = match name {
+        _ if !moves && !rates => Vec::new(),
+        "do" => sent.all("person").collect(),
+        _ => vec![value],
+    };
+    let (people, _) = pipeline::candidates(site, number, meant).await?;
+    let shown = if moves { marks::standings(language, &people) } else { marks::ratings(language, &people) };
+    form.check(&shown.part());
+    // Moving somebody who is hired takes the hire back.
+    let hires = people.iter().filter(|one| one.is_hired() && (name == "unhire" || value == "move"));
+    let hires = Vec::from_iter(hires.map(|one| marks::label(language, one)));
+    if !form.has_faults() && !hires.is_empty() {
+        let who = || [("who", hires.join(", ").into())];
+        let (title, result) =
+            (language.with("applicants-unhire-ask", who()), language.with("applicants-unhire-result", who()));
+        let question = Question::new(title, result, language.say("applicants-unhire"));
+        let back = view.address(&[], &[("open", sent.get("noted"))]);
+        if let Some(asked) = question.back(back).ask(language, &sent, JOBS) {
+            return asked;
+        }
+    }
+    if !form.has_faults() {
+        match carry_out(site, &view, !hires.is_empty()).await {
+            Ok(Some(address)) => return Ok(Answer::Go(address)),
+            Ok(None) => form.fault("", language.say("hire-select-somebody")),
+            Err(error) => form.error("", &error),
+        }
     }
     pipeline::show(site, number, form).await
 }
 
+/// The name and the value of the button.
+fn pressed(sent: &Sent) -> (&'static str, &str) {
+    let buttons =
+        ["open", "good", "bad", "clear", "contact", "shortlist", "unlist", "unhire", "select", "do"];
+    buttons
+        .into_iter()
+        .map(|name| (name, sent.get(name)))
+        .find(|(_, value)| !value.is_empty())
+        .unwrap_or_default()
+}
+
 /// The address to go on to; `None` if the button needs a selection and there is none.
-async fn carry_out(site: &Site, view: &View<'_>) -> Result<Option<String>, Error> {
+async fn carry_out(site: &Site, view: &View<'_>, unhires: bool) -> Result<Option<String>, Error> {
     let (hiring, number, sent) = (site.client().hiring(), view.number, view.sent);
     if normalised(sent.get("note")) != normalised(sent.get("note-before")) {
         hiring.set_note(number, sent.get("noted"), sent.get("note")).await?;
     }
-    let buttons =
-        ["open", "good", "bad", "clear", "contact", "shortlist", "unlist", "unhire", "select", "do"];
-    let pressed = buttons.into_iter().map(|name| (name, sent.get(name))).find(|(_, value)| !value.is_empty());
-    let (name, value) = pressed.unwrap_or_default();
+    let (name, value) = pressed(sent);
     let ticked: Vec<&str> = sent.all("person").collect();
     let elsewhere = |screen: &str, people: &[&str]| {
         let mut query = form_urlencoded::Serializer::new(String::new());
@@ -104,7 +140,8 @@ async fn carry_out(site: &Site, view: &View<'_>) -> Result<Option<String>, Error
                     to: sent.get("to").parse()?,
                 })
                 .await?;
-            return Ok(Some(view.address(&[], &[("moved", &ticked.len().to_string())])));
+            let done = if unhires { "unhired" } else { "moved" };
+            return Ok(Some(view.address(&[], &[(done, &ticked.len().to_string())])));
         }
         ("unhire", _) => {
             site.client()

@@ -7,10 +7,14 @@ use super::{
     form::Form,
     labels::{self, Labels, Wanted},
     requirements,
+    shown::Shown,
     site::{Answer, Outcome, Screen, Site},
     words::{Language, Translate},
 };
-use crate::client::jobs::{Advert, ConditionDecision};
+use crate::{
+    api::jobs::JobCondition,
+    client::jobs::{Advert, ConditionDecision},
+};
 
 /// Lines that are quoted above the list before the others fold.
 const QUOTED: usize = 3;
@@ -43,6 +47,11 @@ pub(super) fn uncompared(language: Language, advert: &Advert, job: Option<u64>) 
     }
 }
 
+fn decided(language: Language, one: &JobCondition) -> Shown {
+    let now = language.with("settle-now-changed", [("text", one.text.as_str().into())]);
+    Shown::new().fact(&one.text, &(one.decision.as_str(), &one.skills), now)
+}
+
 pub(super) async fn show(site: &Site, number: u64, form: &Form) -> Outcome {
     let (language, labels) = (form.language, Labels::new(site, form.language));
     let advert = site.client().hiring().draft(number).await?.advert;
@@ -57,6 +66,7 @@ pub(super) async fn show(site: &Site, number: u64, form: &Form) -> Outcome {
             @let field = format!("skill-{at}");
             form.job-form id={ "condition-" (at) } method="post" action={ "/hire/" (number) "/requirements" } {
                 input type="hidden" name="text" value=(one.text);
+                (decided(language, one))
                 input type="hidden" name="at" value=(at);
                 fieldset.panel {
                     legend.label { q { (one.text) } }
@@ -87,8 +97,10 @@ pub(super) async fn settle(site: &Site, number: u64, mut form: Form) -> Outcome 
     let decision = others.into_iter().find(|one| one.as_str() == form.sent.get("decision"));
     let at: usize = form.sent.get("at").parse().unwrap_or_default();
     let (field, labels, mut need) = (format!("skill-{at}"), Labels::new(site, form.language), None);
+    let advert = site.client().hiring().draft(number).await?.advert;
+    let present = advert.conditions().into_iter().find(|one| one.text == form.sent.get("text"));
+    form.check(&present.map(|one| decided(form.language, &one)).unwrap_or_default());
     if decision.is_none() {
-        let advert = site.client().hiring().draft(number).await?.advert;
         let mut needs = requirements::read(&mut form, &field, labels, &advert);
         need = needs.pop().filter(|_| needs.is_empty());
         if need.is_none() && !form.has_faults() {

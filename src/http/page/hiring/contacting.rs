@@ -7,6 +7,7 @@ use super::{
     JOBS, facts,
     form::Form,
     pipeline, places,
+    shown::Shown,
     site::{Answer, Outcome, Screen, Site},
     words::{Language, Translate},
 };
@@ -36,6 +37,11 @@ pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
 
 pub(super) async fn send(site: &Site, number: u64, mut form: Form) -> Outcome {
     let advert = site.client().hiring().draft(number).await?.advert;
+    let employer = site.client().inquiry().organisation_name().await?.unwrap_or_default();
+    form.check(&stated(form.language, &employer, &advert));
+    if form.has_faults() {
+        return screen(site, number, &advert, form).await;
+    }
     let default = Contact::new(form.sent.all("person").map(str::to_owned).collect());
     let contact = Contact {
         message: Some(form.sent.get("message").to_owned()),
@@ -60,6 +66,11 @@ fn details(language: Language, advert: &Advert) -> Job {
         place: advert.town.map(|town| places::town(language, town)).unwrap_or_default(),
         ..advert.stated_job()
     }
+}
+
+/// What [`job_facts`] shows.
+pub(super) fn stated(language: Language, employer: &str, advert: &Advert) -> Shown {
+    Shown::new().fact("job", &(employer, &advert.title, advert.stated_job()), language.say("hire-now-edited"))
 }
 
 /// The facts of a job as candidates read them.
@@ -115,6 +126,7 @@ async fn screen(site: &Site, number: u64, advert: &Advert, mut form: Form) -> Ou
         @if left_out > 0 { p.note.care { (language.with("hire-left-out", [("people", left_out.into())])) } }
         form.split method="post" action={ "/hire/" (number) "/contact" } {
             div.flow {
+                (stated(language, &employer, advert))
                 section.shown aria-labelledby="read" {
                     h2 #read { (language.say("hire-they-read")) }
                     (job_facts(language, &employer, advert))

@@ -19,8 +19,7 @@ use crate::{
     api::Error,
     client::{
         hiring::{
-            Candidate, CandidateClaim, CandidateProfile, CandidateState, Milestone, RequirementFit, Stage,
-            Verification,
+            Candidate, CandidateClaim, CandidateProfile, CandidateState, RequirementFit, Stage, Verification,
         },
         search::Thumb,
     },
@@ -147,7 +146,7 @@ impl Details<'_> {
 
     fn actions(&self) -> Markup {
         let (language, one) = (self.cards.language, self.one);
-        let is_hired = one.milestone == Some(Milestone::Hired);
+        let is_hired = one.is_hired();
         let button = |name: &str, text: &str| html! { button form="people" name=(name) value=(one.view) { (language.say(text)) } };
         html! {
             @if one.can_be_contacted { (button("contact", "desk-contact")) }

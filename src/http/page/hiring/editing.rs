@@ -4,13 +4,14 @@ use knackmesh_protocol::{growth::Need, terms::WorkMode, time::Day};
 use maud::{Markup, html};
 
 use super::{
-    JOBS,
-    contacting::{employer, job_facts},
+    JOBS, closing,
+    contacting::{self, employer, job_facts},
     facts,
     form::Form,
     hosting,
     labels::{self, Labels, Wanted},
     places, requirements, review, revision,
+    shown::Shown,
     site::{Outcome, Screen, Site},
     to_job,
     words::{Language, Translate},
@@ -255,6 +256,22 @@ pub(super) async fn show_posting(site: &Site, language: Language, number: u64) -
     posting_screen(site, number, &advert, &form).await
 }
 
+/// What the posting's form shows beside its fields.
+async fn posting_facts(
+    site: &Site,
+    language: Language,
+    number: u64,
+    advert: &Advert,
+) -> Result<Shown, Error> {
+    let hiring = site.client().hiring();
+    let posting = hiring.posting(&hiring.job(number).await?).await?;
+    let own = site.client().inquiry().organisation().await?.unwrap_or_default();
+    let details = (&own.contact, &advert.required, &advert.preferred);
+    Ok(closing::posting_state(language, posting.as_ref())
+        .and(contacting::stated(language, &own.name, advert))
+        .fact("details", &details, language.say("hire-now-edited")))
+}
+
 async fn posting_screen(site: &Site, number: u64, advert: &Advert, form: &Form) -> Outcome {
     let (language, here) = (form.language, format!("/hire/{number}/post"));
     let employer = match employer(site, &here).await? {
@@ -263,18 +280,22 @@ async fn posting_screen(site: &Site, number: u64, advert: &Advert, form: &Form) 
     };
     let (labels, has_hub) = (Labels::new(site, language), hosting::has_hub(site).await?);
     let contact = site.client().inquiry().organisation().await?.unwrap_or_default().contact;
-    let title = language.say("hire-post");
+    let (title, shown) = (language.say("hire-post"), posting_facts(site, language, number, advert).await?);
     let body = html! {
         div.head { h1 { (title) } p { (language.say("hire-post-how")) } }
         (form.summary())
         form.flow.job-form method="post" action=(here) {
+            (shown)
             (revision::hidden(form))
             section.shown aria-labelledby="public" {
                 h2 #public { (language.say("hire-public")) }
                 (job_facts(language, &employer, advert))
                 dl.facts { div {
                     dt { (language.say("our-contact")) }
-                    dd { (contact) " " a href={ "/our-organisation?next=" (here) } { (language.say("our-contact-change")) } }
+                    dd {
+                        (contact)
+                        @if site.allows(super::Access::Owner) { " " a href={ "/our-organisation?next=" (here) } { (language.say("our-contact-change")) } }
+                    }
                 } }
                 @for (name, needs) in [("hire-required", &advert.required), ("hire-preferred", &advert.preferred)] {
                     @let names = requirements::worded(language, labels, advert, needs);
@@ -303,6 +324,8 @@ pub(super) async fn post(site: &Site, number: u64, mut form: Form) -> Outcome {
     let mut draft = hiring.draft(number).await?;
     let current = filled(site, form.language, &draft).sent;
     revision::merge(site, &mut form, &current, &FIELDS, Topic::Job(number)).await?;
+    let shown = posting_facts(site, form.language, number, &draft.advert).await?;
+    form.check(&shown);
     let closes = closing_date(&mut form);
     let saved = draft.clone();
     draft.advert.closes = closes;
@@ -322,13 +345,11 @@ pub(super) async fn post(site: &Site, number: u64, mut form: Form) -> Outcome {
     }
     if !form.has_faults() {
         let board = Some(hosting::wants_board(&form));
-        let posted = async {
-            if draft != saved {
-                hiring.edit(number, draft.clone()).await?;
-            }
-            hiring.post_with(number, board).await
+        let posted = match draft == saved {
+            true => hiring.post_with(number, board).await.map(drop),
+            false => hiring.edit_and_post(number, draft.clone(), board).await,
         };
-        let Err(error) = posted.await else { return to_job(number) };
+        let Err(error) = posted else { return to_job(number) };
         if !hosting::mark_incomplete(site, &mut form, &error).await? {
             mark(&mut form, &error);
         }

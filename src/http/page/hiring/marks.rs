@@ -7,6 +7,7 @@ use maud::{Markup, html};
 
 use super::{
     card::{self, Backing},
+    shown::Shown,
     site::Site,
     words::{Language, Translate},
 };
@@ -15,6 +16,7 @@ use crate::client::hiring::{
     Candidate, CandidateClaim, CandidateProfile, CandidateState, Milestone, RequirementFit, Stage,
     Verification,
 };
+use crate::client::search::Thumb;
 
 /// Claims of one issuer that a row names. The others are in the details.
 const VERIFIED_MAX: usize = 3;
@@ -187,14 +189,41 @@ pub(crate) fn face(view: &str, name: Option<&str>) -> Markup {
 
 /// Where a candidate stands, as every screen words it.
 pub(crate) fn stage(language: Language, state: CandidateState, milestone: Option<Milestone>) -> Markup {
+    html! { span class={ "pill " (state.stage().as_str()) } { (stage_text(language, state, milestone)) } }
+}
+
+fn stage_text(language: Language, state: CandidateState, milestone: Option<Milestone>) -> String {
     // An interview or an offer ends with its conversation.
     let holds = |one: &Milestone| {
         state.stage() != Stage::Closed || matches!(one, Milestone::Hired | Milestone::Rejected)
     };
-    let text = milestone
+    milestone
         .filter(holds)
-        .map_or_else(|| language.say(&format!("hire-state-{state}")), |one| reached(language, one));
-    html! { span class={ "pill " (state.stage().as_str()) } { (text) } }
+        .map_or_else(|| language.say(&format!("hire-state-{state}")), |one| reached(language, one))
+}
+
+/// "Ada Sample: Hired".
+pub(super) fn standing(language: Language, one: &Candidate) -> String {
+    format!("{}: {}", label(language, one), stage_text(language, one.state, one.milestone))
+}
+
+/// Where each person stands, for a form that decides on them.
+pub(super) fn standings<'c>(language: Language, people: impl IntoIterator<Item = &'c Candidate>) -> Shown {
+    people.into_iter().fold(Shown::new(), |shown, one| {
+        shown.fact(&one.view, &(one.state.stage(), one.milestone), standing(language, one))
+    })
+}
+
+/// How each person is rated, for a form that rates them.
+pub(super) fn ratings<'c>(language: Language, people: impl IntoIterator<Item = &'c Candidate>) -> Shown {
+    people.into_iter().fold(Shown::new(), |shown, one| {
+        let rating = language.say(match one.fit {
+            Some(Thumb::Up) => "desk-good",
+            Some(Thumb::Down) => "desk-bad",
+            None => "desk-unrated",
+        });
+        shown.fact(format!("rating {}", one.view), &one.fit, format!("{}: {rating}", label(language, one)))
+    })
 }
 
 pub(crate) fn reached(language: Language, milestone: Milestone) -> String {

@@ -17,7 +17,7 @@ mod points;
 mod rejection;
 mod requirements;
 mod results;
-mod review;
+pub(super) mod review;
 mod saved;
 mod search_terms;
 pub(super) mod shortlist;
@@ -30,19 +30,20 @@ use super::{
     jobs::{facts, hosting},
     labels, parts, places,
     profile::card,
-    revision, sent, site, words,
+    question, revision, sent, shown, site, words,
 };
 
 screens! { v:
     get "/hire" Reviewer => saved::list(&v.site, v.language).await,
-    post "/hire" Recruiter => saved::create(&v.site, form::Form::of(v.language, v.sent)).await,
+    post "/hire" Recruiter [Independent] => saved::create(&v.site, form::Form::of(v.language, v.sent)).await,
     get "/hire/new" Recruiter => saved::new_job(&v.site, &form::Form::new(v.language)).await,
-    post "/hire/review" Recruiter => review::save(&v.site, form::Form::of(v.language, v.sent)).await,
+    get "/hire/review" Recruiter => review::show(&v.site, v.language, &v.sent).await,
+    post "/hire/review" Recruiter [Independent] => review::save(&v.site, form::Form::of(v.language, v.sent)).await,
     get "/hire/{job}" Reviewer => pipeline::show(&v.site, v.number(1), form::Form::of(v.language, v.sent)).await,
     post "/hire/{job}/act" Reviewer => acting::act(&v.site, v.number(1), form::Form::of(v.language, v.sent)).await,
-    post "/hire/{job}/search" Recruiter => pipeline::search(&v.site, v.number(1), &v.sent).await,
+    post "/hire/{job}/search" Recruiter [Independent] => pipeline::search(&v.site, v.number(1)).await,
+    post "/hire/{job}/widen" Recruiter => pipeline::widen(&v.site, v.language, v.number(1), &v.sent).await,
     get "/hire/{job}/compare" Reviewer => pipeline::compare(&v.site, v.number(1), form::Form::of(v.language, v.sent)).await,
-    post "/hire/{job}/shortlist" Recruiter => pipeline::shortlist(&v.site, v.number(1), form::Form::of(v.language, v.sent)).await,
     get "/hire/{job}/contact" Recruiter => contacting::show(&v.site, v.number(1), form::Form::of(v.language, v.sent)).await,
     post "/hire/{job}/contact" Recruiter => contacting::send(&v.site, v.number(1), form::Form::of(v.language, v.sent)).await,
     get "/hire/{job}/turn-down" Recruiter => rejection::show(&v.site, v.number(1), form::Form::of(v.language, v.sent)).await,
@@ -54,22 +55,24 @@ screens! { v:
     post "/hire/{job}/requirements" Recruiter => conditions::settle(&v.site, v.number(1), form::Form::of(v.language, v.sent)).await,
     get "/hire/{job}/post" Recruiter => editing::show_posting(&v.site, v.language, v.number(1)).await,
     post "/hire/{job}/post" Recruiter => editing::post(&v.site, v.number(1), form::Form::of(v.language, v.sent)).await,
-    post "/hire/{job}/withdraw" Recruiter [Ending] => closing::withdraw(&v.site, v.number(1)).await,
+    post "/hire/{job}/withdraw" Recruiter [Ending] => closing::withdraw(&v.site, v.language, v.number(1), &v.sent).await,
     get "/hire/{job}/fill" Recruiter => closing::show_fill(&v.site, v.language, v.number(1)).await,
     post "/hire/{job}/fill" Recruiter [Ending] => closing::fill(&v.site, v.number(1), form::Form::of(v.language, v.sent)).await,
-    post "/hire/{job}/reopen" Recruiter => closing::reopen(&v.site, v.number(1)).await,
-    post "/hire/{job}/copy" Recruiter => closing::copy(&v.site, v.number(1)).await,
-    get "/hire/{job}/delete" Recruiter => closing::show_delete(&v.site, v.language, v.number(1)).await,
-    post "/hire/{job}/delete" Recruiter [Ending] => closing::delete(&v.site, v.number(1)).await,
+    post "/hire/{job}/reopen" Recruiter => closing::reopen(&v.site, v.language, v.number(1), &v.sent).await,
+    post "/hire/{job}/copy" Recruiter [Independent] => closing::copy(&v.site, v.number(1)).await,
+    get "/hire/{job}/delete" Recruiter => closing::show_delete(&v.site, v.number(1), &form::Form::new(v.language)).await,
+    post "/hire/{job}/delete" Recruiter [Ending] => closing::delete(&v.site, v.number(1), form::Form::of(v.language, v.sent)).await,
 
     get "/find" Recruiter => finding::show(&v.site, &form::Form::of(v.language, v.sent), None),
-    post "/find" Recruiter => finding::begin(&v.site, form::Form::of(v.language, v.sent)).await,
+    post "/find" Recruiter [Independent] => finding::begin(&v.site, form::Form::of(v.language, v.sent)).await,
     get "/find/{search}" Recruiter => results::show(&v.site, v.language, v.number(1), &v.sent).await,
     get "/find/{search}/compare" Recruiter => results::compare(&v.site, v.language, v.number(1), &v.sent).await,
-    post "/find/{search}/save" Recruiter => finding::save(&v.site, v.language, v.number(1)).await,
+    post "/find/{search}/save" Recruiter [Independent] => finding::save(&v.site, v.language, v.number(1)).await,
 
     get "/shortlist" Recruiter => shortlist::show(&v.site, v.language).await,
     post "/shortlist" Recruiter [Ending] => shortlist::change(&v.site, v.language, v.sent).await,
+    post "/shortlist/remove" Recruiter [Ending] => shortlist::remove(&v.site, v.language, &v.sent).await,
+    post "/shortlist/exports" Recruiter [Independent, Ending] => shortlist::forget_exports(&v.site, &v.sent).await,
     get "/shortlist/export" Recruiter [Logs("exported")] => shortlist::save(&v.site, v.language, &v.sent).await,
 }
 

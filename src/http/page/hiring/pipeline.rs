@@ -9,28 +9,25 @@ use maud::{Markup, html};
 use super::{
     Access, JOBS,
     cards::{self, Bar, Cards, Compared},
-    dates,
+    closing, dates,
     details::{self, Details},
     facts,
     form::Form,
-    hosting,
+    hosting, marks,
     matrix::Matrix,
     parts::{Names, tag},
     places, saved,
     sent::Sent,
     shortlist,
+    shown::Shown,
     site::{Answer, Outcome, Screen, Site},
     view::{FILTERS, ROWS, View},
     words::{Language, Translate},
 };
 use crate::{
-    api::{
-        Code, Error,
-        hiring::{MarkSeen, SetShortlisted},
-        jobs::hosting::BoardNeed,
-    },
+    api::{Code, Error, hiring::MarkSeen, jobs::hosting::BoardNeed},
     client::{
-        hiring::{Candidate, CandidatePage, JobDraft, Milestone, SavedJob, Selection, Stage},
+        hiring::{Candidate, CandidatePage, JobDraft, SavedJob, Selection, Stage},
         jobs::OwnPosting,
         workspace::Topic,
     },
@@ -43,7 +40,7 @@ pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
         Err(error) if error.code == Code::SAVED_JOB_NOT_FOUND => return Ok(Answer::Nothing),
         job => job?,
     };
-    let hires = hires(site, &job).await?;
+    let hires = site.client().hiring().hires(&job).await?;
     if form.sent.prefixed("").next().is_none() {
         if job.filled.is_some() {
             form.sent.set("tab", hires.first().map_or(Stage::Closed, |one| one.state.stage()).as_str());
@@ -120,7 +117,7 @@ pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
         let ticks = sent.all("person").map(|view| ("person", view));
         Details {
             back: view.address(&[], &ticks.chain([("focus", row.as_str())]).collect::<Vec<_>>()),
-            label: super::marks::label(language, one),
+            label: marks::label(language, one),
             typed: opened.filter(|_| form.has_faults()).map(|_| sent.verbatim("note")),
             is_filled: job.filled.is_some(),
             authors: &authors,
@@ -145,8 +142,8 @@ pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
         }
         @for one in &hires {
             p.done {
-                (language.with("hire-hired", [("who", super::marks::label(language, one).into())])) " "
-                @if let Some(inquiry) = one.inquiry.filter(|_| one.state.stage() != Stage::Closed) { a href={ "/inbox/" (inquiry) } { (language.say("hire-hired-write")) } }
+                (language.with("hire-hired", [("who", marks::label(language, one).into())])) " "
+                @if let Some(inquiry) = one.inquiry.filter(|_| recruits && one.state.stage() != Stage::Closed) { a href={ "/inbox/" (inquiry) } { (language.say("hire-hired-write")) } }
             }
         }
         @if erased_hires > 0 { p.done { (language.with("hire-hired-erased", [("people", erased_hires.into())])) } }
@@ -177,6 +174,8 @@ pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
                     // Enter on a tick would press the first button.
                     button hidden disabled {}
                     (view.hidden(&[]))
+                    (marks::standings(language, candidates.iter().copied()))
+                    (marks::ratings(language, candidates.iter().copied()))
                     @if let Some(one) = opened { input type="hidden" name="opened" value=(one.view); }
                     @for one in candidates { input type="hidden" name="row" value=(one.view); }
                     (undo(language, sent))
@@ -202,19 +201,6 @@ pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
         }
     };
     Screen::with_form(job.title.clone(), JOBS, &form, body)
-}
-
-/// The people who got the job, while their data is kept.
-async fn hires(site: &Site, job: &SavedJob) -> Result<Vec<Candidate>, Error> {
-    let mut hires = Vec::new();
-    for stage in [Stage::Shortlist, Stage::Interested, Stage::Closed] {
-        if hires.len() < job.counts.milestones.hired {
-            let mut selection = Selection::of(stage);
-            selection.filter.milestone = Some(Milestone::Hired);
-            hires.extend(site.client().hiring().candidates(job.number, &selection).await?.candidates);
-        }
-    }
-    Ok(hires)
 }
 
 fn stage_name(language: Language, stage: Stage) -> String {
@@ -255,6 +241,7 @@ fn head(
                 @if let Some(at) = job.filled {
                     (tag("good", &language.with("hire-filled-on", [("day", dates::day(language, at).into())])))
                     form.actions method="post" action={ (here) "/reopen" } {
+                        (closing::filled_state(language, job))
                         button { (language.say("hire-reopen")) }
                         button formaction={ (here) "/copy" } { (language.say("hire-copy")) }
                     }
@@ -270,6 +257,7 @@ fn head(
                 @if let Some(posting) = posting {
                     @let day = posting.closes.map_or_else(|| dates::day(language, posting.expires), |day| facts::day_text(day, language));
                     form.actions method="post" action={ (here) "/withdraw" } {
+                        (closing::posting_state(language, Some(posting)))
                         (hosting::posted_tag(language, day, posting.hub.as_ref()))
                         button.as-link { (language.say("hire-withdraw")) }
                     }
@@ -287,7 +275,10 @@ fn head(
 
 /// Why a stage is empty, and what to do about it.
 fn nobody(site: &Site, language: Language, job: &SavedJob, stage: Stage, is_connected: bool) -> Markup {
-    if stage != Stage::Matches {
+    let recruits = site.allows(Access::Recruiter);
+    if stage == Stage::Shortlist && !recruits {
+        return html! { p { (language.say("hire-empty-shortlist-to-review")) } };
+    } else if stage != Stage::Matches {
         return html! { p { (language.say(&format!("hire-empty-{}", stage.as_str().replace('_', "-")))) } };
     }
     if job.filled.is_some() {
@@ -299,9 +290,10 @@ fn nobody(site: &Site, language: Language, job: &SavedJob, stage: Stage, is_conn
     html! {
         h3 { (language.say(if has_had_any { "hire-empty-rest" } else { "hire-empty-matches" })) }
         @if !is_connected { (cards::not_connected(site, language)) }
-        @if job.farther_away > 0 && site.allows(Access::Recruiter) {
+        @if job.farther_away > 0 && recruits {
             p { (language.with("hire-farther", [("people", job.farther_away.into())])) }
-            form.actions method="post" action={ "/hire/" (job.number) "/search" } {
+            form.actions method="post" action={ "/hire/" (job.number) "/widen" } {
+                (search_area(language, job))
                 @if let Some(km) = [50, 100, Within::KM_MAX].into_iter().find(|km| Some(*km) > job.distance_km) {
                     @let distance = places::length(language, km, job.town.as_deref().and_then(|label| place::find(label).found()));
                     button name="distance" value=(km) { (language.with("hire-widen", [("distance", distance.into())])) }
@@ -309,7 +301,7 @@ fn nobody(site: &Site, language: Language, job: &SavedJob, stage: Stage, is_conn
                 button name="distance" value="any" { (language.say("hire-widen-any")) }
             }
         } @else if is_connected && job.searched.is_some() && !job.partial && !has_had_any {
-            p { (language.say("hire-empty-nobody")) }
+            p { (language.say("hire-empty-nobody")) @if recruits { " " (language.say("hire-empty-nobody-next")) } }
         }
     }
 }
@@ -334,22 +326,38 @@ fn search_state(language: Language, job: &SavedJob) -> Markup {
     }
 }
 
-/// Searches now, with another distance if the form has one.
-pub(super) async fn search(site: &Site, number: u64, sent: &Sent) -> Outcome {
-    let (hiring, matches) = (site.client().hiring(), Answer::Go(format!("/hire/{number}?tab=matches")));
-    let distance_km = match sent.get("distance") {
-        "" => return hiring.search(number).await.map(|_| matches),
-        "any" => None,
-        _ => sent.parsed("distance")?,
-    };
+pub(super) async fn search(site: &Site, number: u64) -> Outcome {
+    site.client().hiring().search(number).await?;
+    Ok(Answer::Go(format!("/hire/{number}?tab=matches")))
+}
+
+fn search_area(language: Language, job: &SavedJob) -> Shown {
+    let now = language.with("hire-now-area", [("area", saved::location(language, job).into())]);
+    Shown::new().fact("area", &(&job.town, job.distance_km), now)
+}
+
+/// Searches with another distance.
+pub(super) async fn widen(site: &Site, language: Language, number: u64, sent: &Sent) -> Outcome {
+    let hiring = site.client().hiring();
+    search_area(language, &hiring.job(number).await?).check(sent, language)?;
+    let distance_km = if sent.get("distance") == "any" { None } else { sent.parsed("distance")? };
     hiring.edit(number, JobDraft { distance_km, ..hiring.draft(number).await? }).await?;
-    Ok(matches)
+    Ok(Answer::Go(format!("/hire/{number}?tab=matches")))
 }
 
 /// The selected people who are still candidates, and how many are not.
 pub(super) async fn chosen(site: &Site, number: u64, sent: &Sent) -> Result<(Vec<Candidate>, usize), Error> {
+    candidates(site, number, sent.all("person").collect()).await
+}
+
+/// The same for any pseudonyms.
+pub(super) async fn candidates(
+    site: &Site,
+    number: u64,
+    views: Vec<&str>,
+) -> Result<(Vec<Candidate>, usize), Error> {
     let (mut candidates, mut gone) = (Vec::new(), 0);
-    for view in sent.all("person") {
+    for view in views {
         match site.client().hiring().candidates(number, &Selection::people(vec![view.to_owned()])).await {
             Ok(page) => candidates.extend(page.candidates),
             Err(error) if error.code == Code::NOT_A_CANDIDATE => gone += 1,
@@ -366,7 +374,7 @@ pub(super) async fn compare(site: &Site, number: u64, mut form: Form) -> Outcome
     let people: Vec<Compared<'_>> = candidates
         .iter()
         .filter_map(|one| {
-            let (label, profile) = (super::marks::label(language, one), one.profile.as_ref()?);
+            let (label, profile) = (marks::label(language, one), one.profile.as_ref()?);
             Some(Compared { view: &one.view, label, profile, can_be_contacted: one.can_be_contacted })
         })
         .collect();
@@ -386,16 +394,4 @@ pub(super) async fn compare(site: &Site, number: u64, mut form: Form) -> Outcome
         }
     };
     Screen::of(title, JOBS, body)
-}
-
-pub(super) async fn shortlist(site: &Site, number: u64, mut form: Form) -> Outcome {
-    let (hiring, view) = (site.client().hiring(), form.sent.get("candidate"));
-    let changed = match form.sent.get("remove") {
-        "" => hiring.shortlist(number, view, form.sent.get("note")).await,
-        _ => site.client().call(SetShortlisted { number, view: view.to_owned(), note: None }).await,
-    };
-    let Err(error) = changed else { return Ok(Answer::Go(format!("/hire/{number}?tab=shortlist"))) };
-    form.error("", &error);
-    form.sent.set("tab", Stage::Shortlist.as_str());
-    show(site, number, form).await
 }

@@ -1,5 +1,7 @@
 //! "Is this right?" for an advert: what was read from which line, and the questions about the rest. Nothing is saved
-//! before it, so the reading travels in the form.
+//! before it. The reading has an address, for Back and for reloading, and travels in the form, which so outlasts a restart.
+
+use std::sync::OnceLock;
 
 use maud::{Markup, html};
 
@@ -7,6 +9,8 @@ use super::{
     JOBS, editing, facts,
     form::Form,
     labels::Labels,
+    saved,
+    sent::Sent,
     site::{Answer, Outcome, Screen, Site},
     words::{Language, Translate},
 };
@@ -28,8 +32,40 @@ pub(super) async fn read(site: &Site, advert: Input) -> Result<JobDraft, Error> 
         .map(JobDraft::new)
 }
 
-pub(super) fn show(site: &Site, language: Language, draft: &JobDraft) -> Outcome {
-    screen(site, &editing::filled(site, language, draft), &draft.advert)
+/// An advert that was read.
+#[derive(Debug)]
+pub(crate) struct Reading {
+    draft: JobDraft,
+    /// The job that was saved from it.
+    job: OnceLock<u64>,
+}
+
+pub(super) fn begin(site: &Site, draft: JobDraft) -> Outcome {
+    let number = site.tables().new_number();
+    site.tables().adverts.put(number, Reading { draft, job: OnceLock::new() });
+    Ok(Answer::Go(format!("/hire/review?number={number}")))
+}
+
+pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outcome {
+    let Some(reading) = asked.parsed("number")?.and_then(|number| site.tables().adverts.find(number)) else {
+        let mut form = Form::new(language);
+        form.fault("advert", language.say("hire-review-gone"));
+        return saved::new_job(site, &form).await;
+    };
+    if let Some(job) = reading.job.get() {
+        let title = language.say("hire-review-saved");
+        let body = html! {
+            div.head { h1 { (title) } p { (reading.draft.advert.title) } }
+            p.actions {
+                a.button.main-action href={ "/hire/" (job) } { (language.say("hire-review-open")) }
+                a.button href={ "/hire/" (job) "/edit" } { (language.say("hire-edit")) }
+            }
+        };
+        return Screen::of(title, JOBS, body);
+    }
+    let mut form = editing::filled(site, language, &reading.draft);
+    form.sent.set("number", asked.get("number"));
+    screen(site, &form, &reading.draft.advert)
 }
 
 pub(super) async fn save(site: &Site, mut form: Form) -> Outcome {
@@ -38,6 +74,10 @@ pub(super) async fn save(site: &Site, mut form: Form) -> Outcome {
     if !form.has_faults() {
         match site.client().hiring().save(draft).await {
             Ok(job) => {
+                let number = form.sent.get("number").parse().ok();
+                if let Some(reading) = number.and_then(|number| site.tables().adverts.find(number)) {
+                    reading.job.get_or_init(|| job.number);
+                }
                 let career = read.career.filter(|_| !form.sent.get("career").is_empty());
                 let filter = career.map(|stage| format!("?career={stage}")).unwrap_or_default();
                 return Ok(Answer::Go(format!("/hire/{}{filter}", job.number)));
@@ -68,6 +108,7 @@ fn screen(site: &Site, form: &Form, advert: &Advert) -> Outcome {
                         (language.say("hire-review-beginners"))
                     }
                 }
+                input type="hidden" name="number" value=(form.sent.get("number"));
                 input type="hidden" name="reading" value=(serde_json::to_string(advert).map_err(|_| damaged())?);
                 p.actions {
                     button.main-action { (language.say("hire-find-matches")) }

@@ -116,16 +116,11 @@ pub(super) async fn new_job(site: &Site, form: &Form) -> Outcome {
 }
 
 pub(super) async fn create(site: &Site, mut form: Form) -> Outcome {
-    if site.client().inquiry().organisation_name().await?.is_none() {
+    let needs_organisation = site.client().inquiry().organisation_name().await?.is_none();
+    let organisation = needs_organisation.then(|| {
         let (name, contact) = (form.required("name"), form.required("contact"));
-        let profile =
-            OrganisationProfile { name, contact, website: form.sent.get("website").to_owned(), logo: None };
-        if !form.has_faults()
-            && let Err(error) = site.client().inquiry().set_organisation(profile).await
-        {
-            form.error(if error.code == Code::WEBSITE_INVALID { "website" } else { "name" }, &error);
-        }
-    }
+        OrganisationProfile { name, contact, website: form.sent.get("website").to_owned(), logo: None }
+    });
     let (field, input) = match (form.sent.files.first(), form.sent.get("advert")) {
         (Some(_), text) if !text.is_empty() => ("file", Err(form.language.say("hire-advert-both"))),
         (Some(file), _) => ("file", Ok(Input::new(&file.name, &file.bytes[..]))),
@@ -136,7 +131,15 @@ pub(super) async fn create(site: &Site, mut form: Form) -> Outcome {
         Err(sentence) => form.fault(field, sentence),
         Ok(_) if form.has_faults() => {}
         Ok(input) => match async { super::review::read(site, input?).await }.await {
-            Ok(draft) => return super::review::show(site, form.language, &draft),
+            Ok(draft) => {
+                if let Some(profile) = organisation
+                    && let Err(error) = site.client().inquiry().set_organisation(profile).await
+                {
+                    form.error(if error.code == Code::WEBSITE_INVALID { "website" } else { "name" }, &error);
+                } else {
+                    return super::review::begin(site, draft);
+                }
+            }
             Err(error) => form.error(field, &error),
         },
     }

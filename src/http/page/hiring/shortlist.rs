@@ -6,7 +6,9 @@ use super::{
     dates,
     labels::Labels,
     parts::{self, tag},
+    question::Question,
     sent::Sent,
+    shown::Shown,
     site::{Answer, Outcome, Screen, Site},
     words::{Language, Translate},
 };
@@ -32,10 +34,7 @@ const FORMATS: [(&str, ExportFormat); 4] = [
 pub(super) async fn show(site: &Site, language: Language) -> Outcome {
     let rows = site.client().search().shortlist().await?;
     let people = site.client().call(ShortlistPeople {}).await?;
-    let who = |row: &ListedRow| match people.get(&row.number) {
-        Some((view, name)) => parts::candidate(language, view, name.as_deref()),
-        None => parts::candidate(language, &row.holder, None),
-    };
+    let who = |row: &ListedRow| label(language, row, people.get(&row.number));
     let (title, files) = (language.say("hire-stage-shortlist"), site.client().call(ListExports {}).await?);
     let due: Vec<_> = files.iter().filter(|file| file.is_due).collect();
     let body = html! {
@@ -56,7 +55,7 @@ pub(super) async fn show(site: &Site, language: Language) -> Outcome {
                 h2 { (language.say("exports-title")) }
                 p.soft { (language.say("exports-how")) }
                 @if due.len() > 1 {
-                    form method="post" action="/shortlist" {
+                    form method="post" action="/shortlist/exports" {
                         @for file in &due { input type="hidden" name="deleted" value=(file.number); }
                         button { (language.with("exports-deleted-all", [("n", due.len().into())])) }
                     }
@@ -66,6 +65,21 @@ pub(super) async fn show(site: &Site, language: Language) -> Outcome {
         }
     };
     Screen::of(title, super::JOBS, body)
+}
+
+fn label(language: Language, row: &ListedRow, person: Option<&(String, Option<String>)>) -> String {
+    match person {
+        Some((view, name)) => parts::candidate(language, view, name.as_deref()),
+        None => parts::candidate(language, &row.holder, None),
+    }
+}
+
+fn entry(language: Language, row: &ListedRow) -> Shown {
+    Shown::new().fact(
+        row.number,
+        &(&row.holder, &row.sought, &row.note),
+        language.say("shortlist-now-changed"),
+    )
 }
 
 fn line(language: Language, labels: Labels<'_>, row: &ListedRow, who: &str) -> Markup {
@@ -96,7 +110,8 @@ fn line(language: Language, labels: Labels<'_>, row: &ListedRow, who: &str) -> M
             (language.with("shortlist-until", [("day", until.into())]))
             @if !row.consent { " " (language.say("shortlist-hidden")) }
         }
-        form method="post" action="/shortlist" {
+        form method="post" action="/shortlist/remove" {
+            (entry(language, row))
             button.as-link.slim name="remove" value=(row.number) { (language.say("shortlist-remove")) span.quiet { ": " (who) } }
         }
     }
@@ -123,7 +138,7 @@ fn export_line(language: Language, file: &ExportRecord) -> Markup {
     };
     html! {
         div.row-head { h3 { (file.file) } (state) }
-        form.actions method="post" action="/shortlist" {
+        form.actions method="post" action="/shortlist/exports" {
             span.soft { (language.with("found", [("people", file.people.into())])) " · " (made) }
             button.slim name="deleted" value=(file.number) { (language.say("exports-deleted")) span.quiet { ": " (file.file) } }
         }
@@ -169,7 +184,29 @@ pub(super) async fn save(site: &Site, language: Language, sent: &Sent) -> Outcom
     Ok(Answer::File(kind, file.name, file.bytes))
 }
 
-/// Puts whoever agreed on the list, with what was proven, takes somebody off, or notes that an export is deleted.
+pub(super) async fn forget_exports(site: &Site, sent: &Sent) -> Outcome {
+    let numbers = sent.all("deleted").flat_map(str::parse::<u64>).collect();
+    site.client().call(ForgetExports { numbers }).await?;
+    Ok(Answer::Go("/shortlist#exports".to_owned()))
+}
+
+pub(super) async fn remove(site: &Site, language: Language, sent: &Sent) -> Outcome {
+    let (search, number) = (site.client().search(), sent.parsed::<u64>("remove")?);
+    let row = search.shortlist().await?.into_iter().find(|row| Some(row.number) == number);
+    row.as_ref().map(|row| entry(language, row)).unwrap_or_default().check(sent, language)?;
+    let Some(row) = row else { return Ok(Answer::Nothing) };
+    let who = label(language, &row, site.client().call(ShortlistPeople {}).await?.get(&row.number));
+    let title = language.with("shortlist-remove-ask", [("who", who.into())]);
+    let question =
+        Question::new(title, language.say("shortlist-remove-result"), language.say("shortlist-remove"));
+    if let Some(asked) = question.back("/shortlist").ask(language, sent, super::JOBS) {
+        return asked;
+    }
+    search.remove_from_shortlist(row.number).await?;
+    Ok(Answer::Go("/shortlist".to_owned()))
+}
+
+/// Saves the notes of a conversation, and puts whoever agreed on the list, with what was proven.
 pub(super) async fn change(site: &Site, language: Language, mut sent: Sent) -> Outcome {
     let seen = super::notes::conflict(site, language, ("/shortlist", None), &mut sent).await?;
     if let Some(both) = seen {
@@ -177,27 +214,20 @@ pub(super) async fn change(site: &Site, language: Language, mut sent: Sent) -> O
     }
     let (sent, log) = (&sent, site.client().workspace());
     let number = |name| sent.get(name).parse::<u64>().ok();
-    if number("deleted").is_some() {
-        let numbers = sent.all("deleted").flat_map(str::parse::<u64>).collect();
-        site.client().call(ForgetExports { numbers }).await?;
-        return Ok(Answer::Go("/shortlist#exports".to_owned()));
-    }
     if let Some(job) = number("noted") {
         site.client().hiring().set_note(job, sent.get("candidate"), sent.get("note")).await?;
         return Ok(Answer::Go(sent.local_path("back").unwrap_or("/inbox").to_owned()));
     }
-    let search = site.client().search();
-    match (number("inquiry"), number("remove")) {
-        (Some(inquiry), _) => search.shortlist_accepted(inquiry, sent.get("note")).await?,
-        (None, Some(number)) => search.remove_from_shortlist(number).await?,
-        _ => return Err(Error::new(Exit::Usage, "the form is incomplete", "go back, and choose somebody")),
+    let Some(inquiry) = number("inquiry") else {
+        return Err(Error::new(Exit::Usage, "the form is incomplete", "go back, and choose somebody"));
     };
+    site.client().search().shortlist_accepted(inquiry, sent.get("note")).await?;
     if site.seat().is_some() {
         let is_noted = sent.get("note") != sent.get("note-before");
         let topics = Vec::from_iter(is_noted.then_some(super::notes::saved(site, None, sent).await?.0));
         log.record(
             if is_noted { "noted" } else { "shortlisted" },
-            number("inquiry").map(Subject::Conversation),
+            Some(Subject::Conversation(inquiry)),
             topics,
         )
         .await;
@@ -205,9 +235,6 @@ pub(super) async fn change(site: &Site, language: Language, mut sent: Sent) -> O
     if let Some(back) = sent.local_path("back") {
         return Ok(Answer::Go(back.to_owned()));
     }
-    let job = match number("inquiry") {
-        Some(inquiry) => site.client().call(JobOfInquiry { inquiry }).await?,
-        None => None,
-    };
+    let job = site.client().call(JobOfInquiry { inquiry }).await?;
     Ok(Answer::Go(job.map_or_else(|| "/shortlist".to_owned(), |job| format!("/hire/{job}?tab=shortlist"))))
 }

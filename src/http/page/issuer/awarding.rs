@@ -62,6 +62,7 @@ pub(crate) struct Tables {
     pub(super) lists: Recent<Draft>,
     pub(super) evidence: Recent<super::evidence::Draft>,
     pub(crate) rolls: Recent<crate::client::console::roll::RollPlan>,
+    pub(crate) adverts: Recent<crate::page::hiring::review::Reading>,
     files: Recent<Vec<Upload>>,
 }
 

@@ -1,6 +1,6 @@
 //! The home's own postings, and what the forms for new ones share. For a school this is its list of courses.
 
-use knackmesh_protocol::{text::shown, time::Day};
+use knackmesh_protocol::{key::PublicKey, text::shown, time::Day};
 use maud::{Markup, html};
 
 use super::{
@@ -17,6 +17,7 @@ use super::{
 use crate::{
     api::{Code, Error, Exit, jobs::postings::Listing},
     client::jobs::{NeedLine, PostingAtHub, PostingOptions},
+    page::{question::Question, shown::Shown},
 };
 
 pub(super) const PLACE: &str = "/announce";
@@ -38,7 +39,7 @@ pub(super) async fn show(site: &Site, form: &Form, said: &Markup) -> Outcome {
         (said)
         (unconfirmed)
         @if site.allows(Access::Issuer) { (crate::page::issuer::results::reminder(site, language).await?) }
-        @if !has_organisation {
+        @if !has_organisation && site.allows(Access::Owner) {
             p.note { (language.say("announce-nameless")) " " a href="/our-organisation?next=%2Fannounce" { (language.say("announce-name")) } }
         }
         @if own.is_empty() { p.soft { (language.say("announce-none")) } }
@@ -92,6 +93,7 @@ fn line(language: Language, own: &Listing) -> Markup {
         li {
             form.row-head method="post" action="/announce/withdraw" {
                 h3 { (title) }
+                (posted(language, own))
                 button.slim.grave name="key" value=(own.key) { (language.say("announce-withdraw")) span.quiet { ": " (title) } }
             }
             p.soft { (parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")) }
@@ -104,19 +106,25 @@ fn access_to(own: &Listing) -> Access {
     if own.row.content.is_role() { Access::Recruiter } else { Access::Issuer }
 }
 
-pub(super) async fn withdraw(site: &Site, sent: &Sent) -> Outcome {
-    if site.seat().is_some() {
-        let own = site.client().jobs().own_listings().await?;
-        let Some(own) = own.iter().find(|own| sent.get("key").parse().is_ok_and(|key| own.key.eq(&key)))
-        else {
-            return Ok(Answer::Nothing);
-        };
-        site.require(access_to(own))?;
+/// A posting that was edited may be another job or course than the one that its reader meant.
+fn posted(language: Language, own: &Listing) -> Shown {
+    let now = language.with("announce-now-edited", [("title", shown(own.row.content.title()).into())]);
+    Shown::new().fact(own.key, &(&own.row.content, own.details.town_id), now)
+}
+
+pub(super) async fn withdraw(site: &Site, language: Language, sent: &Sent) -> Outcome {
+    let (jobs, key) = (site.client().jobs(), sent.parsed::<PublicKey>("key")?);
+    let own = jobs.own_listings().await?.into_iter().find(|own| Some(own.key) == key);
+    own.as_ref().map(|own| posted(language, own)).unwrap_or_default().check(sent, language)?;
+    let Some(own) = own else { return Ok(Answer::Nothing) };
+    site.require(access_to(&own))?;
+    let title = language.with("hire-withdraw-ask", [("title", shown(own.row.content.title()).into())]);
+    let result = if own.row.content.is_role() { "hire-withdraw-result" } else { "announce-withdraw-course" };
+    let question = Question::new(title, language.say(result), language.say("announce-withdraw"));
+    if let Some(asked) = question.ask(language, sent, PLACE) {
+        return asked;
     }
-    match sent.get("key").parse() {
-        Ok(key) => site.client().jobs().withdraw_posting(key).await?,
-        Err(_) => drop(site.client().jobs().withdraw(vec![sent.get("id").to_owned()], None).await?),
-    }
+    jobs.withdraw_posting(own.key).await?;
     Ok(Answer::Go(PLACE.to_owned()))
 }
 

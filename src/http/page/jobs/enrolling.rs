@@ -22,6 +22,7 @@ use crate::{
         },
     },
     client::jobs::{Board, NoticeRow, Step},
+    page::{question::Question, shown::Shown},
 };
 
 /// The owner as a student: what the form begins with, and the enrolments so far.
@@ -118,6 +119,7 @@ impl Student {
         };
         html! {
             form.flow method="post" action="/enrol" {
+                (terms(language, board, course))
                 div.line { (field("name", "text", &self.name)) (field("email", "email", &self.email)) }
                 @if let Some(is_checked) = self.publishes {
                     label.pick { input type="checkbox" name="publish" value="yes" checked[is_checked]; span { (with_school("enrol-publish")) } }
@@ -136,6 +138,20 @@ impl Student {
             }
         }
     }
+}
+
+/// What a student agrees to.
+fn terms(language: Language, board: &Board, course: PublicKey) -> Shown {
+    let found = board.offers().find(|(notice, _)| board.enrolment_key(notice) == Some(course));
+    found.map_or_else(Shown::new, |(notice, offer)| {
+        let terms = (offer.title(), offer.cost(), offer.days(), board.details(notice).host);
+        Shown::new().fact("course", &terms, language.say("enrol-now-changed"))
+    })
+}
+
+/// Whether ending an enrolment cancels it, or only hides its result.
+fn progress(language: Language, one: &Enrolment) -> Shown {
+    Shown::new().fact("open", &one.state.is_open(), language.say(&format!("enrol-{}", words(one.state).1)))
 }
 
 fn school(language: Language, board: &Board, names: &Names, notice: &NoticeRow) -> String {
@@ -227,6 +243,7 @@ fn standing(language: Language, names: &Names, one: &Enrolment) -> Outcome {
             p { (language.say(&format!("enrol-{name}-why"))) }
         }
         form.actions method="post" action="/enrol/end" {
+            (progress(language, one))
             a.button.main-action href=(next) { (language.say(text)) }
             button.as-link name="key" value=(one.request.course) {
                 (language.say(if one.state.is_open() { "enrol-cancel" } else { "collect-dismiss" }))
@@ -240,6 +257,8 @@ pub(super) async fn send(site: &Site, mut form: Form) -> Outcome {
     let Ok(course) = form.sent.get("key").parse::<PublicKey>() else { return Ok(Answer::Nothing) };
     let (name, email, publishes) =
         (form.required("name"), form.sent.get("email").to_owned(), !form.sent.get("publish").is_empty());
+    let shown = terms(form.language, &site.client().jobs().board_of_key(course).await?, course);
+    form.check(&shown);
     if !form.has_faults() {
         match site.client().jobs().enrol(course, name, email, publishes).await {
             Ok(()) => return notifying::after(site, "", &address(course)),
@@ -253,15 +272,20 @@ pub(super) async fn send(site: &Site, mut form: Form) -> Outcome {
 
 pub(super) async fn end(site: &Site, form: Form) -> Outcome {
     let Ok(course) = form.sent.get("key").parse::<PublicKey>() else { return Ok(Answer::Nothing) };
-    let jobs = site.client().jobs();
-    let was_open = site
-        .client()
-        .call(ListEnrolments {})
-        .await?
-        .iter()
-        .any(|one| one.request.course == course && one.state.is_open());
-    jobs.end_enrolment(course).await?;
-    if !was_open {
+    let (language, all) = (form.language, site.client().call(ListEnrolments {}).await?);
+    let own = all.iter().find(|one| one.request.course == course && one.state != EnrolmentState::Cancelling);
+    own.map(|one| progress(language, one)).unwrap_or_default().check(&form.sent, language)?;
+    let open = own.filter(|one| one.state.is_open());
+    if let Some(one) = open {
+        let title = language.with("enrol-cancel-ask", [("title", shown(&one.title).into())]);
+        let question =
+            Question::new(title, language.say("enrol-cancel-result"), language.say("enrol-cancel"));
+        if let Some(asked) = question.back(address(course)).ask(language, &form.sent, PLACE) {
+            return asked;
+        }
+    }
+    site.client().jobs().end_enrolment(course).await?;
+    if open.is_none() {
         return Ok(Answer::Go("/home".to_owned()));
     }
     let title = form.language.say("enrol-cancelled");

@@ -18,6 +18,7 @@ use crate::{
     },
     client::jobs::{BoardState, HostingState, PostingAtHub},
     hub_settings::{Audience, HubSettings},
+    page::shown::Shown,
 };
 
 /// Whether a form should offer the job board.
@@ -119,6 +120,7 @@ pub(crate) fn standing(
                     span { (board) @if let Some(url) = &at_hub.board_url { " " code { (url) } } }
                 }
                 @if let Some(lacking) = &lacking { (lacking) }
+                (board_state(language, at_hub))
                 input type="hidden" name="key" value=(key);
                 input type="hidden" name="next" value=(here);
                 @if !is_off || lacking.is_none() {
@@ -131,8 +133,22 @@ pub(crate) fn standing(
     }
 }
 
-pub(super) async fn switch_board(site: &Site, sent: &Sent) -> Outcome {
-    let Ok(key) = sent.get("key").parse() else { return Ok(Answer::Nothing) };
+fn board_state(language: Language, at_hub: &PostingAtHub) -> Shown {
+    let is_off = at_hub.board == BoardState::Off;
+    Shown::new().fact(
+        "board",
+        &is_off,
+        language.say(if is_off { "board-now-off" } else { "hire-now-on-board" }),
+    )
+}
+
+pub(super) async fn switch_board(site: &Site, language: Language, sent: &Sent) -> Outcome {
+    let Ok(key) = sent.get("key").parse::<PublicKey>() else { return Ok(Answer::Nothing) };
+    let own = site.client().jobs().own_listings().await?.into_iter().find(|own| own.key == key);
+    own.and_then(|own| own.hub)
+        .map(|hub| board_state(language, &hub))
+        .unwrap_or_default()
+        .check(sent, language)?;
     site.client().jobs().set_on_board(key, !sent.get("board").is_empty()).await?;
     Ok(Answer::Go(sent.local_path("next").unwrap_or(super::announcing::PLACE).to_owned()))
 }

@@ -33,6 +33,7 @@ use crate::{
     client::jobs::{
         Application, ApplicationState, Board, Comparable, Job, JobRow, Offered, job_list::Market,
     },
+    page::shown::Shown,
 };
 
 /// A phone folds requirements that take more rows than this. A missing one takes two.
@@ -247,7 +248,7 @@ fn fact_list(language: Language, row: &JobRow, role: &Role, until: String) -> Ma
 }
 
 /// The application as a file, if it shows what the owner has read.
-pub(super) async fn save(site: &Site, sent: &Sent) -> Outcome {
+pub(super) async fn save(site: &Site, language: Language, sent: &Sent) -> Outcome {
     let changed = || {
         let message = "the job or your credentials changed since you looked";
         Error::new(Exit::Refused, message, "look at the job once more").with_code(Code::APPLICATION_CHANGED)
@@ -256,9 +257,7 @@ pub(super) async fn save(site: &Site, sent: &Sent) -> Outcome {
     let (board, (holdings, _)) = (board(site, sent).await?, site.client().call(ListHoldings {}).await?);
     let application =
         jobs.application(find(&board, sent).ok_or_else(changed)?, &holdings, site.vocabulary())?;
-    if digest(&jobs.preview(&application).await?) != sent.get("seen") {
-        return Err(changed());
-    }
+    disclosed(language, &jobs.preview(&application).await?).check(sent, language)?;
     let text = format!("{}\n", jobs.apply(&application).await?.presentation);
     Ok(Answer::File("application/json", "application.json".to_owned(), text.into_bytes()))
 }
@@ -279,8 +278,9 @@ fn find<'b>(board: &'b Board, sent: &Sent) -> Option<Job<'b>> {
     }
 }
 
-fn digest(credentials: &[String]) -> String {
-    blake3::hash(credentials.join("\n").as_bytes()).to_string()
+fn disclosed(language: Language, credentials: &[String]) -> Shown {
+    let now = format!("{} {}", language.say("apply-shows"), credentials.join(", "));
+    Shown::new().fact("certificates", credentials, now)
 }
 
 /// Courses of schools that are not verified count, and are marked so, until the options say otherwise.
@@ -382,7 +382,7 @@ fn as_file(language: Language, job: &Computed, application: &Application, creden
                 @if !application.lacks.is_empty() {
                     p.soft { (language.with("apply-lacks", [("skills", application.lacks.join(", ").into())])) }
                 }
-                input type="hidden" name="seen" value=(digest(credentials));
+                (disclosed(language, credentials))
                 p.hint { (language.say("apply-how")) }
                 button.main-action[!job.takes_applications] name="id" value=(job.id) { (language.say("apply-save")) }
             }

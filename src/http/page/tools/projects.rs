@@ -5,6 +5,7 @@ pub(super) mod drafting;
 pub(crate) mod invitations;
 mod overview;
 mod positions;
+mod steps;
 
 use knackmesh_protocol::{
     id::Id,
@@ -17,7 +18,6 @@ use self::positions::Positions;
 use super::{
     super::navigation::shared_place,
     form::Form,
-    labels::Labels,
     parts::{self, Names},
     site::{Answer, Outcome, Screen, Site},
     words::{Language, Translate},
@@ -36,10 +36,11 @@ const PLACE: &str = "/projects";
 screens! { v:
     get "/projects" Recruiter => list(&v.site, Form::new(v.language)).await,
     post "/projects" Recruiter [Ending] => change(&v.site, Form::of(v.language, v.sent)).await,
+    post "/projects/open" Local [Independent] => follow(&v.site, Form::of(v.language, v.sent)).await,
     get "/projects/{contract}" Recruiter => show(&v.site, &Form::new(v.language), v.segment(1)).await,
     ; computer:
     get "/projects/new" Recruiter => drafting::begin(&v.site, v.language).await,
-    post "/projects/new" Recruiter => drafting::create(&v.site, Form::of(v.language, v.sent)).await,
+    post "/projects/new" Recruiter [Independent] => drafting::create(&v.site, Form::of(v.language, v.sent)).await,
 }
 
 fn is_running(state: State) -> bool {
@@ -50,6 +51,10 @@ fn is_running(state: State) -> bool {
 fn is_filled_by_others(report: &ContractReport) -> bool {
     matches!(report.row.own, Position::Invited | Position::Applicant)
         && report.places.iter().all(|seat| seat.why == Some(Why::JoinUnknown))
+}
+
+fn is_seated(report: &ContractReport, who: &Named) -> bool {
+    report.places.iter().any(|seat| seat.member.as_ref() == Some(who))
 }
 
 fn place(site: &Site) -> &'static str {
@@ -85,9 +90,9 @@ pub(super) async fn list(site: &Site, form: Form) -> Outcome {
         @if site.seat().is_none() {
             section.panel {
                 h2 { (language.say("project-read")) }
-                form.flow method="post" action=(PLACE) {
+                form.flow method="post" action={ (PLACE) "/open" } {
                     (form.field("line", "project-line").hint("project-line-hint").lines(2).required())
-                    button name="what" value="read" { (language.say("project-read-now")) }
+                    button { (language.say("project-read-now")) }
                 }
             }
         }
@@ -139,11 +144,11 @@ pub(super) async fn show(site: &Site, form: &Form, id: &str) -> Outcome {
     let disclosure = positions::disclosure(site, form, report, &staffing, &sponsor).await?;
     let awaits_award =
         (row.own, row.state) == (Position::Member, State::Complete) && report.awarded.is_empty();
-    let labels = Labels::new(site, language);
-    let (positions, awards) = {
-        let positions = Positions { language, labels, names: &names, report, staffing: &staffing };
-        (positions.list(&disclosure), completion::awards(&positions, &details.completion))
+    let delivery = match site.seat() {
+        None => delivery(site, language, row.id).await,
+        Some(_) => Markup::default(),
     };
+    let positions = Positions::new(site, language, &names, &details, &staffing);
     let body = html! {
         div.flow #project data-live=[awaits_award.then_some("progress")] {
             div.row-head {
@@ -168,14 +173,17 @@ pub(super) async fn show(site: &Site, form: &Form, id: &str) -> Outcome {
                     p { (sentence) }
                     input type="hidden" name="contract" value=(row.id);
                     @if let Some(result) = result { input type="hidden" name="read" value=(result.id); }
-                    @if let Some((what, name)) = step { button.main-action name="what" value=(what) { (language.say(name)) } }
+                    @if let Some((what, name)) = step {
+                        (positions.shown(what, None))
+                        button.main-action name="what" value=(what) { (language.say(name)) }
+                    }
                 }
             }
-            (completion::form(form, &details))
-            @if site.seat().is_none() { (delivery(site, language, row.id).await) }
-            (awards)
-            (positions)
-            (options(site, language, report))
+            (completion::form(form, &positions))
+            (delivery)
+            (completion::awards(&positions))
+            (positions.list(&disclosure))
+            (options(site, &positions))
         }
     };
     Screen::with_form(row.title.clone(), place(site), form, body)
@@ -192,7 +200,8 @@ async fn delivery(site: &Site, language: Language, contract: Id) -> Markup {
     }
 }
 
-fn options(site: &Site, language: Language, report: &ContractReport) -> Markup {
+fn options(site: &Site, positions: &Positions<'_>) -> Markup {
+    let (language, report) = (positions.language, positions.report);
     html! {
         section.panel {
             @if is_running(report.row.state) && matches!(report.row.own, Position::Applicant | Position::Member) {
@@ -211,6 +220,7 @@ fn options(site: &Site, language: Language, report: &ContractReport) -> Markup {
                 summary { (language.say("project-forget")) }
                 form.flow method="post" action=(PLACE) {
                     input type="hidden" name="contract" value=(report.row.id);
+                    (positions.shown("forget", None))
                     p { (language.say("project-forget-why")) }
                     button.slim.grave name="what" value="forget" { (language.say("project-forget-now")) }
                 }
@@ -227,10 +237,10 @@ fn next(
 ) -> Option<(String, Option<(&'static str, &'static str)>)> {
     let has_agreed = report.agreed.iter().any(|did| names.is_own(did.as_str()));
     // The button displaces no member, and gives nobody a second position.
-    let is_seated = |who: &Named| report.places.iter().any(|seat| seat.member.as_ref() == Some(who));
     let can_assign = report.places.iter().filter(|seat| seat.why.is_some()).any(|seat| {
         let mut fitting = seat.applicants.iter().filter(|one| one.why.is_none());
-        fitting.any(|one| seat.member.as_ref().map_or(!is_seated(&one.who), |member| *member == one.who))
+        fitting
+            .any(|one| seat.member.as_ref().map_or(!is_seated(report, &one.who), |member| *member == one.who))
     });
     let qualifies = report.places.iter().any(|seat| seat.needs.iter().all(|need| need.yours.is_some()));
     let has_lapsed = report.places.iter().any(|seat| {
@@ -265,13 +275,29 @@ fn next(
 /// Does what the owner says about a contract.
 pub(super) async fn change(site: &Site, mut form: Form) -> Outcome {
     let result = completion::read(&mut form);
-    let (team, sent) = (site.client().team(), &form.sent);
+    let (team, sent) = (site.client().team(), form.sent.clone());
     let (contract, seat) = (sent.get("contract").to_owned(), sent.get("seat"));
     let address = |report: ContractReport| format!("{PLACE}/{}", report.row.id);
     let here = format!("{PLACE}/{}", contract.replace(|c: char| !c.is_ascii_hexdigit(), ""));
-    // A workspace only sponsors: an invitation would make it contact a node that somebody typed.
-    if ["read", "join", "agree", "publish"].contains(&sent.get("what")) {
+    // A workspace only sponsors.
+    if ["join", "agree", "publish"].contains(&sent.get("what")) {
         site.require(Access::Local)?;
+    }
+    let question = match steps::check(site, &mut form).await {
+        Ok(question) => question,
+        Err(error) => {
+            form.error("", &error);
+            return list(site, form).await;
+        }
+    };
+    if form.has_faults() {
+        return show(site, &form, &contract).await;
+    }
+    let reopens = question.is_some();
+    if let Some(asked) =
+        question.and_then(|one| one.back(here.clone()).ask(form.language, &sent, place(site)))
+    {
+        return asked;
     }
     let changed = match sent.get("what") {
         "assign" | "finish" | "revoke" if is_browser() => return Ok(Answer::Nothing),
@@ -279,18 +305,14 @@ pub(super) async fn change(site: &Site, mut form: Form) -> Outcome {
             let published = team.publish_awards(&contract).await;
             published.map(|is_published| if is_published { here } else { "/others-see".to_owned() })
         }
-        "read" => return follow(site, form).await,
         "forget" => team.forget(&contract).await.map(|_| PLACE.to_owned()),
         "join" => team.join(&contract, seat).await.map(address),
-        "assign" if seat.is_empty() => team.assign(&contract, Vec::new()).await.map(address),
+        "assign" if seat.is_empty() => team.assign_with(&contract, Vec::new(), reopens).await.map(address),
         "assign" => {
             let Ok(who) = sent.get("who").parse() else { return Ok(Answer::Nothing) };
-            team.assign(&contract, vec![(seat.to_owned(), Some(who))]).await.map(address)
+            team.assign_with(&contract, vec![(seat.to_owned(), Some(who))], reopens).await.map(address)
         }
-        "finish" => match result {
-            Some(result) => team.finish_with(&contract, result).await.map(address),
-            None => return show(site, &form, &contract).await,
-        },
+        "finish" => team.finish_with(&contract, result).await.map(address),
         "agree" => match sent.get("read").parse() {
             Ok(result) => {
                 site.client().call(AgreeToResult { contract: contract.clone(), result }).await.map(address)
@@ -310,7 +332,7 @@ pub(super) async fn change(site: &Site, mut form: Form) -> Outcome {
     }
 }
 
-/// Follows the invitation in a text.
+/// Follows the invitation in a text. A workspace follows none, since it would contact a node that somebody typed.
 async fn follow(site: &Site, mut form: Form) -> Outcome {
     match invitations::open(site, form.sent.get("line")).await {
         Ok(Some(to)) => return Ok(Answer::Go(to)),

@@ -10,7 +10,7 @@ use maud::{Markup, html};
 use super::{PLACE, positions::Positions};
 use crate::{
     api::{Position, Standing, team::Staffing},
-    client::team::{Completion, ContractDetails, ResultOrder},
+    client::team::{ContractDetails, ResultOrder},
     page::{
         form::Form,
         parts::{self, Names},
@@ -40,7 +40,8 @@ pub(super) fn result(
 }
 
 /// For the sponsor of a fully staffed project. A result can be changed until the members have confirmed it.
-pub(super) fn form(sent: &Form, ContractDetails { report, completion, .. }: &ContractDetails) -> Markup {
+pub(super) fn form(sent: &Form, positions: &Positions<'_>) -> Markup {
+    let Positions { report, completion, .. } = *positions;
     let is_open = !report.finished || completion.result.is_some();
     if (report.row.own, report.row.state, is_open) != (Position::Sponsor, State::Active, true) {
         return Markup::default();
@@ -63,6 +64,7 @@ pub(super) fn form(sent: &Form, ContractDetails { report, completion, .. }: &Con
     let fields = html! {
         form.flow method="post" action=(PLACE) {
             input type="hidden" name="contract" value=(report.row.id);
+            (positions.shown("finish", None))
             (form.field("result", "project-result").hint("project-result-hint").lines(2))
             @for (at, seat) in report.places.iter().enumerate() {
                 fieldset {
@@ -88,19 +90,18 @@ pub(super) fn form(sent: &Form, ContractDetails { report, completion, .. }: &Con
     }
 }
 
-/// What that form says; `None` after a fault was added to it.
-pub(super) fn read(form: &mut Form) -> Option<ResultOrder> {
+/// What that form says.
+pub(super) fn read(form: &mut Form) -> ResultOrder {
     let mut order = ResultOrder { text: form.sent.get("result").to_owned(), ..ResultOrder::default() };
     if order.text.len() > SHOWN_TEXT_BYTES_MAX {
         form.fault("result", form.language.say("project-fault-result"));
-        return None;
     }
     let level = |seat: usize| {
         let level = Level::try_from(form.sent.get(&level_field(seat)).parse::<u8>().ok()?).ok()?;
         Some(((seat + 1).to_string(), level))
     };
     order.seats = (0..TEAM_SEATS_MAX).filter_map(level).collect();
-    Some(order)
+    order
 }
 
 /// What has become of the owner's award, with the button that publishes it. `None` until she has one.
@@ -122,6 +123,7 @@ pub(super) fn own_award(
             } @else {
                 form.done.flow method="post" action=(PLACE) {
                     input type="hidden" name="contract" value=(report.row.id);
+                    (super::steps::earned(language, report))
                     p { (language.say("project-earned")) " " a href="/profile#certificates" { (language.say("nav-profile")) } "." }
                     p { button.main-action name="what" value="publish" { (language.say("project-publish")) } }
                     p { (language.say("project-publish-why")) }
@@ -132,8 +134,8 @@ pub(super) fn own_award(
 }
 
 /// The certificates that were issued, which their sponsor can revoke.
-pub(super) fn awards(positions: &Positions<'_>, completion: &Completion) -> Markup {
-    let (language, row) = (positions.language, &positions.report.row);
+pub(super) fn awards(positions: &Positions<'_>) -> Markup {
+    let (language, row, completion) = (positions.language, &positions.report.row, positions.completion);
     if row.own != Position::Sponsor || completion.awards.is_empty() {
         return Markup::default();
     }
@@ -152,13 +154,18 @@ pub(super) fn awards(positions: &Positions<'_>, completion: &Completion) -> Mark
                                 Standing::Good => {}
                             }
                         }
-                        p { (award.gains.join(", ")) }
+                        ul.skills {
+                            @for skill in &award.skills {
+                                li { (positions.labels.of(skill)) @if let Some(level) = award.level { (positions.level(skill, level)) } }
+                            }
+                        }
                         @if matches!(award.standing, Standing::Good | Standing::Suspended) {
                             details {
                                 summary { (language.say("project-revoke")) }
                                 form.flow method="post" action=(PLACE) {
                                     input type="hidden" name="contract" value=(row.id);
                                     input type="hidden" name="award" value=(award.id);
+                                    (super::steps::standing(positions, award))
                                     p { (language.say("project-revoke-why")) }
                                     button.slim.grave name="what" value="revoke" { (language.say("project-revoke-now")) }
                                 }

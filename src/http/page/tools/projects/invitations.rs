@@ -50,9 +50,9 @@ pub(crate) fn card(language: Language, project: &InvitedProject, is_own: bool) -
         @if is_own {
             p { a href={ (PLACE) "/" (project.contract) } { (language.say("project-read-now")) } }
         } @else {
-            form.actions method="post" action=(PLACE) {
+            form.actions method="post" action={ (PLACE) "/open" } {
                 input type="hidden" name="line" value=(project.invitation);
-                button name="what" value="read" { (language.say("project-read-now")) }
+                button { (language.say("project-read-now")) }
                 span.hint { (language.say("project-read-why")) }
             }
         }

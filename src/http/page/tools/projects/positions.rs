@@ -9,9 +9,10 @@ use knackmesh_protocol::{
 };
 use maud::{Markup, html};
 
-use super::{PLACE, is_running};
+use super::{PLACE, is_running, is_seated};
 use crate::{
     api::{ContractReport, Error, InquiryState, Position, Seating, team::Staffing},
+    client::team::{Completion, ContractDetails},
     page::{
         form::Form,
         inquiry::reply,
@@ -59,10 +60,21 @@ pub(super) struct Positions<'p> {
     pub labels: Labels<'p>,
     pub names: &'p Names,
     pub report: &'p ContractReport,
+    pub completion: &'p Completion,
     pub staffing: &'p Staffing,
 }
 
-impl Positions<'_> {
+impl<'p> Positions<'p> {
+    pub(super) fn new(
+        site: &'p Site,
+        language: Language,
+        names: &'p Names,
+        ContractDetails { report, completion, .. }: &'p ContractDetails,
+        staffing: &'p Staffing,
+    ) -> Self {
+        Positions { language, labels: Labels::new(site, language), names, report, completion, staffing }
+    }
+
     pub(super) fn list(&self, disclosure: &Markup) -> Markup {
         let seats = self.report.places.iter().zip(&self.staffing.seats).enumerate();
         html! { ul.list { @for (at, (seating, seat)) in seats { li.panel { (self.position(at, seating, seat, disclosure)) } } } }
@@ -103,8 +115,11 @@ impl Positions<'_> {
                                 (self.person(&one.who.did)) " " (because(language, one.why))
                                 @if !one.shows.is_empty() { " " small { (one.shows.join(", ")) } }
                             }
-                            @if is_sponsor && is_running {
-                                (self.form(at, &html! {
+                            @let has_another = is_seated(self.report, &one.who) && seating.member.as_ref() != Some(&one.who);
+                            @if is_sponsor && has_another {
+                                (parts::tag("none", &language.say("project-has-another")))
+                            } @else if is_sponsor && is_running && one.why.is_none() {
+                                (self.form("assign", at, &html! {
                                     input type="hidden" name="who" value=(one.who.did.as_str());
                                     button.slim name="what" value="assign" { (language.say("project-give")) }
                                 }))
@@ -115,7 +130,7 @@ impl Positions<'_> {
             }
             @if is_sponsor && is_running && seating.why.is_some() {
                 form method="post" action="/find" {
-                    input type="hidden" name="skill" value=(self.search(seat));
+                    (self.search(seat))
                     input type="hidden" name="project" value=(row.id);
                     button name="position" value=(seating.name) { (language.say("project-find")) }
                 }
@@ -124,7 +139,7 @@ impl Positions<'_> {
                 p.note { (language.with("project-lacking", [("lacking", lacking.join("; ").into())])) }
             }
             @if is_candidate && lacking.is_empty() {
-                (self.form(at, &html! {
+                (self.form("join", at, &html! {
                     div.flow {
                         (disclosure)
                         button.main-action[row.own == Position::Invited && seating.why == Some(Why::Vacant)] name="what" value="join" { (language.say("project-ask")) }
@@ -134,11 +149,12 @@ impl Positions<'_> {
         }
     }
 
-    fn form(&self, at: usize, controls: &Markup) -> Markup {
+    fn form(&self, step: &str, at: usize, controls: &Markup) -> Markup {
         html! {
             form method="post" action=(PLACE) {
                 input type="hidden" name="contract" value=(self.report.row.id);
                 input type="hidden" name="seat" value=(at + 1);
+                (self.shown(step, Some(at)))
                 (controls)
             }
         }
@@ -164,7 +180,7 @@ impl Positions<'_> {
         }
     }
 
-    fn level(&self, skill: &SkillId, level: Level) -> Markup {
+    pub(super) fn level(&self, skill: &SkillId, level: Level) -> Markup {
         html! { @if has_levels(skill) { " " small { "(" (parts::level(self.language, level)) ")" } } }
     }
 
@@ -182,18 +198,30 @@ impl Positions<'_> {
         }
     }
 
-    /// What to enter under Search for people who meet a position's requirements.
-    fn search(&self, seat: &Seat) -> String {
+    /// The fields of Search for people who meet a position's requirements.
+    fn search(&self, seat: &Seat) -> Markup {
         let name = |need: &Need| match self.labels.of(need.skill()) {
             title if licence::is_named_credential(need.skill()) => format!("\"{title}\""),
             name => name,
         };
-        seat.needs.iter().map(name).collect::<Vec<_>>().join("; ")
+        // Search shows the first level, and applies it to all skills when it is sent again.
+        let mut needs = Vec::from_iter(&seat.needs);
+        needs.sort_by_key(|need| (!has_levels(need.skill()), need.level()));
+        html! { @for need in needs {
+            input type="hidden" name="skill" value=(name(need));
+            input type="hidden" name="level" value=(need.level().get());
+        } }
     }
 }
 
 fn because(language: Language, why: Option<Why>) -> Markup {
-    let (kind, name) = match why {
+    let (kind, name) = words(why);
+    parts::tag(kind, &language.say(name))
+}
+
+/// The kind of the tag, and the name of its message.
+pub(super) fn words(why: Option<Why>) -> (&'static str, &'static str) {
+    match why {
         None => ("good", "project-fits"),
         Some(Why::Vacant) => ("none", "project-vacant"),
         Some(Why::Revoked) => ("bad", "project-revoked"),
@@ -205,6 +233,5 @@ fn because(language: Language, why: Option<Why>) -> Markup {
         Some(Why::JoinOtherSeat | Why::MemberTwice | Why::NotTheSubject) => ("bad", "project-misplaced"),
         Some(Why::SponsorContradicts) => ("bad", "project-void"),
         Some(Why::Ended) => ("none", "project-ended"),
-    };
-    parts::tag(kind, &language.say(name))
+    }
 }

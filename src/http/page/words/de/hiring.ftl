@@ -36,6 +36,9 @@ hire-organisation-contact = Kontakt (E-Mail oder Telefon)
 hire-find-matches = Speichern und Treffer suchen
 hire-read = Anzeige lesen
 hire-review = Stimmt das so?
+hire-review-gone = Knack hat diese Anzeige nicht mehr. Fügen Sie sie noch einmal ein.
+hire-review-saved = Sie haben diese Stelle gespeichert
+hire-review-open = Stelle öffnen
 hire-review-how = { $n ->
     [0] Das haben wir in Ihrer Anzeige gelesen.
     [one] Wir haben Ihre Anzeige gelesen und eine Frage.
@@ -60,6 +63,7 @@ settle-uncompared = Nicht verglichen
 settle-compared = Bereits verglichen
 settle-more = { $n } weitere
 settle-title = Anforderungen prüfen
+settle-now-changed = Zu „{ $text }“ wurde eine andere Entscheidung gespeichert.
 settle-how = Mit diesen Teilen Ihrer Anzeige wurden die Profile nicht verglichen. Entscheiden Sie über jeden einzeln.
 settle-skill = Gemeinte Kenntnis oder Zulassung
 settle-skill-wrong = Geben Sie eine Kenntnis oder Zulassung ein, oder Alternativen mit „oder“ dazwischen.
@@ -79,6 +83,15 @@ hire-post = Stelle ausschreiben
 hire-posted-until = Ausgeschrieben bis { $day }
 hire-posting-ended = Die Ausschreibung endete am { $day }.
 hire-withdraw = Ausschreibung zurückziehen
+hire-withdraw-ask = „{ $title }“ zurückziehen?
+hire-withdraw-result = Die Stelle wird dann nicht mehr gezeigt, und niemand kann sich bewerben. Wer sich beworben hat, bleibt und erfährt nichts davon. Wenn Sie die Stelle vor dem Bewerbungsschluss wieder ausschreiben, behält sie ihre Adresse.
+hire-now-posted = Die Stelle ist ausgeschrieben.
+hire-now-on-board = Die Stelle ist ausgeschrieben und für die Stellenbörse bestimmt.
+hire-now-unposted = Die Stelle ist nicht ausgeschrieben.
+hire-now-open = Die Stelle ist nicht besetzt.
+hire-now-filled = Die Stelle ist besetzt.
+hire-now-area = Knack sucht jetzt hier: { $area }.
+hire-now-edited = Die Stelle oder Ihre Organisation wurde bearbeitet. Prüfen Sie die Angaben unten.
 hire-required = Erforderlich
 hire-preferred = Wünschenswert
 hire-unread-hint = Um einen Nachweis oder eine Mitgliedschaft zu verlangen, tragen Sie den Titel oben in Anführungszeichen bei den Kenntnissen ein.
@@ -141,11 +154,13 @@ hire-previous = Vorherige Seite
 hire-next = Nächste Seite
 hire-range = { $first } bis { $last } von { $all }
 hire-empty-matches = Noch keine Treffer
-hire-empty-nobody = Zurzeit hat niemand mit dieser Tätigkeit ein Profil veröffentlicht. Knack sucht weiter. Sie können die Stelle auch ausschreiben oder die Anforderungen ändern.
+hire-empty-nobody = Zurzeit hat niemand mit dieser Tätigkeit ein Profil veröffentlicht. Knack sucht weiter.
+hire-empty-nobody-next = Sie können die Stelle auch ausschreiben oder die Anforderungen ändern.
 hire-empty-filled = Die Stelle ist besetzt, deshalb sucht Knack nicht weiter.
 hire-empty-contacted = Sie warten auf keine Antwort.
 hire-empty-interested = Hier erscheint, wer Interesse hat oder sich bewirbt.
 hire-empty-shortlist = Nehmen Sie Interessierte hier auf. Dann können Sie die Liste für Kollegen exportieren.
+hire-empty-shortlist-to-review = Hier erscheint, wen das Recruiting in die Auswahl aufnimmt.
 hire-empty-closed = Hier erscheint, wer eine Absage bekommt, ablehnt oder nicht rechtzeitig antwortet.
 hire-not-connected = Sie sind nicht verbunden, deshalb sieht Knack keine Profile anderer.
 hire-connect = Mit einer Einladung verbinden
@@ -203,6 +218,12 @@ hire-fill-how = { $people ->
     [one] 1 Person wartet auf Ihre Nachricht. Knack zieht auch die Ausschreibung zurück und beendet die Suche.
    *[other] { $people } Personen warten auf Ihre Nachricht. Knack informiert sie, zieht die Ausschreibung zurück und beendet die Suche.
 }
+hire-now-waits = Jetzt wartet auch { $who }.
+hire-now-waiting = { $people ->
+    [0] Niemand wartet.
+    [one] 1 Person wartet.
+   *[other] { $people } Personen warten.
+}
 hire-fill-who = Wer bekommt die Stelle?
 hire-fill-who-hint = Wer eingestellt ist, erfährt das, und die Unterhaltung bleibt offen. Gespräche mit allen anderen werden abgesagt.
 hire-fill-nobody = Keine dieser Personen
@@ -217,7 +238,7 @@ hire-fill-to-others = Nachricht an alle anderen
 hire-fill-message = Die Stelle ist inzwischen besetzt. Vielen Dank für Ihre Zeit.
 hire-fill-confirm = Senden und Stelle schließen
 hire-delete = Stelle löschen
-hire-delete-how = Die Stelle und ihre Treffer werden gelöscht, die Ausschreibung wird zurückgezogen. Gespräche bleiben unter Nachrichten.
+hire-delete-how = Die Stelle und ihre Treffer werden gelöscht, die Ausschreibung wird zurückgezogen. Unbeantwortete Anfragen werden geschlossen. Gespräche bleiben unter Nachrichten.
 hire-delete-waiting = { $people ->
     [one] 1 Person wartet noch. Bewerbende erfahren nur, dass die Stelle geschlossen ist. Für eine eigene Nachricht wählen Sie:
    *[other] { $people } Personen warten noch. Bewerbende erfahren nur, dass die Stelle geschlossen ist. Für eine eigene Nachricht wählen Sie:
@@ -338,6 +359,9 @@ shortlist-contact = Kontakt:
 shortlist-until = Gespeichert bis { $day }.
 shortlist-hidden = Das Profil ist nicht veröffentlicht.
 shortlist-remove = Aus der Auswahl entfernen
+shortlist-remove-ask = { $who } aus der Auswahl entfernen?
+shortlist-remove-result = Der Eintrag wird gelöscht, und die Person wird bei allen Stellen aus der Auswahl genommen. Sie erfährt nichts davon.
+shortlist-now-changed = Dieser Eintrag der Auswahl hat sich geändert.
 shortlist-file = Ein Export wird nicht automatisch gelöscht. Er nennt die Löschfrist, und Knack erinnert Sie daran, auch wenn jemand die Löschung verlangt.
 hire-stage-not-a-fit = Passt nicht
 hire-state-matched = Treffer
@@ -384,6 +408,7 @@ desk-preferred = { $name } (erwünscht)
 desk-stage = Phase
 desk-good = Passt gut
 desk-bad = Passt nicht
+desk-unrated = Nicht bewertet
 desk-unread = Ungelesen
 desk-select-good = Passende auswählen
 desk-key = Legende
@@ -440,8 +465,11 @@ applicants-to-interview = Zum Gespräch
 applicants-to-offer = Zum Angebot
 applicants-to-interested = Zurück zu Interessiert
 applicants-unhire = Einstellung zurücknehmen
+applicants-unhire-ask = Einstellung von { $who } zurücknehmen?
+applicants-unhire-result = Knack teilt { $who } mit, dass Sie die Einstellung zurückgenommen haben. Ein noch anstehendes Gespräch wird abgesagt.
 applicants-turn-down = Absagen
 applicants-turn-down-how = Jede Person bekommt ihre eigene Nachricht. Das beendet die Unterhaltung und sagt Gespräche ab.
+applicants-left-out = Diese Personen bleiben außen vor und bekommen keine Nachricht. { $who }.
 applicants-turn-down-hint = Knack setzt jeweils den Namen und die Stelle ein.
 applicants-turn-down-title = { $people ->
     [one] 1 Person absagen

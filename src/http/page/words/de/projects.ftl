@@ -34,6 +34,20 @@ project-yours = Sie haben: { $badge }
 project-not-yours = Dafür haben Sie keinen Nachweis
 project-asks = Bewerbungen
 project-give = Position vergeben
+project-has-another = Hat eine andere Position
+project-replace-ask = Team ändern?
+project-replace = Team ändern
+project-replace-member = { $new } bekommt die Position „{ $position }“. { $old } verliert sie und bekommt dafür keinen Nachweis.
+project-replace-result = Sie haben dieses Projekt als abgeschlossen markiert. Mit einem anderen Team verfallen das Ergebnis, die Niveaus und { $agreed ->
+        [0] jede Bestätigung, die noch unterwegs ist
+        [one] die Bestätigung eines Mitglieds
+       *[other] die Bestätigungen von { $agreed } Mitgliedern
+    }. Danach markieren Sie es erneut als abgeschlossen.
+project-now-applied = { $who } hat sich auf „{ $position }“ beworben.
+project-now-finished = Das Projekt wurde als abgeschlossen markiert oder hat ein anderes Ergebnis.
+project-now-unfinished = Das Projekt ist nicht mehr als abgeschlossen markiert.
+project-now-over = Das Projekt ist beendet.
+project-now-earned = Sie haben einen weiteren Nachweis für dieses Projekt erhalten.
 project-ask = Auf diese Position bewerben
 project-ask-why = Alle Eingeladenen sehen dann, wer Sie sind, und Ihre Nachweise für diese Position. Sie sehen die der Mitglieder.
 project-assign = Offene Positionen an passende Bewerbungen vergeben
@@ -56,7 +70,7 @@ project-skills = Erforderliche Kenntnisse
 project-skills-hint = Es zählt jeder Nachweis der Kenntnis von einem anerkannten Aussteller.
 project-level = Mindestniveau
 project-gains = Erworbene Kenntnisse
-project-gains-hint = Ihr Nachweis bestätigt sie. Ohne Angabe: die erforderlichen Kenntnisse, sonst Teamarbeit.
+project-gains-hint = Ihr Nachweis bestätigt sie auf dem erworbenen Niveau. Ohne Angabe: die erforderlichen Kenntnisse, sonst Teamarbeit.
 project-gain-level = Erworbenes Niveau
 project-add-position = Weitere Position hinzufügen
 project-blank-position = Eine Position, die Sie leer lassen, entfällt.

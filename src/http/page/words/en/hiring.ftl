@@ -36,6 +36,9 @@ hire-organisation-contact = Contact e-mail or phone
 hire-find-matches = Save and find matches
 hire-read = Read the advert
 hire-review = Is this right?
+hire-review-gone = Knack no longer has this advert. Paste it again.
+hire-review-saved = You have saved this job
+hire-review-open = Open the job
 hire-review-how = { $n ->
     [0] This is what we read in your advert.
     [one] We read your advert and have one question.
@@ -60,6 +63,7 @@ settle-uncompared = Not compared
 settle-compared = Compared already
 settle-more = { $n } more
 settle-title = Review requirements
+settle-now-changed = Another decision on “{ $text }” was saved.
 settle-how = Profiles were not compared with these parts of your advert. Decide what to do with each.
 settle-skill = Skill or licence that it means
 settle-skill-wrong = Enter one skill or licence, or alternatives with "or" between them.
@@ -79,6 +83,15 @@ hire-post = Post this job
 hire-posted-until = Posted until { $day }
 hire-posting-ended = The posting ended on { $day }.
 hire-withdraw = Withdraw the posting
+hire-withdraw-ask = Withdraw “{ $title }”?
+hire-withdraw-result = The job is then no longer shown, and nobody can apply. People who have applied stay, and are not told. If you post it again before its closing date, it keeps its address.
+hire-now-posted = The job is posted.
+hire-now-on-board = The job is posted, and meant for the job board.
+hire-now-unposted = The job is not posted.
+hire-now-open = The position is not filled.
+hire-now-filled = The position is filled.
+hire-now-area = Knack now searches here: { $area }.
+hire-now-edited = The job or your organisation was edited. Check the details below.
 hire-required = Required
 hire-preferred = Preferred
 hire-unread-hint = To require a certificate or a membership, add its title to the skills above in quotation marks.
@@ -141,11 +154,13 @@ hire-previous = Previous page
 hire-next = Next page
 hire-range = { $first } to { $last } of { $all }
 hire-empty-matches = No matches yet
-hire-empty-nobody = Nobody with this kind of work has a published profile right now. Knack keeps looking. You can also post the job, or edit what it requires.
+hire-empty-nobody = Nobody with this kind of work has a published profile right now. Knack keeps looking.
+hire-empty-nobody-next = You can also post the job, or edit what it requires.
 hire-empty-filled = The position is filled, so Knack has stopped looking.
 hire-empty-contacted = You are not waiting for any reply.
 hire-empty-interested = People who say yes or apply appear here.
 hire-empty-shortlist = Add people from Interested. You can then export the list for colleagues.
+hire-empty-shortlist-to-review = People whom a recruiter shortlists appear here.
 hire-empty-closed = People who are turned down, decline or do not reply in time appear here.
 hire-not-connected = You are not connected, so Knack cannot see other people's profiles.
 hire-connect = Connect with an invitation
@@ -203,6 +218,12 @@ hire-fill-how = { $people ->
     [one] 1 person is waiting to hear from you. Knack also withdraws the posting and stops looking.
    *[other] { $people } people are waiting to hear from you. Knack tells them, withdraws the posting and stops looking.
 }
+hire-now-waits = { $who } is now waiting too.
+hire-now-waiting = { $people ->
+    [0] Nobody is waiting.
+    [one] 1 person is waiting.
+   *[other] { $people } people are waiting.
+}
 hire-fill-who = Who got the job?
 hire-fill-who-hint = They read that they are hired, and your conversation stays open. Interviews with everybody else are called off.
 hire-fill-nobody = None of these people
@@ -217,7 +238,7 @@ hire-fill-to-others = Message to everybody else
 hire-fill-message = The position has been filled. Thank you for your time.
 hire-fill-confirm = Send and close the job
 hire-delete = Delete job
-hire-delete-how = This deletes the job and its matches, and withdraws its posting. Conversations stay in Messages.
+hire-delete-how = This deletes the job and its matches, and withdraws its posting. Requests that have no reply yet are closed. Conversations stay in Messages.
 hire-delete-waiting = { $people ->
     [one] 1 person is still waiting. Applicants are told only that the job has closed. To send your own message, choose:
    *[other] { $people } people are still waiting. Applicants are told only that the job has closed. To send your own message, choose:
@@ -338,6 +359,9 @@ shortlist-contact = Contact:
 shortlist-until = Kept until { $day }.
 shortlist-hidden = Their profile is not published.
 shortlist-remove = Remove from shortlist
+shortlist-remove-ask = Remove { $who } from the shortlist?
+shortlist-remove-result = This deletes the entry, and takes the person off the shortlist of every job. They are not told.
+shortlist-now-changed = This entry of the shortlist has changed.
 shortlist-file = An export is not deleted automatically. It states by when you must delete it, and Knack reminds you, also if somebody asks for erasure.
 hire-stage-not-a-fit = Not a fit
 hire-state-matched = Match
@@ -384,6 +408,7 @@ desk-preferred = { $name } (preferred)
 desk-stage = Stage
 desk-good = Good fit
 desk-bad = Not a fit
+desk-unrated = Not rated
 desk-unread = Unread
 desk-select-good = Select good fits
 desk-key = Key to the marks
@@ -440,8 +465,11 @@ applicants-to-interview = To interview
 applicants-to-offer = To offer
 applicants-to-interested = Back to Interested
 applicants-unhire = Undo hire
+applicants-unhire-ask = Take back the hire of { $who }?
+applicants-unhire-result = Knack tells { $who } that you have taken the hire back. An interview that is still to come is called off.
 applicants-turn-down = Turn down
 applicants-turn-down-how = Each person gets their own message. This ends the conversation and calls off any interview.
+applicants-left-out = These people are left out, and get no message. { $who }.
 applicants-turn-down-hint = Knack fills in each name and the job title.
 applicants-turn-down-title = { $people ->
     [one] Turn down 1 person

@@ -34,6 +34,20 @@ project-yours = You have: { $badge }
 project-not-yours = You have no certificate for this
 project-asks = Applicants
 project-give = Assign position
+project-has-another = Has another position
+project-replace-ask = Change the team?
+project-replace = Change the team
+project-replace-member = { $new } gets the position “{ $position }”. { $old } loses it, and gets no certificate for it.
+project-replace-result = You have marked this project as completed. Changing the team discards the result, the levels and { $agreed ->
+        [0] any confirmation that is on its way
+        [one] 1 member’s confirmation
+       *[other] { $agreed } members’ confirmations
+    }. You then mark it as completed again.
+project-now-applied = { $who } has applied for “{ $position }”.
+project-now-finished = The project was marked as completed, or has another result.
+project-now-unfinished = The project is no longer marked as completed.
+project-now-over = The project is over.
+project-now-earned = You have received another certificate for this project.
 project-ask = Apply for this position
 project-ask-why = Everybody who was invited then sees who you are, and your certificates for this position. You see those of the members.
 project-assign = Assign open positions to matching applicants
@@ -56,7 +70,7 @@ project-skills = Required skills
 project-skills-hint = Any certificate for the skill from an accepted issuer counts.
 project-level = Minimum level
 project-gains = Skills earned
-project-gains-hint = Your certificate confirms them. If empty: the required skills, or else teamwork.
+project-gains-hint = Your certificate confirms them at the level earned. If empty: the required skills, or else teamwork.
 project-gain-level = Level earned
 project-add-position = Add another position
 project-blank-position = A position that you leave empty is left out.
