@@ -44,6 +44,9 @@ pub struct RollRecord {
     pub needs_revision: bool,
     /// Whether it still lacks this address.
     pub needs_address: bool,
+    /// The end that its check page states.
+    #[serde(default)]
+    pub stated_end: Option<Timestamp>,
 }
 
 impl RollRecord {
@@ -57,6 +60,7 @@ impl RollRecord {
             has_suspended: false,
             needs_revision: pickup.is_some(),
             needs_address: pickup.is_some(),
+            stated_end: None,
         }
     }
 }
@@ -124,6 +128,13 @@ impl Roll<'_> {
             )?;
         }
         Ok(())
+    }
+
+    /// Makes every entry due that has not lapsed, and those that have and whose pickup still waits.
+    pub fn recall_all(&self, time: TrustedTime) -> Result<(), StoreError> {
+        let sql = "update roll set due = ?1
+            where due is not null or pickup in (select number from pickups where stage < 2)";
+        self.0.execute(sql, [ms(time.get())])
     }
 
     pub fn next_due(&self) -> Result<Option<Timestamp>, StoreError> {

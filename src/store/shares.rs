@@ -47,6 +47,12 @@ pub struct ShareRecord {
     /// Set once its first document was replaced.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub replaced: Option<Replaced>,
+    /// The share that took its place when it was ended.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub successor: Option<Id>,
+    /// Whether a hub's operator has ended it, or one whose place it took.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_barred: bool,
     /// Whether the hub has yet to learn of the share, or of its end.
     #[serde(skip)]
     pub is_due: bool,

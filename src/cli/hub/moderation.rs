@@ -13,10 +13,7 @@ use serde_json::{Value, json};
 
 use crate::{
     Outcome, Screen,
-    api::{
-        Error, Exit,
-        hub::{GetDesk, GetLog},
-    },
+    api::{Error, Exit, hub::GetDesk},
     client,
     client::console::{CaseKind, CaseRow, Decided, Method, named},
     clock::now,
@@ -575,7 +572,7 @@ impl Log {
                 screen,
             );
         }
-        let entries = knack.call(GetLog { before: None, most: self.most.min(1000) }).await?;
+        let entries = knack.console(BY).log(None, self.most.min(1000)).await?;
         screen.show(&entries.iter().map(entry_json).collect::<Vec<_>>(), || {
             let mut rows = table(["#", "when", "who", "action", "subject", "reason"]);
             for one in &entries {

@@ -282,6 +282,18 @@ impl Console<'_> {
         Ok(())
     }
 
+    /// Whether the sender's confirmation of this badge is revoked or suspended, which only a person may set aside.
+    async fn was_withdrawn(&self, file: &LicenceFile) -> Result<bool, Error> {
+        let address = file.requester.as_ref().and_then(|her| her.address.as_deref()).unwrap_or_default();
+        Ok(self.confirmations_of(address).await?.iter().any(|row| {
+            let title = origin::parts(&row.achievement).map_or(row.achievement.as_str(), |(title, _)| title);
+            (row.state == crate::issuer::PickupState::Revoked
+                || row.standing == Some(crate::api::Standing::Suspended))
+                && row.valid_until.is_none_or(|end| now() < end)
+                && licence::credential_id(title).as_ref() == Some(&file.check.licence)
+        }))
+    }
+
     /// Returns when to look again, should the case still be open.
     async fn confirm_if_clear(&self, number: u64) -> Result<Duration, Error> {
         let file = self.licence(number).await?;
@@ -289,7 +301,7 @@ impl Console<'_> {
             return Ok(REVIEW);
         }
         let badge = self.examine_badge(&file).await?;
-        if badge.obstacles.is_empty() {
+        if badge.obstacles.is_empty() && !self.was_withdrawn(&file).await? {
             // She may have withdrawn it while the issuer was asked.
             let file = self.licence(number).await?;
             self.issue_confirmation(number, &file, (Method::Badge, Some(&badge)), None, Language::English)

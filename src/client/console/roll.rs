@@ -8,6 +8,7 @@ use std::{
 };
 
 use knackmesh_protocol::{
+    hub::moderation::{Entry, Measure},
     limits::{PICKUP_CODE_TTL_MAX_MS, PICKUP_CODE_TTL_MS, ROLL_AT_ONCE_MAX, ROLL_GRACE_DAYS_MAX},
     skill::SkillId,
     time::Timestamp,
@@ -24,8 +25,11 @@ use crate::{
     Client,
     api::{
         Code, Error, Exit,
+        hub::GetLog,
         issuer::{
-            AdoptConfirmations, FindInRoll, GetRollSummary, ListLapses, ListRoll, ReconcileRoll, WriteRoll,
+            AdoptConfirmations, FindInRoll, GetRollSummary, ListLapses, ListRoll, ReconcileRoll,
+            SettleRollLog, WriteRoll,
+            pickup::GetPickups,
             roll::{RollEntry, RollTerms},
         },
         table::{TableChoices, TableReading},
@@ -35,7 +39,11 @@ use crate::{
     duties::Pass,
     issuer::PickupRow,
     language::Language,
+    partial::Partial,
 };
+
+/// The recipients whom an entry of the log shows by name.
+const NAMES_AN_ENTRY: usize = 50;
 
 const DAY_MS: u64 = 86_400_000;
 
@@ -230,7 +238,10 @@ impl Client {
             *has_roll = Some(is_association);
         }
         if *has_roll == Some(true) {
-            pass.again_at(self.reconcile_roll(usize::MAX).await?);
+            // A failure to sign must not keep a revocation out of the log.
+            let next = self.reconcile_roll(usize::MAX).await;
+            self.roll().await?.write_log().await?;
+            pass.again_at(next?);
         }
         Ok(())
     }
@@ -320,6 +331,8 @@ impl Roll {
     pub async fn apply(&self, plan: &RollPlan, is_complete: bool, language: Language) -> Result<(), Error> {
         plan.question.clone().map_or(Ok(()), Err)?;
         self.office.shares().confirm_site().await?;
+        // A new address gets a new link, unless the operator has switched the old one off.
+        self.office.shares().synchronise().await;
         let settings = self.hub.console("").settings()?;
         // The last e-mail of a long list waits for the daily quota, and its code must outlast that.
         let per_day = settings.workspaces.as_ref().map_or(1, |hosting| hosting.mails_per_day.max(1));
@@ -347,6 +360,17 @@ impl Roll {
         Ok(())
     }
 
+    /// Hands the console's log what the workspace has queued for it. Only the duty does, so that nothing is entered twice.
+    async fn write_log(&self) -> Result<(), Error> {
+        let mut done = Vec::new();
+        while let Some((keys, entry)) = self.office.call(SettleRollLog { done }).await? {
+            let measure = Measure::RecordRecipients(entry.action.name().to_owned(), entry.recipients);
+            self.hub.console(&entry.by).decide_plainly(measure, &entry.reason, &entry.subject).await?;
+            done = keys;
+        }
+        Ok(())
+    }
+
     /// Waits until everything is signed.
     pub async fn finish(&self) -> Result<(), Error> {
         self.office.reconcile_roll(usize::MAX).await.map(drop)
@@ -355,6 +379,26 @@ impl Roll {
 
 #[knackmesh_macros::boxed]
 impl Console<'_> {
+    /// A page of the log, the latest first. Each subject ends with the names that the register has for its recipients now.
+    pub async fn log(&self, before: Option<u64>, most: usize) -> Result<Vec<Entry>, Error> {
+        let mut entries = self.client.call(GetLog { before, most }).await?;
+        if entries.iter().all(|entry| entry.recipients.is_empty()) {
+            return Ok(entries);
+        }
+        let office = self.office().await?;
+        for entry in entries.iter_mut().filter(|entry| !entry.recipients.is_empty()) {
+            let numbers = Vec::from_iter(entry.recipients.iter().copied().take(NAMES_AN_ENTRY));
+            let pickups =
+                office.call(GetPickups { numbers, addresses: Vec::new() }).await.or_log("recipients");
+            let mut names = Vec::from_iter(pickups.into_iter().flatten().map(|one| one.row.name));
+            let more = entry.recipients.len() - names.len();
+            names.extend((more > 0).then(|| format!("+{more}")));
+            entry.subject = format!("{}: {}", entry.subject, names.join(", "));
+        }
+        office.release().await;
+        Ok(entries)
+    }
+
     /// For a data request: the confirmations of an address, each with the roll's end, and its entries in the roll.
     pub(super) async fn issued_to(&self, address: &str) -> Result<(Vec<PickupRow>, Vec<Value>), Error> {
         let (mut confirmations, mut entries) = (self.confirmations_of(address).await?, Vec::new());

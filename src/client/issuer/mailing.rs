@@ -156,7 +156,7 @@ impl Issuer<'_> {
             match tenancy.permit_mail(Some(number), &pickup.row.email).await? {
                 MailPermit::Granted(token) => {
                     papers.relayed = Some((token, self.reply_address(&papers).await?));
-                    if pickup.row.collected.is_none() {
+                    if pickup.row.collected.is_none() && pickup.row.has_code() {
                         papers.invitation = self.invitation_of(number).await?;
                     }
                 }

@@ -159,7 +159,7 @@ impl Issuer<'_> {
     /// Makes a new code, which voids the old one. `email` corrects the address, or if empty removes it; `valid_for_ms` defaults to 30 days.
     ///
     /// # Errors
-    /// As [`Issuer::pickup`]; [`Code::PICKUP_CLOSED`] once it is collected or revoked.
+    /// As [`Issuer::pickup`]; [`Code::PICKUP_CLOSED`] once it is collected or revoked; [`Code::SHARE_BARRED`].
     pub async fn resend_pickup(
         &self,
         number: u64,
@@ -167,6 +167,10 @@ impl Issuer<'_> {
         valid_for_ms: Option<u64>,
     ) -> Result<Pickup, Error> {
         let addresses = self.code_addresses().await?;
+        if email.is_some() {
+            // Another address gets a new link, unless a hub's operator has switched the old one off.
+            self.client.shares().synchronise().await;
+        }
         self.client.call(ResendPickup { number, email, code_valid_for_ms: valid_for_ms, addresses }).await?;
         self.pickup(number).await
     }
@@ -185,7 +189,7 @@ impl Issuer<'_> {
     /// Gives a pickup a new check link in place of one that its recipient has ended. Do that only when they ask for it.
     ///
     /// # Errors
-    /// As [`Issuer::pickup`].
+    /// As [`Issuer::pickup`]; [`Code::SHARE_BARRED`] if a hub's operator has ended it.
     pub async fn renew_check_link(&self, number: u64) -> Result<Pickup, Error> {
         self.client.shares().confirm_site().await?;
         self.client.shares().synchronise().await;

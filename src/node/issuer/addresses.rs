@@ -125,6 +125,7 @@ impl OpenHome {
             self.address_check_link(record)?;
             if record.stage == Stage::Waiting
                 && now() < record.expires
+                && !self.has_left_roll(record)?
                 && self.store.mails().get(record.number)?.is_some()
             {
                 mailed.push(record.number);
@@ -188,9 +189,9 @@ impl OpenHome {
         Ok(self.store.remove(&CHECKS.at(number))?)
     }
 
-    /// For a pickup that was collected or revoked. The invitation that a workspace's e-mail may have had is to end.
+    /// For a pickup that can no longer be collected. The invitation that an association's e-mail may have had is to end.
     pub(super) fn close_address_check(&self, number: u64) -> Result<(), Error> {
-        match self.home.host().is_some() && self.store.mails().get(number)?.is_some() {
+        match self.keeps_roll()? {
             true => {
                 Ok(self.store.put(&CHECKS.at(number), &Check { due: Some(now()), ..Check::default() })?)
             }
@@ -209,7 +210,7 @@ impl OpenHome {
         let later = Check { due: Some(now().plus_ms(ADDRESS_CODE_RETRY_MS)), ..self.address_check(number)? };
         self.store.put(&CHECKS.at(number), &later)?;
         let record = self.pickup_record(number)?;
-        if matches!(record.stage, Stage::Collected | Stage::Revoked) {
+        if matches!(record.stage, Stage::Collected | Stage::Revoked) || self.has_left_roll(&record)? {
             return Ok(Ok(AddressTask::EndInvitation(number)));
         }
         let mail = self.store.mails().get(number)?;

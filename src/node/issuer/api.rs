@@ -23,7 +23,7 @@ use crate::api::{Code, IssuedRow};
 pub use crate::store::Registered;
 
 crate::api::method::operations! {
-    issuer::addresses, issuer::check_links, issuer::classes, issuer::collections, issuer::copies,
+    issuer::addresses, issuer::check_links, issuer::classes, issuer::collections, issuer::confirmations, issuer::copies,
     issuer::erasure, issuer::escrow, issuer::issuance, issuer::issuance::recertification, issuer::mailing,
     issuer::notices, issuer::once, issuer::openid4vci, issuer::pickups, issuer::register, issuer::roll,
     issuer::versions,

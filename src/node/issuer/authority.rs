@@ -16,6 +16,7 @@ impl OpenHome {
         if self.home.host().is_none() {
             return Ok(());
         }
+        self.require_owner_for(credential)?;
         let with_title = !is_reference || self.trust.list.get(&self.identity.root.did()).is_some();
         let mut stated = credential.statutory_licences(with_title, Some(&self.vocabulary));
         // A pickup's trial is issued to the workspace itself, and a self-issued credential awards no title.

@@ -6,7 +6,7 @@ use knackmesh_protocol::{credential::status::Purpose, limits::SHARE_TTL_MAX_MS, 
 
 use super::{issuance::Extras, pickups::order};
 use crate::{
-    api::{Error, share::CheckLink},
+    api::{Error, issuer::pickup::link_barred, share::CheckLink},
     clock::now,
     open_home::{OpenHome, random_id},
     share::link_of,
@@ -25,6 +25,9 @@ impl OpenHome {
     pub(crate) fn add_check_links(&mut self, numbers: &[u64], renew: bool) -> Result<(), Error> {
         for number in numbers {
             let mut record = self.pickup_record(*number)?;
+            if renew && self.check_share(&record)?.is_some_and(|share| share.is_barred) {
+                return Err(link_barred());
+            }
             if renew {
                 self.store.remove(&records::ERASURE_REQUESTS.at(number))?;
             }
@@ -36,10 +39,13 @@ impl OpenHome {
         Ok(())
     }
 
-    /// Ends the pickup's link and makes another, if the home has a site. The caller stores the record.
+    /// Ends the pickup's link and makes another, if the home has a site and no hub's operator has switched that link off.
+    /// The caller stores the record.
     pub(super) fn new_check_link(&mut self, record: &mut PickupRecord) -> Result<bool, Error> {
-        if let Some(earlier) = self.check_share(record)? {
-            self.end_own_share(earlier)?;
+        match self.check_share(record)? {
+            Some(earlier) if earlier.is_barred => return Ok(false),
+            Some(earlier) => self.end_own_share(earlier)?,
+            None => {}
         }
         let is_over = record.stage == Stage::Revoked
             || record.valid_until.is_some_and(|until| until <= now())
@@ -52,14 +58,23 @@ impl OpenHome {
             return Ok(false);
         };
         let control = ControlKey::new(random_id()?);
-        let extras = Extras::of(record, Some(site.status_url.clone()));
+        let extras = self.link_extras(record, Some(site.status_url.clone()))?;
         let order = order(record, self.identity.root.did());
         let (text, place) = self.issue_to_name(&order, &extras, &control.key().to_string(), None)?;
         self.store.issued.set_mark(&Purpose::Suspension, place, suspension.as_ref())?;
         let share = self.add_share((control, text), Some(site), now().plus_ms(SHARE_TTL_MAX_MS), None)?;
+        if let Some(earlier) = self.check_share(record)? {
+            self.store.shares().put(&ShareRecord { successor: Some(share.id()), ..earlier })?;
+        }
         record.share = Some(share.id());
         record.places.push(place);
         self.address_check_link(record).map(|()| true)
+    }
+
+    /// A link's document states the roll's end. Unlike the holder's credential, it can be replaced without her.
+    fn link_extras(&self, record: &PickupRecord, status_url: Option<String>) -> Result<Extras, Error> {
+        let valid_until = record.valid_until.or(self.roll_end(record)?);
+        Ok(Extras { valid_until, ..Extras::of(record, status_url) })
     }
 
     /// Has the pickup's personal link ask for a proof of its present address.
@@ -87,7 +102,7 @@ impl OpenHome {
             return Ok(());
         };
         let suspension = self.pickup_mark(record, &Purpose::Suspension)?;
-        let extras = Extras::of(record, self.check_status_url(record)?);
+        let extras = self.link_extras(record, self.check_status_url(record)?)?;
         let (order, number) = (order(record, self.identity.root.did()), share.control.key().to_string());
         let kept = record.places.last().copied().filter(|_| are_true && !is_renamed);
         let (text, place) = self.issue_to_name(&order, &extras, &number, kept)?;

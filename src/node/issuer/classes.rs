@@ -283,6 +283,7 @@ impl OpenHome {
                 let mut pickup = self.draft_pickup(certificate)?;
                 self.new_check_link(&mut pickup)?;
                 self.store.pickups().put(&mut pickup)?;
+                self.admit_pickup(&pickup)?;
                 self.concerns(Concerned::Recipient(pickup.number));
                 (Stage::Passed { pickup: pickup.number }, EventKind::EnrolmentPassed)
             }

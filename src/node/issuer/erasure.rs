@@ -117,6 +117,9 @@ impl OpenHome {
     pub(crate) fn keep_register_entry(&mut self, number: u64) -> Result<(), Error> {
         self.concerns(Concerned::Recipient(number));
         if self.is_erasure_requested(number)? {
+            if self.oversight_of(&self.pickup_record(number)?)?.is_some() {
+                self.require_owner()?;
+            }
             self.store.put(&ERASURE_REQUESTS.at(number), &false)?;
         }
         Ok(())

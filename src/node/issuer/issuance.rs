@@ -197,6 +197,9 @@ impl OpenHome {
             let unsigned = Some(unsigned);
             return Ok(Issued { id, text: String::new(), before: false, revoked: false, unsigned });
         }
+        if is_new {
+            self.admit_direct_issue(&credential)?;
+        }
         self.keep(&credential, &terms, order.once.is_some(), &order.registered)?;
         self.enter(credential.id(), order.file.as_deref())?;
         let text = credential.text().to_owned();
@@ -377,6 +380,7 @@ impl OpenHome {
         logged::name(&mut document, self.named_log()?.as_ref());
         let credential = issuing::sign(document, terms.format, &terms.signer, terms.at).map_err(refusal)?;
         self.require_authority(&credential, false)?;
+        self.admit_direct_issue(&credential)?;
         self.keep(&credential, &terms, with_text, &registered)?;
         self.enter(credential.id(), None)?;
         self.store.flush()?;

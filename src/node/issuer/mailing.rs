@@ -70,7 +70,9 @@ impl OpenHome {
     pub(super) fn resend_expired(&mut self, secret: &Secret) -> Result<(), Error> {
         let Some(record) = self.store.pickups().of_secret(secret)? else { return Ok(()) };
         let (number, row) = (record.number, self.pickup_row(record)?);
-        let is_valid = row.standing.is_none() && row.valid_until.is_none_or(|until| now() < until);
+        let is_valid = row.standing.is_none()
+            && row.resend_refusal().is_none()
+            && row.valid_until.is_none_or(|until| now() < until);
         let Some(mail) = self.store.mails().get(number)?.filter(|_| is_valid) else { return Ok(()) };
         self.resend_pickup(ResendPickup {
             number,
@@ -106,7 +108,7 @@ impl OpenHome {
         {
             pickups.note_update_mailed(number)?;
             let row = self.pickup_row(self.pickup_record(number)?)?;
-            if row.has_update && !row.email.is_empty() {
+            if row.has_update && row.has_code() && !row.email.is_empty() {
                 let language =
                     mails.get(number)?.map_or_else(|| MailLanguage::of_tag("en"), |mail| mail.language);
                 let at = mails.next_at()?.unwrap_or_else(now);

@@ -15,7 +15,7 @@ use knackmesh_protocol::{
     vocabulary::licence,
 };
 
-use super::issuance::Extras;
+use super::{corrections::Corrected, issuance::Extras};
 use crate::{
     api::{
         Code, Error, Exit, IssueOrder, Registered, Standing, StatusOrder,
@@ -23,6 +23,7 @@ use crate::{
             Certificate, Class, CreatePickups, GetPickups, Pickup, PickupFilter, PickupPage, PickupRow,
             PickupState, Prepared, ResendPickup, Verdict,
         },
+        issuer::roll::RollAction,
         share::{Employment, WorkEvidence},
         workspace::Concerned,
     },
@@ -52,8 +53,9 @@ impl OpenHome {
         award_revoked: bool,
     ) -> Result<Vec<Checked>, Error> {
         check_count(&certificates)?;
+        let corrected = self.corrected_pickups()?;
         let check = |certificate| {
-            let (verdict, record, is_known) = self.judge_pickup(certificate, award_revoked)?;
+            let (verdict, record, is_known) = self.judge_pickup(certificate, award_revoked, &corrected)?;
             Ok((
                 Prepared {
                     verdict,
@@ -74,11 +76,14 @@ impl OpenHome {
     pub(crate) fn create_pickups(&mut self, params: CreatePickups) -> Result<Vec<Prepared>, Error> {
         self.require_trusted_clock()?;
         check_count(&params.certificates)?;
+        let corrected = self.corrected_pickups()?;
         let create = |certificate| {
-            let (verdict, mut record, _) = self.judge_pickup(certificate, params.award_revoked)?;
+            let (verdict, mut record, _) =
+                self.judge_pickup(certificate, params.award_revoked, &corrected)?;
             if verdict == Verdict::New {
                 self.new_check_link(&mut record)?;
                 self.store.pickups().put(&mut record)?;
+                self.admit_pickup(&record)?;
                 self.log_as("issued");
                 self.concerns(Concerned::Recipient(record.number));
             }
@@ -92,9 +97,11 @@ impl OpenHome {
         &mut self,
         certificate: Certificate,
         award_revoked: bool,
+        corrected: &Corrected,
     ) -> Result<(Verdict, PickupRecord, bool), Error> {
         let new = self.draft_pickup(certificate)?;
         let mut earlier = self.store.pickups().of_person(&new.name, &new.email, &new.batch)?;
+        earlier.extend(corrected.of_person(&new));
         earlier.retain(|old| is_same_achievement(&old.achievement, &new.achievement));
         let mut barred = None;
         for old in &earlier {
@@ -248,13 +255,21 @@ impl OpenHome {
     #[operation(Computer, Capacity, role = Issuer, logs = "certificate-resent")]
     pub(crate) fn resend_pickup(&mut self, params: ResendPickup) -> Result<Pickup, Error> {
         self.concerns(Concerned::Recipient(params.number));
-        let mut record = self.pickup_record(params.number)?;
-        if matches!(record.stage, Stage::Collected | Stage::Revoked) {
-            let was = if record.stage == Stage::Revoked { "revoked" } else { "collected" };
-            let message = format!("pickup {} was {was}, so it gets no new code", record.number);
-            let hint = "to award it again, revoke it and issue it with --award-revoked";
-            return Err(Error::new(Exit::Refused, message, hint).with_code(Code::PICKUP_CLOSED));
+        let record = self.pickup_record(params.number)?;
+        self.pickup_row(record.clone())?.resend_refusal().map_or(Ok(()), Err)?;
+        if params.email.as_deref().map(email).transpose()?.is_some_and(|new| new != record.email) {
+            self.admit_change(&record, RollAction::Correct, None)?;
+            self.note_correction(&record)?;
         }
+        self.renew_code(record, params)
+    }
+
+    /// The same for a pickup that is neither collected nor revoked, without a person's decision.
+    pub(super) fn renew_code(
+        &mut self,
+        mut record: PickupRecord,
+        params: ResendPickup,
+    ) -> Result<Pickup, Error> {
         if let Some(address) = &params.email {
             let earlier = std::mem::replace(&mut record.email, email(address)?);
             if !earlier.is_empty() && earlier != record.email {
@@ -280,7 +295,19 @@ impl OpenHome {
             let message = format!("the reason is over {STATUS_REASON_BYTES_MAX} bytes");
             return Err(Error::new(Exit::Usage, message, "shorten it"));
         }
-        let mut record = self.pickup_record(number)?;
+        let record = self.pickup_record(number)?;
+        if record.stage != Stage::Revoked {
+            self.admit_change(&record, RollAction::Revoke, reason.as_deref())?;
+        }
+        self.revoke_record(record, reason)
+    }
+
+    fn revoke_record(
+        &mut self,
+        mut record: PickupRecord,
+        reason: Option<String>,
+    ) -> Result<PickupRow, Error> {
+        let number = record.number;
         if record.stage != Stage::Revoked {
             (record.stage, record.revocation_reason) = (Stage::Revoked, reason.clone());
             self.store.expedite();
@@ -307,9 +334,11 @@ impl OpenHome {
     #[operation(Computer, role = Issuer, logs = "recipient-erased")]
     pub(crate) fn erase_pickup(&mut self, number: u64) -> Result<PickupRow, Error> {
         self.concerns(Concerned::Recipient(number));
-        let stays_true = self.is_erasure_requested(number)?
-            && self.pickup_mark(&self.pickup_record(number)?, &Purpose::Revocation)?.is_none();
-        self.revoke_pickup(number, None)?;
+        let record = self.pickup_record(number)?;
+        self.admit_change(&record, RollAction::Erase, None)?;
+        let stays_true =
+            self.is_erasure_requested(number)? && self.pickup_mark(&record, &Purpose::Revocation)?.is_none();
+        self.revoke_record(record, None)?;
         let mut record = self.pickup_record(number)?;
         // The QR code on her paper must not read "Revoked" only because she has asked for erasure.
         if stays_true {
@@ -329,6 +358,8 @@ impl OpenHome {
         record.evidence.clear();
         self.store.pickups().put(&mut record)?;
         self.store.erase_children(crate::store::records::Parent::Pickup, number)?;
+        // Its task was among them.
+        self.close_address_check(number)?;
         self.store.record_event(EventKind::CertificateErased, EventData::of_pickup(number))?;
         self.erasures.has_stale_copies = true;
         self.store.flush_erased()?;
@@ -364,6 +395,7 @@ impl OpenHome {
         Ok(match self.pickup_row(record.clone())?.state {
             PickupState::Revoked => Err(Handover::Revoked),
             _ if record.secrets().all(|valid| valid.id() != secret.id()) => Err(Handover::Replaced),
+            _ if record.collected.is_none() && self.has_left_roll(&record)? => Err(Handover::Suspended),
             PickupState::Expired => Err(Handover::Expired),
             PickupState::Restored => Err(Handover::Restored),
             PickupState::Collected | PickupState::Waiting => Ok(record),
@@ -427,7 +459,7 @@ impl OpenHome {
         );
         let personal_link = self.check_links(&record)?.filter(|(link, _)| link.is_open()).map(|(_, own)| own);
         let row = self.pickup_row(record)?;
-        let wallet = wallet.filter(|_| row.state == PickupState::Waiting);
+        let wallet = wallet.filter(|_| row.state == PickupState::Waiting && row.has_code());
         if !row.has_code() || addresses.is_empty() || has_pin {
             return Ok(Pickup { row, code: None, wallet, personal_link });
         }
@@ -450,6 +482,7 @@ impl OpenHome {
             && self.store.pickups().has_update(record.number)?;
         let hours = record.hours();
         let is_released = has_update && record.is_released();
+        let (confirmed_until, oversight) = (self.roll_end(&record)?, self.oversight_of(&record)?);
         let collected = record.collected;
         let issued =
             collected.as_ref().map(|one| self.store.issued.get(&one.credential)).transpose()?.flatten();
@@ -482,6 +515,9 @@ impl OpenHome {
             standing: standing.or(is_suspended.then_some(Standing::Suspended)),
             has_update,
             is_released,
+            has_pin: record.pin.is_some(),
+            confirmed_until,
+            oversight,
             hours,
             employment: record.employment.map(|(from, until)| Employment::new(from, until)),
             check,

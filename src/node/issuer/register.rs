@@ -31,7 +31,7 @@ use crate::{
     api::{
         Code, Error, Exit, IssuedPage, IssuedRow, PublishedList, Standing, StatusListRow, StatusOrder,
         StatusRow,
-        issuer::{copy_purpose, report::StatusChange, token_purpose},
+        issuer::{copy_purpose, report::StatusChange, roll::RollAction, token_purpose},
         workspace::Concerned,
     },
     clock::now,
@@ -85,7 +85,8 @@ impl OpenHome {
                     if rows.len() == most {
                         return Ok(IssuedPage { rows, next: Some(before) });
                     }
-                    rows.push(self.row(record)?);
+                    let oversight = self.oversight_of_direct(&record)?;
+                    rows.push(IssuedRow { oversight, ..self.row(record)? });
                 }
                 before = number;
             }
@@ -125,10 +126,16 @@ impl OpenHome {
                 format!("it was revoked on {}, and revocation is permanent", mark.at.to_rfc3339_seconds());
             return Err(Error::new(Exit::Refused, message, "issue a new credential"));
         }
-        if order.purpose == Purpose::Suspension {
-            self.note_suspension_by_hand(&record.id, order.set)?;
-        }
         let changed = issued.mark(&order.purpose, place)?.is_some() != order.set;
+        let reason = order.reason.as_deref();
+        if order.purpose == Purpose::Suspension {
+            // Also without a change: a person takes over the roll's suspension.
+            let action = if order.set { RollAction::Suspend } else { RollAction::Reinstate };
+            self.admit_status_change(&record, action, reason)?;
+            self.note_suspension_by_hand(&record.id, order.set)?;
+        } else if changed {
+            self.admit_status_change(&record, RollAction::Revoke, reason)?;
+        }
         if changed {
             let mark = order.set.then(|| Mark { at: now(), reason: order.reason });
             issued.set_mark(&order.purpose, place, mark.as_ref())?;
@@ -488,6 +495,7 @@ impl OpenHome {
             issued: record.issued,
             valid_until: record.valid_until,
             registered: record.registered,
+            oversight: None,
             status,
         })
     }

@@ -2,21 +2,24 @@
 
 use knackmesh_protocol::{
     credential::status::Purpose,
-    limits::{ISSUE_AT_ONCE_MAX, ROLL_AT_ONCE_MAX, ROLL_GRACE_DAYS_DEFAULT, ROLL_WARNING_MS},
+    limits::{
+        ISSUE_AT_ONCE_MAX, ROLL_AT_ONCE_MAX, ROLL_GRACE_DAYS_DEFAULT, ROLL_UNDATED_MS, ROLL_WARNING_MS,
+    },
     time::Timestamp,
     vocabulary::licence,
 };
 
+use super::confirmations::{claims_of, is_on_request};
 use crate::{
     api::{
         Code, Error, Exit,
         hub::confirmations::{origin, unchecked},
         issuer::{
             mailing::NoticeKind,
-            pickup::{Certificate, ResendPickup},
+            pickup::{Certificate, ResendPickup, roll_lapsed},
             roll::{
-                Hold, MEMBERSHIP, Member, RollEntry, RollRecord, RollSummary, RollTarget, RollTerms,
-                subject_label,
+                Hold, MEMBERSHIP, Member, RollAction, RollEntry, RollLogEntry, RollRecord, RollSummary,
+                RollTarget, RollTerms, subject_label,
             },
         },
     },
@@ -32,9 +35,8 @@ use crate::{
 };
 
 const TERMS: Key<RollTerms> = records::ROLL_TERMS.of();
-/// The batches of confirmations that were made from a list, and on request.
+/// The batch of confirmations that were made from a list.
 const FROM_LIST: &str = "";
-const ON_REQUEST: &str = "#*";
 
 #[knackmesh_macros::operations]
 impl OpenHome {
@@ -59,7 +61,7 @@ impl OpenHome {
         Ok(self.store.roll().of_address(email)?)
     }
 
-    /// Entries after an id, and where the next page begins. The last page adds the confirmations made on request.
+    /// Entries after an id, and where the next page begins. The last page adds the pickups that a list may take over.
     #[operation(Computer, role = Owner)]
     pub(crate) fn list_roll(
         &self,
@@ -73,13 +75,38 @@ impl OpenHome {
             entries.push(self.roll_entry(RollTarget::Entry(record.id), record)?);
         }
         if next.is_none() {
-            for number in self.store.roll().other_pickups(ON_REQUEST)? {
-                let record = record_of(&self.pickup_record(number)?).filter(|one| one.subject == subject);
-                let entry = record.map(|one| self.roll_entry(RollTarget::Pickup(number), one)).transpose()?;
-                entries.extend(entry.filter(|one| one.hold.is_none() && now() < one.member.lapses));
-            }
+            entries.extend(self.beside_roll(subject)?);
         }
         Ok((entries, next))
+    }
+
+    /// The pickups of a subject that have no entry: those that a person has revoked or suspended, which no list may replace
+    /// unasked, the licences confirmed on request, and the memberships issued by hand.
+    fn beside_roll(&self, subject: &str) -> Result<Vec<RollEntry>, Error> {
+        let (titles, mut entries) = (self.membership_titles()?, Vec::new());
+        for number in self.store.roll().other_pickups("*")? {
+            let pickup = self.pickup_record(number)?;
+            let without_grade =
+                pickup.achievement.rsplit_once(" (").map_or(&*pickup.achievement, |(title, _)| title);
+            let is_about = match subject {
+                MEMBERSHIP => {
+                    claims_of(&pickup).chain(licence::slug_id(without_grade)).any(|id| titles.contains(&id))
+                }
+                _ => claims_of(&pickup).any(|id| id.as_str() == subject),
+            };
+            if !is_about || pickup.name == format!("#{number}") {
+                continue;
+            }
+            let until = pickup.valid_until.unwrap_or_else(|| now().plus_ms(ROLL_UNDATED_MS));
+            let record = RollRecord::new(subject, member_of(&pickup, until), Some(number));
+            let entry = self.roll_entry(RollTarget::Pickup(number), record)?;
+            let can_continue =
+                subject == MEMBERSHIP || is_on_request(&pickup) && record_of(&pickup).is_some();
+            if entry.hold.is_some() || can_continue && now() < until {
+                entries.push(entry);
+            }
+        }
+        Ok(entries)
     }
 
     fn roll_entry(&self, target: RollTarget, record: RollRecord) -> Result<RollEntry, Error> {
@@ -119,7 +146,7 @@ impl OpenHome {
         if let Some((_, member)) = members.iter().find(|(target, _)| *target == RollTarget::New) {
             self.draft_pickup(certificate(&subject, member, &terms))?;
         }
-        let roll = self.store.roll();
+        let (roll, mut changed, mut ended) = (self.store.roll(), Vec::new(), Vec::new());
         for (target, member) in members {
             let record = match target {
                 RollTarget::New => RollRecord::new(&subject, member, None),
@@ -139,17 +166,36 @@ impl OpenHome {
                 }
             };
             roll.put(&record, Some(now()))?;
+            let concerned = if now() < record.member.lapses { &mut changed } else { &mut ended };
+            concerned.extend(record.pickup);
         }
+        self.store.put(records::ROLL_AUTHOR, &self.actor_label()?)?;
         self.store.put(TERMS, &terms)?;
-        Ok(self.store.put(records::ROLL_REVISION, &(revision + 1))?)
+        self.log_list(RollAction::ListChange, &subject, changed)?;
+        self.log_list(RollAction::ListEnd, &subject, ended)?;
+        self.raise_roll_revision()
     }
 
-    /// Enters the confirmations that earlier releases made from lists.
+    fn log_list(&self, action: RollAction, subject: &str, recipients: Vec<u64>) -> Result<(), Error> {
+        if recipients.is_empty() {
+            return Ok(());
+        }
+        let language = Language::of_tag(&self.roll_terms()?.language).unwrap_or_default();
+        let by = self.store.get(records::ROLL_AUTHOR)?.unwrap_or_default();
+        self.log_roll(RollLogEntry::new(by, action, subject_label(subject, language), recipients))
+    }
+
+    /// Marks the home as an association's, and enters the confirmations that earlier releases made from lists.
     ///
     /// Each keeps its end, which the roll enforces from now on. Of one person's confirmations, the newest is entered.
     #[operation(Computer, role = Owner)]
     pub(crate) fn adopt_confirmations(&self) -> Result<(), Error> {
         let roll = self.store.roll();
+        if !self.keeps_roll()? {
+            self.store.put(records::ROLL_KEPT, &true)?;
+            // Check pages lack their ends, and those who have left may still have invitations.
+            roll.recall_all(self.trusted_time()?)?;
+        }
         let methods =
             [Language::English, Language::German].map(|one| Some(one.say("licence-method-members")));
         for number in roll.other_pickups(FROM_LIST)? {
@@ -182,6 +228,9 @@ impl OpenHome {
                 Some(pickup) => match self.hold_of(&pickup)? {
                     Some(Hold::Revoked) => {}
                     _ if is_current => self.continue_confirmation(&mut record, pickup)?,
+                    Some(Hold::Suspended) if pickup.collected.is_none() => {
+                        self.close_address_check(pickup.number)?
+                    }
                     Some(Hold::Suspended) => {}
                     None => {
                         self.end_confirmation(&pickup)?;
@@ -193,10 +242,15 @@ impl OpenHome {
                     let terms = self.roll_terms()?;
                     let mut pickup =
                         self.draft_pickup(certificate(&record.subject, &record.member, &terms))?;
+                    self.store.pickups().put(&mut pickup)?;
+                    (record.pickup, record.needs_revision) = (Some(pickup.number), false);
+                    record.stated_end = Some(record.member.lapses);
+                    // The link reads its end from the roll.
+                    self.store.roll().put(&record, None)?;
                     self.new_check_link(&mut pickup)?;
                     self.store.pickups().put(&mut pickup)?;
                     self.mail_confirmation(pickup.number, &record.member, &terms)?;
-                    (record.pickup, record.needs_revision) = (Some(pickup.number), false);
+                    self.log_list(RollAction::ListAdd, &record.subject, vec![pickup.number])?;
                 }
                 None => {}
             }
@@ -208,6 +262,9 @@ impl OpenHome {
     fn end_confirmation(&mut self, pickup: &PickupRecord) -> Result<(), Error> {
         if self.store.mails().get(pickup.number)?.is_some_and(|mail| mail.stage == MailStage::Queued) {
             self.store.mails().remove(pickup.number)?;
+        }
+        if pickup.collected.is_none() {
+            self.close_address_check(pickup.number)?;
         }
         self.suspend_pickup(
             pickup,
@@ -238,12 +295,19 @@ impl OpenHome {
             (pickup.name, pickup.valid_until) = (record.member.name.clone(), None);
             self.revise_pickup(&mut pickup)?;
         }
+        if record.stated_end.replace(record.member.lapses) != record.stated_end {
+            self.replace_check_link(&mut pickup, true, false)?;
+            self.store.pickups().put(&mut pickup)?;
+        }
         let has_moved = std::mem::take(&mut record.needs_address) && pickup.email != record.member.email;
         let email = has_moved.then(|| record.member.email.clone());
         if pickup.collected.is_none() && (has_moved || has_returned) {
             let (number, terms) = (pickup.number, self.roll_terms()?);
             let code_valid_for_ms = Some(terms.code_valid_for_ms);
-            self.resend_pickup(ResendPickup { number, email, code_valid_for_ms, addresses: Vec::new() })?;
+            self.renew_code(
+                pickup,
+                ResendPickup { number, email, code_valid_for_ms, addresses: Vec::new() },
+            )?;
             self.mail_confirmation(number, &record.member, &terms)?;
         } else if let Some(email) = email {
             pickup.email = email;
@@ -267,6 +331,15 @@ impl OpenHome {
         self.store.get(TERMS)?.ok_or(StoreError::Entry("settings"))
     }
 
+    /// When the roll ends a pickup, or has ended it.
+    pub(super) fn roll_end(&self, pickup: &PickupRecord) -> Result<Option<Timestamp>, Error> {
+        Ok(self.store.roll().of_pickup(pickup.number)?.map(|record| record.member.lapses))
+    }
+
+    pub(super) fn has_left_roll(&self, pickup: &PickupRecord) -> Result<bool, Error> {
+        Ok(self.roll_end(pickup)?.is_some_and(|end| end <= now()))
+    }
+
     /// A person suspends or reinstates a credential. No renewal lifts that suspension, and nobody lifts the roll's.
     pub(super) fn note_suspension_by_hand(&self, credential: &str, is_set: bool) -> Result<(), Error> {
         let (roll, Some(pickup)) = (self.store.roll(), self.store.pickups().of_credential(credential)?)
@@ -275,9 +348,7 @@ impl OpenHome {
         };
         let Some(record) = roll.of_pickup(pickup.number)? else { return Ok(()) };
         if !is_set && record.member.lapses <= now() {
-            let (message, hint) =
-                ("the member roll does not confirm this person now", "upload a list that does");
-            return Err(Error::new(Exit::Refused, message, hint).with_code(Code::ROLL_LAPSED));
+            return Err(roll_lapsed());
         }
         Ok(roll.put(&RollRecord { has_suspended: false, ..record }, Some(self.trusted_time()?.get()))?)
     }
@@ -290,9 +361,12 @@ fn record_of(pickup: &PickupRecord) -> Option<RollRecord> {
     knackmesh_protocol::vocabulary::licence::slug_id(&pickup.achievement)
         .filter(|title| !origin::is_origin(title) && !unchecked::is_claim(title))?;
     let ([subject], Some(until)) = (pickup.skills.as_slice(), pickup.valid_until) else { return None };
+    Some(RollRecord::new(subject, member_of(pickup, until), Some(pickup.number)))
+}
+
+fn member_of(pickup: &PickupRecord, until: Timestamp) -> Member {
     let (name, email) = (pickup.name.clone(), pickup.email.clone());
-    let member = Member { number: String::new(), name, email, grade: String::new(), until, lapses: until };
-    Some(RollRecord::new(subject, member, Some(pickup.number)))
+    Member { number: String::new(), name, email, grade: String::new(), until, lapses: until }
 }
 
 /// It has a status and no expiry, so that a renewal needs nothing from its holder.

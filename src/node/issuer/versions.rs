@@ -24,7 +24,7 @@ use super::{
     pickups::{order, recipient},
 };
 use crate::{
-    api::{Code, Error, Exit, workspace::Concerned},
+    api::{Code, Error, Exit, issuer::roll::RollAction, workspace::Concerned},
     clock::now,
     open_home::{OpenHome, random_id},
     store::{
@@ -39,7 +39,12 @@ impl OpenHome {
     pub(crate) fn correct_name(&mut self, number: u64, name: &str) -> Result<(), Error> {
         self.concerns(Concerned::Recipient(number));
         let mut record = self.pickup_record(number)?;
-        record.name = recipient(name, "")?.0;
+        let name = recipient(name, "")?.0;
+        if name != record.name {
+            self.admit_change(&record, RollAction::Correct, None)?;
+            self.note_correction(&record)?;
+        }
+        record.name = name;
         self.revise_pickup(&mut record)
     }
 

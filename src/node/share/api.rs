@@ -25,6 +25,8 @@ impl Code {
     pub const SHARE_NOT_FOUND: Code = Code::new("share_not_found");
     /// The link was ended, and its site says that the certificate is revoked or suspended.
     pub const SHARE_REVOKED: Code = Code::new("share_revoked");
+    /// A hub's operator has switched the certificate's link off, so it gets no new link or code.
+    pub const SHARE_BARRED: Code = Code::new("share_barred");
     /// A file is a certificate's printed copy, or that of its check page, which its recipient cannot prove to be theirs.
     pub const SHARE_COPY: Code = Code::new("share_copy");
     /// A portfolio has no name, a text that is too long, or a credential that cannot be presented.
@@ -73,6 +75,9 @@ pub struct CheckLink {
     pub number: String,
     /// How it stands.
     pub state: LinkState,
+    /// Whether a hub's operator has switched it off. Its certificate then gets no other link.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_barred: bool,
 }
 
 impl CheckLink {

@@ -51,7 +51,12 @@ pub(super) fn link_of(record: &ShareRecord) -> Option<CheckLink> {
         (false, true) => LinkState::Ending,
         (false, false) => LinkState::Ended,
     };
-    Some(CheckLink { url: key.link(record.site.as_ref()?), number: key.to_string(), state })
+    Some(CheckLink {
+        url: key.link(record.site.as_ref()?),
+        number: key.to_string(),
+        state,
+        is_barred: record.is_barred,
+    })
 }
 
 /// The record without its document.
@@ -201,6 +206,8 @@ impl OpenHome {
             until,
             portfolio,
             replaced: None,
+            successor: None,
+            is_barred: false,
         };
         self.store.shares().put(&record)?;
         Ok(record)
@@ -240,6 +247,18 @@ impl OpenHome {
         let is_due = record.hub.is_some() && (record.is_due || record.text.is_some());
         self.store.expedite();
         self.store.shares().put(&ShareRecord { is_due, ..ended(record) })
+    }
+
+    /// Ends a share that a hub's operator has switched off, and those that took its place before this home knew.
+    fn bar_share(&self, hub: &NodeId, id: Id) -> Result<(), StoreError> {
+        let shares = self.store.shares();
+        let mut next = shares.get(id)?.filter(|record| record.hub.as_ref() == Some(hub));
+        while let Some(record) = next.filter(|record| !record.is_barred) {
+            next = record.successor.map(|id| shares.get(id)).transpose()?.flatten();
+            let is_due = record.id() != id && record.hub.is_some();
+            shares.put(&ShareRecord { is_barred: true, is_due, ..ended(record) })?;
+        }
+        Ok(())
     }
 
     /// As much as one order holds. Changed lists go alone and first, so that a full folder holds no revocation up.
@@ -319,6 +338,7 @@ impl OpenHome {
             .last()
             .filter(|_| entries.len() >= FOLDER_PAGE_MAX)
             .map_or(Id([u8::MAX; 32]), |one| one.id);
+        entries.iter().filter(|one| one.barred).try_for_each(|one| self.bar_share(&hub, one.id))?;
         let there: BTreeMap<Id, bool> = entries.into_iter().map(|one| (one.id, one.ended)).collect();
         let shares = self.store.shares();
         for (id, is_ended) in shares.at_hub(&hub, (after, last), now())? {

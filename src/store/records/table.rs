@@ -222,6 +222,8 @@ records! {
         ERASURE_REQUESTS: Prefix<bool> = "erasure_requested ", With(Pickup), OnRequest(RECIPIENT), Keep;
         /// By pickup, in a hosted workspace: the hub's number for the member who holds it.
         HOLDER_PARTIES: Prefix<u64> = "holder_party ", With(Pickup), Internal, Keep;
+        /// By pickup: the digests of its name and its address before the first correction.
+        FIRST_RECIPIENTS: Prefix<[Id; 2]> = "first_recipient ", With(Pickup), Internal, Keep;
         MAIL_RELAY: Key<Option<MailSettings>> = "mail_relay", WithHome, Secret, Keep;
         /// What the assessor has said: whether each promise was earned.
         ATTESTED: Key<BTreeMap<Id, bool>> = "attested", Retained("a promise is attested once"), Internal, Keep;
@@ -233,6 +235,12 @@ records! {
         ISSUER_NOTICES: Prefix = "issuer_notice/", By("settle_notice"), Internal, Keep;
         ROLL_TERMS: Key = "roll/terms", WithHome, Internal, Keep;
         ROLL_REVISION: Key<u64> = "roll/revision", WithHome, Internal, Keep;
+        /// Set in the workspace of a hub's association.
+        ROLL_KEPT: Key<bool> = "roll/kept", WithHome, Internal, Keep;
+        /// Who has applied the last list, whose new confirmations are signed and logged later.
+        ROLL_AUTHOR: Key<String> = "roll/author", WithHome, Internal, Keep;
+        /// Entries that have not reached the console's log.
+        ROLL_LOG: Prefix = "roll/log/", By("settle_roll_log"), Internal, Keep;
         OWN_LOG: Key<OwnLog> = "log", WithHome, Internal, Reconcile("check_restored");
 
         // Workforce surveys.

@@ -203,13 +203,16 @@ pub fn compare(
             false => !was_confirmed || old.email != member.email,
         };
         let gets_mail = target.is_some()
+            && change != RollChange::Revoked
             && !member.email.is_empty()
             && (change == RollChange::New || entry.is_some_and(needs_link));
         let before = entry.map(|entry| entry.member.clone());
         rows.push(RollRow { change, row: Some(listed.row), member, before, gets_mail, target });
     }
     for (entry, is_listed) in entries.iter().zip(is_listed) {
-        if !is_listed && is_confirmed(entry) && matches!(entry.target, RollTarget::Entry(_)) {
+        // A licence that was confirmed on request does not depend on a list.
+        let depends = options.licence.is_none() || matches!(entry.target, RollTarget::Entry(_));
+        if !is_listed && is_confirmed(entry) && depends {
             rows.push(ended(entry, RollChange::Missing, None, now));
         }
     }
@@ -239,6 +242,9 @@ fn continued(
         (Some(Hold::Revoked), RollTarget::Entry(id)) if as_new => {
             return (RollChange::New, Some(RollTarget::Replacement(id)));
         }
+        (Some(Hold::Revoked), _) if as_new => return (RollChange::New, Some(RollTarget::New)),
+        // The roll remembers who she is, so that the next list does not ask again.
+        (Some(Hold::Revoked), RollTarget::Pickup(_)) => return (RollChange::Revoked, Some(entry.target)),
         (Some(Hold::Revoked), _) => return (RollChange::Revoked, None),
         (Some(Hold::Suspended), _) => RollChange::Suspended,
         _ if differs || day(new) < day(old) => RollChange::Changed,

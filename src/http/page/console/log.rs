@@ -46,7 +46,7 @@ pub(super) async fn done(page: &Page, asked: &Sent, place: &str) -> Result<Marku
 }
 
 pub(super) async fn show(page: Page, form: Form) -> Outcome {
-    let entries = page.hub.call(GetLog { before: form.sent.parsed("before")?, most: AT_ONCE }).await?;
+    let entries = page.console().log(form.sent.parsed("before")?, AT_ONCE).await?;
     let row = |entry: &Entry| {
         let by = if entry.by.is_empty() { page.say("console-at-server") } else { entry.by.clone() };
         html! {

@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::api::{
     Code, Error, Exit, Standing,
-    issuer::{batch::SkipReason, mailing::MailDelivery},
+    issuer::{batch::SkipReason, mailing::MailDelivery, roll::Oversight},
     openid4vci::WalletLinks,
     rfc3339, schemas,
     share::{CheckLink, Employment, WorkEvidence},
@@ -51,6 +51,8 @@ impl Code {
     pub const COLLECTION_REPLACED: Code = Code::new("collection_replaced");
     /// The certificate was revoked.
     pub const COLLECTION_REVOKED: Code = Code::new("collection_revoked");
+    /// The certificate was suspended before it was collected, such as when a membership ends.
+    pub const COLLECTION_SUSPENDED: Code = Code::new("collection_suspended");
     /// Another DID collected with the code.
     pub const COLLECTION_TAKEN: Code = Code::new("collection_taken");
     /// The issuer was restored from a backup, and has to send a new code.
@@ -252,6 +254,18 @@ pub struct PickupRow {
     /// Whether that code is for another account of its holder, who has asked to collect it again.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_released: bool,
+    /// Whether collecting needs a PIN.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_pin: bool,
+    /// When the member roll ends it or has ended it, with any grace period. A later list can extend that.
+    #[serde(default, with = "rfc3339::optional", skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<schemas::DateTime>")]
+    pub confirmed_until: Option<Timestamp>,
+    /// Who may change it, if it is a membership or a licence of a hub's association.
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(skip)]
+    pub oversight: Option<Oversight>,
 }
 
 impl PickupRow {
@@ -264,7 +278,27 @@ impl PickupRow {
     /// Whether there is something to collect.
     #[doc(hidden)]
     pub fn has_code(&self) -> bool {
-        self.state == PickupState::Waiting || self.has_update
+        !self.has_left_roll() && (self.state == PickupState::Waiting || self.has_update)
+    }
+
+    /// Whether the member roll has ended it.
+    #[doc(hidden)]
+    pub fn has_left_roll(&self) -> bool {
+        self.confirmed_until.is_some_and(|end| end <= crate::clock::now())
+    }
+
+    /// Why it gets no new code, if that is so.
+    #[doc(hidden)]
+    pub fn resend_refusal(&self) -> Option<Error> {
+        if !self.state.is_open() {
+            let message = format!("pickup {} was {}, so it gets no new code", self.number, self.state.name());
+            let hint = "to award it again, revoke it and issue it with --award-revoked";
+            Some(Error::new(Exit::Refused, message, hint).with_code(Code::PICKUP_CLOSED))
+        } else if self.has_left_roll() {
+            Some(roll_lapsed())
+        } else {
+            self.check.as_ref().is_some_and(|link| link.is_barred).then(link_barred)
+        }
     }
 
     /// The expiry of a collected certificate that is in force, and has no newer version.
@@ -438,6 +472,17 @@ pub struct KeptCollection {
     pub address_code: Option<String>,
 }
 
+pub(crate) fn roll_lapsed() -> Error {
+    Error::new(Exit::Refused, "the member roll does not confirm this person now", "upload a list that does")
+        .with_code(Code::ROLL_LAPSED)
+}
+
+pub(crate) fn link_barred() -> Error {
+    let message =
+        "the hub's operator has switched this certificate's link off, so it gets no new link or code";
+    Error::new(Exit::Refused, message, "ask the hub's operator why").with_code(Code::SHARE_BARRED)
+}
+
 /// The refusal of a code that was to prove an address.
 pub fn wrong_address_code() -> Error {
     let hint = "enter the code from the issuer's latest e-mail, such as 4d1f-a93c-77e0";
@@ -457,6 +502,9 @@ pub fn refusal_of(handover: &Handover) -> Error {
             "use the code in the issuer's latest e-mail",
         ),
         Handover::Revoked => (Code::COLLECTION_REVOKED, "this certificate was revoked", "ask the issuer why"),
+        Handover::Suspended => {
+            (Code::COLLECTION_SUSPENDED, "the issuer no longer confirms this", "ask the issuer why")
+        }
         Handover::Taken => (
             Code::COLLECTION_TAKEN,
             "this code was already used by another DID",

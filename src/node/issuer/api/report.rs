@@ -41,6 +41,11 @@ pub struct IssuedRow {
     pub registered: Registered,
     /// Its places in status lists; none when it was issued without a status.
     pub status: Vec<StatusRow>,
+    /// Who may change it, where the web UI lists a licence of a hub's association.
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(skip)]
+    pub oversight: Option<super::roll::Oversight>,
 }
 
 /// How a credential stands with its issuer.

@@ -12,8 +12,10 @@ use crate::{
 impl Code {
     /// The member roll has changed since the preview was made.
     pub const ROLL_CHANGED: Code = Code::new("roll_changed");
-    /// The member roll does not confirm this person now, so the suspension stays.
+    /// The member roll does not confirm this person now, so the suspension stays and no code is sent.
     pub const ROLL_LAPSED: Code = Code::new("roll_lapsed");
+    /// A membership cannot be issued to a DID, or confirmed on request.
+    pub const ROLL_NEEDS_LIST: Code = Code::new("roll_needs_list");
 }
 
 /// The subject of entries that confirm no licence. Any other subject is a licence's id.
@@ -64,14 +66,83 @@ pub enum RollTarget {
     Entry(u64),
     /// An entry that gets a new confirmation in place of a revoked one.
     Replacement(u64),
-    /// A pickup that was confirmed on request, and joins the roll.
+    /// A pickup that was confirmed on request or issued by hand, and joins the roll.
     Pickup(u64),
+}
+
+/// What the association vouches for in a certificate, which decides who may change it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Oversight {
+    /// A membership, or an entry of the member roll. Every change needs an owner.
+    Roll,
+    /// Another licence. An issuer may revoke or suspend it, and other changes need an owner.
+    Licence,
+}
+
+impl Oversight {
+    #[doc(hidden)]
+    pub fn needs_owner(self, action: RollAction) -> bool {
+        self == Oversight::Roll || !matches!(action, RollAction::Revoke | RollAction::Suspend)
+    }
+}
+
+/// A change of a membership or a licence.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum RollAction {
+    /// A list has confirmed somebody new.
+    ListAdd,
+    /// It has renewed or changed a confirmation.
+    ListChange,
+    ListEnd,
+    Issue,
+    /// Of the name or the address.
+    Correct,
+    Suspend,
+    Reinstate,
+    Revoke,
+    Erase,
+}
+
+impl RollAction {
+    /// In the console's log.
+    pub const fn name(self) -> &'static str {
+        match self {
+            RollAction::ListAdd => "list_add",
+            RollAction::ListChange => "list_change",
+            RollAction::ListEnd => "list_end",
+            RollAction::Issue => "issue_by_hand",
+            RollAction::Correct => "correct_recipient",
+            RollAction::Suspend => "suspend",
+            RollAction::Reinstate => "reinstate",
+            RollAction::Revoke => "revoke",
+            RollAction::Erase => "erase_recipient",
+        }
+    }
+}
+
+/// An entry for the console's log.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct RollLogEntry {
+    pub by: String,
+    pub action: RollAction,
+    /// What is confirmed.
+    pub subject: String,
+    /// The numbers of their pickups.
+    pub recipients: Vec<u64>,
+    pub reason: String,
+}
+
+impl RollLogEntry {
+    pub(crate) fn new(by: String, action: RollAction, subject: String, recipients: Vec<u64>) -> Self {
+        RollLogEntry { by, action, subject, recipients, reason: String::new() }
+    }
 }
 
 /// The roll in figures.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct RollSummary {
-    /// How often it was written to.
+    /// How often it was written to, or a person has changed a confirmation.
     pub revision: u64,
     pub grace_days: u16,
     /// For each subject: how many are confirmed, have collected that, have ended, and wait to be signed or suspended.

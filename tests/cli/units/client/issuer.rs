@@ -73,6 +73,7 @@ mod revocation {
 
     fn row(id: &str, subject: &str, email: &str) -> IssuedRow {
         IssuedRow {
+            oversight: None,
             id: id.into(),
             name: None,
             subject: Some(subject.into()),
