@@ -14,7 +14,6 @@ use knackmesh_protocol::{
     credential::{Credential, Format},
     key::{Algorithm, Did},
     skill::Level,
-    time::Timestamp,
 };
 use serde::Serialize;
 
@@ -26,10 +25,10 @@ use super::{
 };
 pub(super) use crate::client::issuer::{is_token, printed};
 use crate::{
-    api::{Error, Exit, rfc3339},
-    batch::valid_for_ms,
+    api::{Error, Exit},
+    batch::{Expiry, valid_for_ms},
     client::issuer::{Badge, Certificate, PaperLanguage, Verdict},
-    clock::now,
+    clock::{LocalTime, now},
     home::Home,
 };
 
@@ -135,8 +134,8 @@ struct One {
     status: bool,
 
     /// How long it is valid, or its last day: 2y, 18months, 2030-12-31 [default: no expiry]
-    #[arg(long, value_name = "DURATION|DAY", value_parser = expires)]
-    expires: Option<u64>,
+    #[arg(long, value_name = "DURATION|DAY", value_parser = str::parse::<Expiry>)]
+    expires: Option<Expiry>,
 
     /// Escrow it until this assessor attests that it was earned; the holder opens it with the assessor's key (`knack credential redeem`)
     #[arg(long, value_name = "DID", value_parser = sound_did, group = "deferred", requires_all = ["by", "criteria", "out"], conflicts_with = "copies")]
@@ -197,8 +196,7 @@ pub(super) struct Written {
     format: &'static str,
     /// Whether it can be revoked and suspended.
     status: bool,
-    #[serde(with = "rfc3339::optional")]
-    valid_until: Option<Timestamp>,
+    valid_until: Option<LocalTime>,
 }
 
 impl Written {
@@ -213,7 +211,7 @@ impl Written {
             subject: credential.subject().map(ToString::to_string),
             format: format.name_with(algorithm),
             status: credential.status().is_some(),
-            valid_until: credential.valid_until(),
+            valid_until: LocalTime::end_of(&credential),
         })
     }
 }
@@ -241,7 +239,11 @@ impl Args {
 
 impl One {
     async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let Some(to) = self.to.clone() else { return self.create_pickup(home, screen).await };
+        home.follow_hub_zone();
+        let valid_until = self.expires.map(|expiry| expiry.ahead(None, now())).transpose();
+        let valid_until =
+            valid_until.map_err(|why| Error::new(Exit::Usage, why, "give --expires a later day"))?;
+        let Some(to) = self.to.clone() else { return self.create_pickup(valid_until, home, screen).await };
         let keys = match (self.copies, &self.copy_to) {
             (Some(copies), Some(path)) => copies::keys(copies, path, self.format, &to)?,
             _ => Vec::new(),
@@ -254,7 +256,7 @@ impl One {
             format: self.format,
             algorithm: self.alg,
             status: self.status,
-            valid_for_ms: self.expires,
+            valid_until,
             file: self.out.clone(),
             ..Badge::blank(to)
         };
@@ -289,7 +291,7 @@ impl One {
         Ok(ExitCode::SUCCESS)
     }
 
-    async fn create_pickup(self, home: &Home, screen: &Screen) -> Outcome {
+    async fn create_pickup(self, valid_until: Option<LocalTime>, home: &Home, screen: &Screen) -> Outcome {
         let [name, email, achievement] =
             [self.name, self.email, self.achievement].map(Option::unwrap_or_default);
         let certificate = Certificate {
@@ -297,7 +299,7 @@ impl One {
             skills: self.skill,
             level: self.level,
             issuer_name: self.issuer_name,
-            valid_until: self.expires.map(|ms| now().plus_ms(ms)),
+            valid_until,
             status: self.status,
             format: self.format,
             algorithm: Some(self.alg),

@@ -500,7 +500,9 @@ impl Associations<'_> {
             let seen = crate::api::hub::confirmations::unchecked::claim(&check.licence);
             let is_of_it = |skill: &SkillId| *skill == check.licence || Some(skill) == seen.as_ref();
             let proofs = rows.iter().filter(|row| row.skills.iter().any(|one| is_of_it(&one.skill)));
-            let until = proofs.map(|row| row.valid_until).max_by_key(|until| (until.is_none(), *until))??;
+            let until = proofs
+                .map(|row| row.valid_until.map(|end| end.instant))
+                .max_by_key(|until| (until.is_none(), *until))??;
             (until.unix_ms().abs_diff(now().unix_ms()) <= CONFIRMATION_WARNING_MS)
                 .then_some((check.licence, until))
         };

@@ -112,12 +112,14 @@ impl Client {
     /// A client that touches the home at its first request. `on_repair` is told what had to be repaired then.
     #[doc(hidden)]
     pub fn lazy(home: &Home, on_repair: fn(&str)) -> Client {
+        home.follow_hub_zone();
         Client::connected(Some(home), Connection::to_home(home, on_repair))
     }
 
     /// A client that asks the home's running node alone: without one, requests fail with [`Code::NODE_STOPPED`].
     #[doc(hidden)]
     pub fn of_socket(home: &Home) -> Client {
+        home.follow_hub_zone();
         Client::connected(Some(home), Connection::Socket(home.socket()))
     }
 

@@ -47,7 +47,8 @@ impl Client {
 
 /// The last day of something that ends at an instant, which is often midnight.
 pub fn last_day(language: Language, end: Timestamp) -> String {
-    language.day(end.minus_ms(1))
+    let end = crate::clock::zone().ending(end);
+    language.calendar_day(end.offset.day_at(end.instant.minus_ms(1)))
 }
 
 /// What ends, and when.
@@ -140,7 +141,10 @@ impl Lifetimes<'_> {
                 row => row?,
             };
             // Only its issuer can renew a badge.
-            if one.badge.is_none() && row.valid_until == one.until && row.state != PickupState::Revoked {
+            if one.badge.is_none()
+                && row.valid_until.map(|end| end.instant) == one.until
+                && row.state != PickupState::Revoked
+            {
                 let ending = Ending::new(Kind::IssuedConfirmation, "", one.label, until);
                 all.push(Ending { person: Some(row.name), ..ending });
             }

@@ -93,6 +93,11 @@ pub mod hub_settings {
     };
 }
 
+/// Time zones, and instants that name a day.
+pub mod zone {
+    pub use knackmesh_node::clock::{LocalTime, NotAZone, Zone};
+}
+
 /// Many credentials from one table: a template says what a credential states, a row of a table who gets it and what differs.
 pub mod batch {
     pub use knackmesh_node::api::table::{
@@ -100,7 +105,7 @@ pub mod batch {
         RowKind, SkippedRow, TableChoices, TableKind, TableReading, Topic,
     };
     pub use knackmesh_node::batch::{
-        Batch, Row, Table, TableFault, Template, TemplateError, is_same_achievement, template_text,
+        Batch, Expiry, Row, Table, TableFault, Template, TemplateError, is_same_achievement, template_text,
         valid_for_ms,
     };
 }

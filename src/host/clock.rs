@@ -11,7 +11,7 @@ use knackmesh_protocol::{
 };
 
 use crate::simulation::{self, Simulation};
-pub use crate::zone::{NotAZone, Zone};
+pub use crate::zone::{LocalTime, NotAZone, Zone};
 
 /// How often a simulation polls while its test only lets time pass.
 const SIMULATED_POLL: Duration = Duration::from_secs(24 * 3600);
@@ -58,10 +58,9 @@ pub fn today() -> Day {
     zone().day_at(now())
 }
 
-/// The zone that decides which day it is, and when a day ends: the hub's, or else the machine's. A simulated machine is in UTC.
+/// The zone that decides which day it is, and when a day ends: the hub's, or else the machine's.
 pub fn zone() -> Zone {
-    let machine = || if simulation::current().is_some() { Zone::UTC } else { Zone::of_machine() };
-    with_hub_zone(|zone| zone.clone()).unwrap_or_else(machine)
+    with_hub_zone(|zone| zone.clone()).unwrap_or_else(Zone::of_machine)
 }
 
 /// Sets the hub's [`zone`]. It holds for the whole process, and so for the hub's workspaces.

@@ -6,6 +6,7 @@
 
 // Modules are in order of dependency: a blank line is a layer, and code uses only layers above its own.
 pub mod simulation;
+
 pub mod zone;
 
 pub mod clock;

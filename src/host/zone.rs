@@ -5,15 +5,34 @@
 use std::{fmt, str::FromStr};
 
 use jiff::tz::TimeZone;
-use knackmesh_protocol::time::{Day, Offset, Offsets, Timestamp};
+use knackmesh_protocol::{
+    credential::Credential,
+    time::{Day, NotAnInstant, Offset, Timestamp},
+};
 use serde::{Deserialize, Serialize};
 
-const HALF_DAY_MS: u64 = 12 * 3600 * 1000;
+use crate::simulation;
+
+const AREAS: [&str; 9] =
+    ["Africa", "America", "Antarctica", "Asia", "Atlantic", "Australia", "Europe", "Indian", "Pacific"];
+const DAY_MINUTES: i64 = 24 * 60;
 
 /// A time zone, written as its IANA name: `Pacific/Auckland`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct Zone(TimeZone);
+
+/// An instant with the offset from UTC of whoever stated it, so that it names the same day for every reader.
+///
+/// It is written as RFC 3339: `2028-12-15T23:59:59+13:00`. From a [`Timestamp`] it is in UTC.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(try_from = "String", into = "String")]
+pub struct LocalTime {
+    /// The instant.
+    pub instant: Timestamp,
+    /// The offset.
+    pub offset: Offset,
+}
 
 /// Not a time zone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -24,9 +43,15 @@ impl Zone {
     /// Coordinated Universal Time.
     pub const UTC: Zone = Zone(TimeZone::UTC);
 
-    /// The zone that this machine is set to.
+    /// The zone that this machine is set to. A simulated machine is in UTC.
     pub fn of_machine() -> Zone {
-        Zone(TimeZone::system())
+        if simulation::current().is_some() { Zone::UTC } else { Zone(TimeZone::system()) }
+    }
+
+    /// Whether it is a region's. Servers are set to UTC wherever their users are.
+    #[doc(hidden)]
+    pub fn is_regional(&self) -> bool {
+        self.name().and_then(|name| name.split_once('/')).is_some_and(|(area, _)| AREAS.contains(&area))
     }
 
     /// Its name. A machine may be set to rules without one.
@@ -47,13 +72,12 @@ impl Zone {
 
     /// The offset in which a day ends there.
     pub fn offset_ending(&self, day: Day) -> Offset {
-        self.offset_at(self.last_second(day))
+        self.through(day).offset
     }
 
-    /// The offsets there at the two ends of a credential's validity.
-    pub fn offsets(&self, from: Timestamp, until: Option<Timestamp>) -> Offsets {
-        let until = until.map_or(Offset::UTC, |until| self.offset_at(until));
-        Offsets { from: self.offset_at(from), until }
+    /// An instant as its clocks show it.
+    pub fn local(&self, at: Timestamp) -> LocalTime {
+        LocalTime::new(at, self.offset_at(at))
     }
 
     /// The first instant of a day.
@@ -68,17 +92,32 @@ impl Zone {
         self.start_of(day.plus_days(1))
     }
 
-    /// The end of a credential that is valid through a day. It is a time of that day, so the file names the day.
-    pub fn last_second(&self, day: Day) -> Timestamp {
-        self.end_of(day).minus_ms(1000)
+    /// The end of something that is valid through a day: that day's last second, so that it names the day.
+    pub fn through(&self, day: Day) -> LocalTime {
+        self.local(self.end_of(day).minus_ms(1000))
+    }
+
+    /// An end that was stored without its offset. The last second of a day stays that day's, also if it was set in
+    /// another zone. Where two zones a day apart fit, it is the one that is nearer to this.
+    pub fn ending(&self, end: Timestamp) -> LocalTime {
+        let (here, midnight) = (self.local(end), end.unix_ms().cast_signed() + 1000);
+        if midnight % (15 * 60_000) != 0 {
+            return here;
+        }
+        let behind = -(midnight / 60_000 % DAY_MINUTES);
+        let fitting =
+            [behind, behind + DAY_MINUTES].into_iter().filter(|one| (-12 * 60..=14 * 60).contains(one));
+        let nearest = fitting.min_by_key(|one| one.abs_diff(i16::from(here.offset).into()));
+        let offset = nearest.and_then(|minutes| Offset::try_from(i16::try_from(minutes).ok()?).ok());
+        LocalTime::new(end, offset.unwrap_or(here.offset))
     }
 
     /// The beginning of a credential that is awarded on a day, unless that day is still ahead at `now`.
     ///
-    /// It is as near to noon in UTC as the day and `now` allow: programs that ignore offsets then show that day too.
-    pub fn award_on(&self, day: Day, now: Timestamp) -> Option<Timestamp> {
-        let (start, noon) = (self.start_of(day), day.end_in_utc().minus_ms(HALF_DAY_MS));
-        (start <= now).then(|| noon.min(self.last_second(day)).min(now).max(start))
+    /// It is in that day in UTC too if `now` allows, for programs that ignore offsets.
+    pub fn award_on(&self, day: Day, now: Timestamp) -> Option<LocalTime> {
+        let start = self.start_of(day);
+        (start <= now).then(|| self.local(Zone::UTC.start_of(day).min(now).max(start)))
     }
 
     #[doc(hidden)]
@@ -89,22 +128,76 @@ impl Zone {
     /// The names of regions and towns, in order.
     #[doc(hidden)]
     pub fn names() -> Vec<String> {
-        const AREAS: [&str; 9] = [
-            "Africa",
-            "America",
-            "Antarctica",
-            "Asia",
-            "Atlantic",
-            "Australia",
-            "Europe",
-            "Indian",
-            "Pacific",
-        ];
         let is_place = |name: &String| name.split_once('/').is_some_and(|(area, _)| AREAS.contains(&area));
         let all = jiff::tz::db().available().map(|name| name.to_string());
         let mut names = Vec::from_iter(all.filter(is_place).chain(["UTC".to_owned()]));
         names.sort();
         names
+    }
+}
+
+impl LocalTime {
+    /// An instant in an offset.
+    pub const fn new(instant: Timestamp, offset: Offset) -> Self {
+        LocalTime { instant, offset }
+    }
+
+    /// When a credential begins to hold, as its issuer wrote it.
+    pub fn beginning_of(credential: &Credential) -> Option<Self> {
+        credential.valid_from().map(|from| LocalTime::new(from, credential.offsets().from))
+    }
+
+    /// When a credential ceases to hold, as its issuer wrote it.
+    pub fn end_of(credential: &Credential) -> Option<Self> {
+        credential.valid_until().map(|until| LocalTime::new(until, credential.offsets().until))
+    }
+
+    /// The day that it names.
+    pub fn day(self) -> Day {
+        self.offset.day_at(self.instant)
+    }
+
+    /// RFC 3339 with whole seconds.
+    pub fn to_rfc3339_seconds(self) -> String {
+        self.offset.write(self.instant)
+    }
+}
+
+impl From<Timestamp> for LocalTime {
+    fn from(instant: Timestamp) -> Self {
+        LocalTime::new(instant, Offset::UTC)
+    }
+}
+
+impl FromStr for LocalTime {
+    type Err = NotAnInstant;
+
+    fn from_str(text: &str) -> Result<Self, NotAnInstant> {
+        Ok(LocalTime::new(text.parse()?, Offset::written_in(text)))
+    }
+}
+
+impl fmt::Display for LocalTime {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (mut text, ms) = (self.to_rfc3339_seconds(), self.instant.unix_ms() % 1000);
+        if ms > 0 {
+            text.insert_str("2000-01-01T00:00:00".len(), format!(".{ms:03}").trim_end_matches('0'));
+        }
+        f.write_str(&text)
+    }
+}
+
+impl TryFrom<String> for LocalTime {
+    type Error = NotAnInstant;
+
+    fn try_from(text: String) -> Result<Self, NotAnInstant> {
+        text.parse()
+    }
+}
+
+impl From<LocalTime> for String {
+    fn from(time: LocalTime) -> String {
+        time.to_string()
     }
 }
 
@@ -156,11 +249,16 @@ mod tests {
         ] {
             let zone = Zone(jiff::tz::TimeZoneDatabase::bundled().get(name).unwrap());
             let day: Day = day.parse().unwrap();
-            assert_eq!(zone.offset_ending(day).write(zone.last_second(day)), last_second);
+            assert_eq!(zone.through(day).to_string(), last_second);
             assert_eq!(zone.offset_ending(day).end_of(day), zone.end_of(day));
+            assert_eq!(zone.ending(zone.through(day).instant), zone.through(day));
+            assert_eq!(zone.ending(Zone::UTC.through(day).instant), Zone::UTC.through(day));
             assert_eq!(zone.day_at(zone.end_of(day)), day.plus_days(1));
-            for now in [zone.start_of(day), zone.last_second(day), zone.end_of(day.plus_days(9))] {
-                assert_eq!(zone.award_on(day, now).map(|at| (zone.day_at(at), at <= now)), Some((day, true)));
+            for now in [zone.start_of(day), zone.through(day).instant, zone.end_of(day.plus_days(9))] {
+                assert_eq!(
+                    zone.award_on(day, now).map(|at| (at.day(), at.instant <= now)),
+                    Some((day, true))
+                );
             }
             assert_eq!(zone.award_on(day, zone.start_of(day).minus_ms(1)), None);
         }

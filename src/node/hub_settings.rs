@@ -17,6 +17,7 @@ use serde::{Deserialize, Serialize, de::Error as _};
 
 use crate::{
     backup::{self, PASSPHRASE_CHARACTERS_MIN},
+    clock::Zone,
     home::{Home, HomeError},
     mail::MailSettings,
     network::node_at,
@@ -35,6 +36,10 @@ pub struct HubSettings {
     /// The origin of the HTTPS server, such as `https://guild.example`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub url: Option<String>,
+    /// The time zone that decides which day it is, for the hub and its workspaces; the machine's without it. It holds for
+    /// the whole process that opens the hub.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub time_zone: Option<Zone>,
     /// Who gets a mailbox.
     pub members: Members,
     /// Who can find and contact the members.

@@ -6,7 +6,7 @@ use std::sync::OnceLock;
 
 pub use fluent_bundle::FluentValue;
 use fluent_bundle::{FluentArgs, FluentResource, concurrent::FluentBundle};
-use knackmesh_protocol::time::Timestamp;
+use knackmesh_protocol::time::{Day, Timestamp};
 
 /// The language of pages, certificates, exports and e-mails.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -69,9 +69,14 @@ impl Language {
         self == Language::German
     }
 
-    /// `6 January 2027`, in UTC, in which days of award are stored.
+    /// The day of an instant in the home's time zone: `6 January 2027`.
     pub fn day(self, at: Timestamp) -> String {
-        self.date(&at.to_rfc3339_seconds())
+        self.calendar_day(crate::clock::zone().day_at(at))
+    }
+
+    /// `6 January 2027`.
+    pub fn calendar_day(self, day: Day) -> String {
+        self.date(&day.to_string())
     }
 
     /// The same for a text that starts like `2027-01-06`.
@@ -83,10 +88,10 @@ impl Language {
     }
 
     /// `6 January 2027 to 5 May 2027`, or `since 6 January 2027`.
-    pub fn period(self, from: Timestamp, until: Option<Timestamp>) -> String {
-        let from = ("from", self.day(from).into());
+    pub fn period(self, from: Day, until: Option<Day>) -> String {
+        let from = ("from", self.calendar_day(from).into());
         match until {
-            Some(until) => self.with("period", [from, ("until", self.day(until).into())]),
+            Some(until) => self.with("period", [from, ("until", self.calendar_day(until).into())]),
             None => self.with("period-open", [from]),
         }
     }

@@ -13,7 +13,7 @@ use knackmesh_protocol::{
     id::Id,
     key::{Algorithm, Did},
     limits::{ISSUED_MAX, STATUS_ENTRIES_MIN},
-    time::Timestamp,
+    time::{Offset, Timestamp},
     wire,
 };
 use rusqlite::params;
@@ -48,6 +48,9 @@ pub struct IssuedRecord {
     pub issued: Timestamp,
     /// When it ceases to hold.
     pub valid_until: Option<Timestamp>,
+    /// The offset in which that is written.
+    #[serde(default, skip_serializing_if = "Offset::is_utc")]
+    pub until_offset: Offset,
     /// Its place in the status lists, when it has one.
     pub place: Option<Place>,
     /// The credential, where it must be given out again when it is asked for again.
@@ -397,6 +400,7 @@ mod tests {
             algorithm: None,
             issued: Timestamp::EPOCH,
             valid_until: None,
+            until_offset: Offset::UTC,
             place,
             text: None,
             registered: Registered::default(),

@@ -1,12 +1,13 @@
 //! Pickups: credentials that wait for their holder. A record holds no signed document.
 
+use knackmesh_host::clock::LocalTime;
 use knackmesh_protocol::{
     credential::Format,
     id::Id,
     key::{Algorithm, Did},
     pickup::Secret,
     skill::Level,
-    time::Timestamp,
+    time::{Offsets, Timestamp},
     wire,
 };
 use rusqlite::{Params, Row, params};
@@ -66,6 +67,9 @@ pub struct PickupRecord {
     pub issuer_name: String,
     pub awarded: Timestamp,
     pub valid_until: Option<Timestamp>,
+    /// In which these two are written.
+    #[serde(default, skip_serializing_if = "Offsets::are_utc")]
+    pub offsets: Offsets,
     pub status: bool,
     /// For wallets that leave the choice to the issuer.
     pub preferred: (Format, Option<Algorithm>),
@@ -99,6 +103,16 @@ pub struct PickupRecord {
 }
 
 impl PickupRecord {
+    /// When it was awarded, as the certificate states it.
+    pub fn beginning(&self) -> LocalTime {
+        LocalTime::new(self.awarded, self.offsets.from)
+    }
+
+    /// When it expires, as the certificate states it.
+    pub fn end(&self) -> Option<LocalTime> {
+        self.valid_until.map(|until| LocalTime::new(until, self.offsets.until))
+    }
+
     /// The secrets of its valid codes.
     pub fn secrets(&self) -> impl Iterator<Item = Secret> + use<> {
         std::iter::once(self.secret).chain(self.update_secret)

@@ -29,8 +29,8 @@ limits! {
     ROLL_AT_ONCE_MAX: usize = 2048;
     /// Characters that the roll keeps of a grade or a member number.
     ROLL_GRADE_CHARS_MAX: usize = 64;
-    /// How long the roll confirms a member whose row has no end: 365 days.
-    ROLL_UNDATED_MS: u64 = 31_536_000_000;
+    /// Months for which the roll confirms a member whose row has no end.
+    ROLL_UNDATED_MONTHS: u32 = 12;
     /// Days for which a confirmation outlasts a membership, unless the operator says otherwise.
     ROLL_GRACE_DAYS_DEFAULT: u64 = 60;
     /// The same at most.

@@ -8,9 +8,10 @@ use crate::{
     Outcome, Screen,
     api::{CredentialRow, Error, Label, publication::GetPublication, wallet::ListCredentials},
     client,
+    clock::LocalTime,
     home::Home,
     inquiry::names::Names,
-    screen::{STRONG, instant, print_checks, table, yes},
+    screen::{STRONG, print_checks, table, yes},
     source,
 };
 
@@ -50,7 +51,7 @@ impl Args {
                     skills.join(", "),
                     c.checks.confirmed_name().unwrap_or_else(|| names.of(&c.checks.issuer, None)),
                     yes(c.checks.verified).to_owned(),
-                    c.valid_until.map_or("-".to_owned(), instant),
+                    c.valid_until.map_or("-".to_owned(), LocalTime::to_rfc3339_seconds),
                 ]);
             }
             data!("{rows}");
@@ -113,8 +114,8 @@ fn print(credential: &CredentialRow) {
     data!("{STRONG}{}{STRONG:#} ({})", row.credential, row.format);
     data!("id           {}", row.id);
     data!("issuer       {}", shown(&row.issuer));
-    data!("valid from   {}", credential.valid_from.map_or("-".to_owned(), instant));
-    data!("valid until  {}", credential.valid_until.map_or("-".to_owned(), instant));
+    data!("valid from   {}", credential.valid_from.map_or("-".to_owned(), LocalTime::to_rfc3339_seconds));
+    data!("valid until  {}", credential.valid_until.map_or("-".to_owned(), LocalTime::to_rfc3339_seconds));
     data!("skills       {}", if skills.is_empty() { "-".to_owned() } else { skills.join(", ") });
     print_checks(row, &Screen::VERBOSE);
     // The label of an unbound credential already says so.

@@ -5,6 +5,7 @@ use std::{path::PathBuf, process::ExitCode};
 use knackmesh_protocol::{
     hub::moderation::{Entry, Measure, Objection, Target},
     letter::lines,
+    limits::ROLL_UNDATED_MONTHS,
     skill::SkillId,
     text::shown,
 };
@@ -14,9 +15,12 @@ use serde_json::{Value, json};
 use crate::{
     Outcome, Screen,
     api::{Error, Exit, hub::GetDesk},
-    client,
-    client::console::{CaseKind, CaseRow, Decided, Method, named},
-    clock::now,
+    batch::Expiry,
+    client::{
+        self,
+        console::{CaseKind, CaseRow, Decided, Method, named},
+    },
+    clock::{now, zone},
     home::Home,
     language::Language,
     lasting_ms,
@@ -451,9 +455,9 @@ pub struct Licences {
     #[command(flatten)]
     list: super::roll::MemberList,
 
-    /// For how long a confirmation holds at most [default: 365d, or until the member list's date]
-    #[arg(long = "for", value_name = "DURATION", value_parser = lasting_ms)]
-    valid_ms: Option<u64>,
+    /// For how long a confirmation holds at most [default: 1y, or until the member list's date]
+    #[arg(long = "for", value_name = "DURATION", value_parser = lasting)]
+    expiry: Option<Expiry>,
 
     /// The language of the confirmation
     #[arg(long, default_value = "en", value_parser = ["en", "de"])]
@@ -463,16 +467,25 @@ pub struct Licences {
     why: Reason,
 }
 
+/// Whole days, months and years follow the calendar.
+fn lasting(text: &str) -> Result<Expiry, String> {
+    let ms = lasting_ms(text)?;
+    Ok(text.parse().unwrap_or(Expiry::AfterMs(ms)))
+}
+
 impl Licences {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let knack = client(home);
         let (console, until, language) = (
             knack.console(BY),
-            now().plus_ms(self.valid_ms.unwrap_or(knackmesh_protocol::limits::ROLL_UNDATED_MS)),
+            self.expiry
+                .unwrap_or(Expiry::After { months: ROLL_UNDATED_MONTHS, days: 0 })
+                .end(zone().local(now()))
+                .instant,
             Language::of_tag(&self.language).unwrap_or_default(),
         );
         if self.list.members.is_some() {
-            return self.list.run(&knack, self.valid_ms, language, screen).await;
+            return self.list.run(&knack, self.expiry, language, screen).await;
         }
         let Some(number) = self.number else {
             let mut cases = knack.call(GetDesk {}).await?.cases;
@@ -538,7 +551,7 @@ impl Licences {
                     badge.obstacles.iter().for_each(|one| data!("          {}", one.sentence(Language::English)));
                 }
                 for (row, is_same) in &before {
-                    let (what, at) = (if *is_same { "number" } else { "name" }, instant(row.awarded));
+                    let (what, at) = (if *is_same { "number" } else { "name" }, row.awarded.to_rfc3339_seconds());
                     data!("before    same {what}: {}, {}, {at} ({})", row.name, row.achievement, row.state.name());
                 }
             },

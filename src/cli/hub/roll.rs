@@ -6,6 +6,7 @@ use knackmesh_protocol::skill::SkillId;
 
 use crate::{
     Outcome, Screen,
+    batch::Expiry,
     client::{
         Client,
         console::roll::{RollChange, RollOptions, RollReport, licence_named},
@@ -64,14 +65,14 @@ impl MemberList {
     pub async fn run(
         self,
         hub: &Client,
-        valid_for_ms: Option<u64>,
+        expiry: Option<Expiry>,
         language: Language,
         screen: &Screen,
     ) -> Outcome {
         let (path, roll) = (self.members.unwrap_or_default(), hub.roll().await?);
         let options = RollOptions {
             licence: self.licence,
-            valid_for_ms,
+            expiry,
             grace_days: self.grace,
             same: self.same.into_iter().collect(),
             as_new: self.as_new.into_iter().collect(),

@@ -7,7 +7,6 @@ use knackmesh_protocol::{
     place,
     skill::{Level, SkillId},
     text::shown,
-    time::Day,
     vocabulary::{Vocabulary, licence},
 };
 
@@ -16,7 +15,6 @@ use crate::{
     api::skills::language_note,
     batch::import::option,
     client::wallet::{Claim, ClaimOutcome, Claims, PaperCertificate},
-    clock::now,
     screen::{GOOD, STRONG, WEAK, counted},
 };
 
@@ -97,7 +95,7 @@ fn print_certificate(claims: &Claims, certificate: &PaperCertificate, skills: &[
     data!("{STRONG}certificate{STRONG:#} {}: self-declared, not verified; {state}", shown(&claims.file));
     data!("  title    {}", if title.is_empty() { "not recognised" } else { title });
     data!("  issuer   {}", issuer.as_deref().unwrap_or("not recognised"));
-    let today = Day::in_utc(now()).to_string();
+    let today = crate::clock::today().to_string();
     let expired =
         if expires.as_ref().is_some_and(|day| *day < today) { " (expired: it is not published)" } else { "" };
     data!("  expires  {}{expired}", expires.as_deref().unwrap_or("no date was found"));

@@ -2,18 +2,19 @@
 
 use std::{path::PathBuf, process::ExitCode};
 
-use knackmesh_protocol::{skill::Level, time::Timestamp};
+use knackmesh_protocol::{skill::Level, time::Day};
 
 use super::pickup;
 use crate::{
     Outcome, Screen,
-    batch::people::award_date,
-    client,
+    api::{Error, Exit},
     client::{
+        self,
         issuer::{Certificate, PaperLanguage},
         share::Employment,
     },
-    clock::now,
+    clock::today,
+    files::date,
     home::Home,
 };
 
@@ -36,10 +37,10 @@ pub struct Args {
     role: String,
     /// The first day
     #[arg(long, value_name = "DAY", value_parser = day)]
-    from: Timestamp,
+    from: Day,
     /// The last day; leave it out while the person is employed
     #[arg(long, value_name = "DAY", value_parser = day)]
-    until: Option<Timestamp>,
+    until: Option<Day>,
     /// A skill that the person has shown, by URI or name; may be repeated
     #[arg(long, value_name = "URI|NAME")]
     skill: Vec<String>,
@@ -54,14 +55,16 @@ pub struct Args {
     language: PaperLanguage,
 }
 
-fn day(text: &str) -> Result<Timestamp, String> {
-    award_date(text, now())
-        .ok_or_else(|| "give a day that is not in the future, such as 2026-06-30".to_owned())
+fn day(text: &str) -> Result<Day, String> {
+    date::read(text).day(None).ok_or_else(|| "give a day, such as 2026-06-30".to_owned())
 }
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let (client, period) = (client(home), Employment::new(self.from, self.until));
+        if self.until.unwrap_or(self.from) > today() {
+            return Err(Error::new(Exit::Usage, "that day is in the future", "give today or an earlier day"));
+        }
         let reference = Certificate::reference(self.name, self.email.unwrap_or_default(), self.role, period);
         let reference = Certificate { skills: self.skill, level: self.level, ..reference };
         let created = client.issuer().create_pickup(reference).await?;

@@ -58,11 +58,11 @@ fn print_portfolio(portfolio: &ShareReport, checks: &VerificationReport, screen:
 
 fn print_one(one: &SharedCredential, checks: &VerificationReport, screen: &Screen) {
     checks.rows().filter(|row| row.id == one.id).take(1).for_each(|row| print_credential(row, screen));
-    let day = |at| PaperLanguage::English.day(at);
+    let day = |at| PaperLanguage::English.calendar_day(at);
     if let (Some(name), Some(at)) = (&one.recipient, one.awarded) {
         data!(
             "  issued to {STRONG}{name}{STRONG:#} on {}, number {}",
-            day(at),
+            day(at.day()),
             one.number.as_deref().unwrap_or("none")
         );
     }

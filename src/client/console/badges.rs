@@ -14,7 +14,6 @@ use knackmesh_protocol::{
     limits::FETCHES_AT_ONCE_MAX,
     skill::SkillId,
     text::shown,
-    time::Timestamp,
     vocabulary::licence,
 };
 use serde_json::Value;
@@ -30,7 +29,7 @@ use crate::{
             confirmations::{BadgeIssuer, origin},
         },
     },
-    clock::now,
+    clock::{LocalTime, now},
     duties::Pass,
     fetch::{FetchConfig, Fetcher},
     hub_settings::HubSettings,
@@ -49,7 +48,7 @@ pub struct BadgeCheck {
     pub checks: ChecksRow,
     /// With the name that it states for itself.
     pub issuer: BadgeIssuer,
-    pub until: Option<Timestamp>,
+    pub until: Option<LocalTime>,
     /// The e-mail addresses that it states unhashed.
     pub addresses: Vec<String>,
     /// Empty if it needs no person.
@@ -231,7 +230,7 @@ impl Console<'_> {
                 id: checks.issuer.clone(),
                 name: original.as_ref().map(|one| shown(one.issuer())).unwrap_or_default(),
             },
-            until: original.and_then(|one| one.valid_until()),
+            until: original.and_then(|one| Some(LocalTime::new(one.valid_until()?, one.until_offset()))),
             obstacles: obstacles.into_iter().filter(|(_, holds)| *holds).map(|(one, _)| one).collect(),
             source: (checks.unrevoked != Check::NotApplicable).then_some(text),
             checks,
@@ -289,7 +288,7 @@ impl Console<'_> {
             let title = origin::parts(&row.achievement).map_or(row.achievement.as_str(), |(title, _)| title);
             (row.state == crate::issuer::PickupState::Revoked
                 || row.standing == Some(crate::api::Standing::Suspended))
-                && row.valid_until.is_none_or(|end| now() < end)
+                && row.valid_until.is_none_or(|end| now() < end.instant)
                 && licence::credential_id(title).as_ref() == Some(&file.check.licence)
         }))
     }

@@ -26,7 +26,7 @@ use crate::{
         },
         issuer::pickup::{PickupFilter, PickupRow, PickupState},
     },
-    clock::now,
+    clock::{now, zone},
     duties::Pass,
     hub_settings::HubSettings,
     language::{Language, Translate},
@@ -82,7 +82,7 @@ impl Console<'_> {
         office.release().await;
         for row in rows {
             let is_new = row.state != PickupState::Revoked
-                && row.valid_until > Some(now())
+                && row.valid_until.is_some_and(|end| end.instant > now())
                 && known.iter().all(|one| one.pickup != row.number);
             let number = row.batch.strip_prefix('#').and_then(|rest| rest.split_once(' ')?.0.parse().ok());
             if let Some(number) = number.filter(|_| is_new)
@@ -118,7 +118,7 @@ impl Console<'_> {
     pub(super) async fn reviewed_licences(&self, view: &PublicKey) -> Result<Vec<Value>, Error> {
         let all = self.client.call(ListConfirmations { number: None }).await?;
         let shown = |one: &Confirmation| {
-            let until = one.until.map(|until| until.to_rfc3339_seconds());
+            let until = one.until.map(|until| zone().ending(until).to_rfc3339_seconds());
             json!({ "licence": one.label, "until": until, "has_number_hash": one.number.is_some(), "badge": one.badge })
         };
         Ok(all.iter().filter(|one| one.view == *view).map(shown).collect())
@@ -133,7 +133,8 @@ impl Console<'_> {
             let row = match office.issuer().pickup_row(before.pickup).await {
                 Err(error) if error.code == Code::PICKUP_NOT_FOUND => None,
                 row => Some(row?).filter(|row| {
-                    row.batch == before.batch && (row.valid_until == before.until || row.email.is_empty())
+                    row.batch == before.batch
+                        && (row.valid_until.map(|end| end.instant) == before.until || row.email.is_empty())
                 }),
             };
             // The workspace cannot write to a pickup without an address.
@@ -145,7 +146,7 @@ impl Console<'_> {
             let kept = row
                 .filter(|row| row.state != PickupState::Revoked)
                 .map(|row| Confirmation {
-                    until: row.valid_until,
+                    until: row.valid_until.map(|end| end.instant),
                     is_suspended: row.standing == Some(Standing::Suspended),
                     ..before.clone()
                 })

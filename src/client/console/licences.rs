@@ -30,7 +30,7 @@ use crate::{
         },
         issuer::pickup::{PickupFilter, PickupRow, PickupState},
     },
-    clock::now,
+    clock::{now, zone},
     files::picture,
     inconsistent,
     issuer::Certificate,
@@ -270,8 +270,8 @@ impl Console<'_> {
             description: Some(language.with("licence-statement", values)),
             criteria: Some(method.sentence(language)),
             skills: vec![licence.to_string()],
-            awarded: Some(at),
-            valid_until: Some(until),
+            awarded: Some(zone().local(at)),
+            valid_until: Some(zone().ending(until)),
             status: true,
             ..Certificate::default()
         };
@@ -343,7 +343,8 @@ impl Console<'_> {
             ];
             certificate.description = Some(language.with("badge-statement", values));
             certificate.achievement = origin::title(&label, &issuer.name).unwrap_or_else(|| label.clone());
-            certificate.valid_until = until.into_iter().chain(badge.until).min();
+            let ends = until.map(|until| zone().ending(until)).into_iter().chain(badge.until);
+            certificate.valid_until = ends.min_by_key(|end| end.instant);
             (certificate.criteria, certificate.skills, certificate.status) =
                 (Some(criteria), vec![check.licence.to_string()], true);
             certificate = method.limit(certificate, &check.licence);

@@ -34,8 +34,8 @@ use crate::{
         },
         table::{TableChoices, TableReading},
     },
-    batch::members::MemberList,
-    clock::now,
+    batch::{Expiry, members::MemberList},
+    clock::{now, zone},
     duties::Pass,
     issuer::PickupRow,
     language::Language,
@@ -70,7 +70,7 @@ pub struct RollOptions {
     /// `None` confirms membership.
     pub licence: Option<SkillId>,
     /// No confirmation holds for longer, whatever the list says.
-    pub valid_for_ms: Option<u64>,
+    pub expiry: Option<Expiry>,
     /// Default: that of the last upload.
     pub grace_days: Option<u16>,
     /// Rows that are the person whom they resemble.
@@ -182,7 +182,7 @@ impl RollPlan {
             number: one.member.number.clone(),
             name: one.member.name.clone(),
             email: one.member.email.clone(),
-            until: one.until().map(|at| at.to_rfc3339_seconds()),
+            until: one.until().map(|at| zone().ending(at).to_rfc3339_seconds()),
             before: one.earlier(),
         };
         let (changes, mut counts) = (Vec::from_iter(self.rows.iter().map(reported)), BTreeMap::new());
@@ -409,15 +409,15 @@ impl Console<'_> {
         for record in office.call(FindInRoll { email: address.trim().to_lowercase() }).await? {
             let Member { number, name, grade, until, lapses, .. } = record.member;
             if let Some(row) = confirmations.iter_mut().find(|row| Some(row.number) == record.pickup) {
-                row.valid_until = Some(until);
+                row.valid_until = Some(zone().ending(until));
             }
             entries.push(json!({
                 "confirms": record.subject,
                 "number": number,
                 "name": name,
                 "grade": grade,
-                "until": until.to_rfc3339_seconds(),
-                "lapses": lapses.to_rfc3339_seconds(),
+                "until": zone().ending(until).to_rfc3339_seconds(),
+                "lapses": zone().ending(lapses).to_rfc3339_seconds(),
             }));
         }
         office.release().await;

@@ -69,7 +69,7 @@ fn level_name(language: Language, level: Level) -> String {
 }
 
 fn day(at: Timestamp) -> String {
-    at.to_rfc3339_seconds().chars().take("2000-01-01".len()).collect()
+    crate::clock::zone().day_at(at).to_string()
 }
 
 pub(super) struct Dossier {

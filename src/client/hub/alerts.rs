@@ -173,7 +173,7 @@ fn job_line(language: Language, job: &DigestJob) -> String {
         job.employer.clone(),
         job.town.and_then(Town::by_id).map(|town| town.name(language.is_german()).to_owned()),
         job.closes
-            .map(|day| language.with("alert-mail-closes", [("day", language.date(&day.to_string()).into())])),
+            .map(|day| language.with("alert-mail-closes", [("day", language.calendar_day(day).into())])),
     ];
     Vec::from_iter(parts.into_iter().flatten()).join(" · ")
 }

@@ -16,6 +16,7 @@ use crate::{
             operation::{HubStatus, Invitation, MailOutcome},
         },
     },
+    clock::Zone,
     hub_settings::HubSettings,
 };
 
@@ -28,6 +29,7 @@ impl Hubs<'_> {
     pub async fn serve(&self, settings: &HubSettings) -> Result<(), Error> {
         self.require_no_membership().await?;
         settings.save(self.client.home()?)?;
+        self.client.home()?.follow_hub_zone();
         self.client.call(ReloadHub {}).await
     }
 
@@ -37,7 +39,8 @@ impl Hubs<'_> {
         let home = self.client.home()?;
         if HubSettings::load(home)?.is_none() {
             self.require_no_membership().await?;
-            HubSettings::default().save(home)?;
+            let time_zone = Some(Zone::of_machine()).filter(Zone::is_regional);
+            HubSettings { time_zone, ..HubSettings::default() }.save(home)?;
         }
         Ok(())
     }

@@ -12,7 +12,6 @@ use knackmesh_protocol::{
     limits::ISSUE_AT_ONCE_MAX,
     skill::Level,
     text::shown,
-    time::Timestamp,
 };
 use serde_json::{Map, Value};
 
@@ -24,6 +23,7 @@ use crate::{
         issuer::{SetStatus, batch::Rejection},
     },
     batch::{Batch, Row, TableFault},
+    clock::LocalTime,
 };
 
 /// Badges of one award, of which all but the last were revoked or replaced.
@@ -71,7 +71,7 @@ pub(crate) struct Award {
     by_name: bool,
     /// Badges that it takes the place of, and when the first of them was awarded.
     replaced: Vec<String>,
-    awarded: Option<Timestamp>,
+    awarded: Option<LocalTime>,
     /// The latest badge that was issued for this very award.
     latest: Option<String>,
     is_settled: bool,
@@ -101,7 +101,7 @@ impl Award {
         if issued.before && issued.revoked {
             self.number += 1;
         } else if issued.before && reissue {
-            self.awarded = self.awarded.or(held.and_then(|held| held.valid_from()));
+            self.awarded = self.awarded.or(held.as_ref().and_then(LocalTime::beginning_of));
             self.replaced.push(issued.id);
             self.number += 1;
         } else {

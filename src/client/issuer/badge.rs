@@ -13,7 +13,7 @@ use super::Issuer;
 use crate::{
     Client,
     api::{Error, Exit, IssueOrder, PromiseOrder, issuer::PromiseCredential},
-    clock::now,
+    clock::{LocalTime, now},
     inconsistent, taxonomies,
     writing::absolute,
 };
@@ -39,6 +39,8 @@ pub struct Badge {
     pub status: bool,
     /// How long it is valid, from now. Default: without end.
     pub valid_for_ms: Option<u64>,
+    /// When it expires. It takes the place of `valid_for_ms`.
+    pub valid_until: Option<LocalTime>,
     /// Where the caller will save it. The proof from the issuer's transparency log is later written beside that file.
     pub file: Option<PathBuf>,
 }
@@ -102,6 +104,7 @@ impl Badge {
             algorithm: Algorithm::EdDsa,
             status: false,
             valid_for_ms: None,
+            valid_until: None,
             file: None,
         }
     }
@@ -122,6 +125,7 @@ impl Badge {
             achievement: self.achievement.clone(),
             issuer_name: self.issuer_name.clone(),
             valid_for_ms: self.valid_for_ms,
+            valid_until: self.valid_until,
             format: self.format,
             algorithm: Some(self.algorithm),
             status: self.status,

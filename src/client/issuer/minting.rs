@@ -14,6 +14,7 @@ use knackmesh_protocol::{
     key::Did,
     limits::COPY_SKILLS_MAX,
     skill::{Level, SkillId, Tier},
+    time::Offsets,
 };
 use serde_json::{Map, Value};
 
@@ -25,7 +26,7 @@ use crate::{
         issuer::{FindSigned, SignDocument, SignOnce},
         share::WorkEvidence,
     },
-    clock::now,
+    clock::{now, zone},
     inconsistent,
     readers::evidence::{EvidenceReport, EvidenceRow, NAMED_IN, Scan, Tally, names_did},
 };
@@ -163,7 +164,7 @@ impl Minting {
             level,
             valid_from: now(),
             valid_until: None,
-            offsets: Default::default(),
+            offsets: Offsets { from: zone().offset_at(now()), ..Offsets::default() },
             status: Vec::new(),
         };
         let mut document = issuance.document();

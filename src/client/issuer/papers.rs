@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use base64::{Engine, engine::general_purpose::STANDARD};
-use knackmesh_protocol::{limits::HEADER_VALUE_BYTES_MAX, pickup::PREFIX, time::Timestamp, wire};
+use knackmesh_protocol::{limits::HEADER_VALUE_BYTES_MAX, pickup::PREFIX, wire};
 use mail_builder::{MessageBuilder, headers::raw::Raw};
 use maud::{Markup, html};
 
@@ -15,6 +15,7 @@ use crate::{
         issuer::pickup::{Pickup, PickupRow},
     },
     batch::people::is_email,
+    clock::LocalTime,
     files::table::writer,
     home::private_dir,
     language::{Language, Translate},
@@ -118,8 +119,8 @@ impl Papers {
                     @if let Some(period) = row.employment { p { (language.period(period.from, period.until)) } }
                     @if !row.skills.is_empty() { p { (language.say("certificate-skills")) ": " (row.skills.join(" · ")) } }
                     @if let Some(hours) = row.hours { p { (language.say("certificate-hours")) ": " (language.number(&hours.to_string())) } }
-                    p { (language.day(row.awarded)) }
-                    @if let Some(end) = row.valid_until { p { (language.say("certificate-valid-until")) " " (language.day(end)) } }
+                    p { (language.calendar_day(row.awarded.day())) }
+                    @if let Some(end) = row.valid_until { p { (language.say("certificate-valid-until")) " " (language.calendar_day(end.day())) } }
                     @if let Some(link) = row.check.as_ref().filter(|link| link.is_open()) {
                         div.certificate-check {
                             (qr::svg(&link.url).unwrap_or_default())
@@ -249,11 +250,11 @@ impl Papers {
     }
 
     /// What the holder of a certificate reads before it expires.
-    fn warning(&self, row: &PickupRow, end: Timestamp) -> Vec<String> {
+    fn warning(&self, row: &PickupRow, end: LocalTime) -> Vec<String> {
         let values = [
             ("achievement", (&row.achievement).into()),
             ("issuer", (&row.issuer_name).into()),
-            ("day", self.language.day(end).into()),
+            ("day", self.language.calendar_day(end.day()).into()),
         ];
         vec![self.language.with("email-expiry", values)]
     }

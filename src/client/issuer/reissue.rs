@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 use super::{Issuer, SkipReason, awards::register::Register};
 use crate::{
     api::{Error, Exit, IssuedRow, Registered, SignOrder, Standing, issuer::SignDocument},
-    clock::now,
+    clock::{LocalTime, now},
     home::Home,
     node::{id_of, signer},
     trust::own,
@@ -133,7 +133,7 @@ impl Issuer<'_> {
         document
             .extend(credential.statements().get("evidence").map(|own| ("evidence".to_owned(), own.clone())));
         document.insert("issuer".into(), issuer(home)?);
-        if let Some(from) = credential.valid_from() {
+        if let Some(from) = LocalTime::beginning_of(credential) {
             document.insert("validFrom".into(), json!(from.to_rfc3339_seconds()));
         }
         let had_status = row.standing != Standing::NoStatus;

@@ -17,7 +17,7 @@ use crate::{
             trends::{Counted, GetTrends, PostingImport, TrendReport, TrendSamples, TrendSource},
         },
     },
-    clock::now,
+    clock::{now, zone},
     readers::posting_files::PostingFiles,
 };
 
@@ -120,13 +120,13 @@ pub fn first_day(since: &str, at: Timestamp) -> Result<Day, Error> {
         Error::new(Exit::Usage, format!("\"{}\" {why}", shown(since)), hint)
     };
     if let Ok(day) = since.trim().parse::<Day>() {
-        return if day <= Day::in_utc(at) { Ok(day) } else { Err(refuse("is in the future")) };
+        return if day <= zone().day_at(at) { Ok(day) } else { Err(refuse("is in the future")) };
     }
     let duration =
         humantime::parse_duration(since.trim()).map_err(|_| refuse("is neither a date nor a duration"))?;
     match u64::try_from(duration.as_millis()).unwrap_or(u64::MAX) {
         // `6m` is six minutes.
         ms if ms < WEEK_MS => Err(refuse("is shorter than a week, and postings are counted by the week")),
-        ms => Ok(Day::in_utc(Timestamp::from_unix_ms(at.unix_ms().saturating_sub(ms)))),
+        ms => Ok(zone().day_at(at.minus_ms(ms))),
     }
 }

@@ -30,6 +30,20 @@ impl Home {
         wire::decode_kept(&std::fs::read(hub.clock_file()).ok()?).ok()
     }
 
+    /// Gives this process the time zone of this hub, or of the hub that hosts this home. Other homes change nothing.
+    pub fn follow_hub_zone(&self) {
+        #[derive(serde::Deserialize)]
+        struct Setting {
+            time_zone: Option<crate::zone::Zone>,
+        }
+        let file = self.host().as_ref().unwrap_or(self).dir.join("hub.toml");
+        if let Some(setting) =
+            std::fs::read_to_string(file).ok().and_then(|text| toml::from_str::<Setting>(&text).ok())
+        {
+            crate::clock::set_zone(setting.time_zone);
+        }
+    }
+
     /// How far the clock is ahead of the time that the hub trusts; 0 without a hub.
     pub fn hub_clock_ahead_ms(&self) -> u64 {
         let jump = self.shared_clock().and_then(|record| record.at(crate::clock::shown()).jump());

@@ -4,7 +4,10 @@ use axum::{
     http::StatusCode,
     response::{Html, IntoResponse, Response},
 };
-use knackmesh_protocol::{time::Timestamp, vocabulary::licence};
+use knackmesh_protocol::{
+    time::{Day, Timestamp},
+    vocabulary::licence,
+};
 use maud::{Markup, PreEscaped, html};
 
 use crate::{
@@ -268,9 +271,9 @@ fn facts(language: Language, one: &SharedCredential) -> Markup {
             @if let Some(period) = one.employment { (fact("link-employed", language.period(period.from, period.until))) }
             @if let Some(hours) = one.hours { (fact("certificate-hours", language.number(&hours.to_string()))) }
             @if let Some(at) = one.awarded {
-                (fact(if one.employment.is_some() { "link-issued" } else { "link-awarded" }, language.day(at)))
+                (fact(if one.employment.is_some() { "link-issued" } else { "link-awarded" }, language.calendar_day(at.day())))
             }
-            @if let Some(at) = one.valid_until { (fact("certificate-valid-until", language.day(at))) }
+            @if let Some(at) = one.valid_until { (fact("certificate-valid-until", language.calendar_day(at.day()))) }
             @if let Some(number) = &one.number { (fact("certificate-number", number.clone())) }
             @if !one.skills.is_empty() {
                 div {
@@ -322,9 +325,9 @@ fn linkedin(one: &SharedCredential, link: &str) -> String {
     query.extend_pairs(one.issuer_name.iter().map(|name| ("organizationName", name)));
     query.extend_pairs(one.number.iter().map(|number| ("certId", number)));
     for (kind, at) in [("issue", one.awarded), ("expiration", one.valid_until)] {
-        if let Some([year, month, ..]) = at.map(parts) {
-            query.append_pair(&format!("{kind}Year"), &year.to_string());
-            query.append_pair(&format!("{kind}Month"), &month.to_string());
+        if let Some(day) = at.map(|at| at.day()) {
+            query.append_pair(&format!("{kind}Year"), &day.year().to_string());
+            query.append_pair(&format!("{kind}Month"), &day.month().to_string());
         }
     }
     format!("https://www.linkedin.com/profile/add?{}", query.finish())
@@ -344,7 +347,10 @@ fn status(language: Language, one: &SharedCredential) -> String {
     };
     let [.., hour, minute] = parts(at);
     let id = if one.validity == Validity::Valid { "link-not-revoked-as-of" } else { "link-as-of" };
-    language.with(id, [("time", format!("{}, {hour:02}:{minute:02} UTC", language.day(at)).into())])
+    language.with(
+        id,
+        [("time", format!("{}, {hour:02}:{minute:02} UTC", language.calendar_day(Day::in_utc(at))).into())],
+    )
 }
 
 fn colour(validity: Validity) -> &'static str {

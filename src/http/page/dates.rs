@@ -1,4 +1,6 @@
-//! Instants as people say them, in the reader's time zone: this machine's, or in a workspace the browser's.
+//! Instants as people say them, in the reader's time zone: the home's, or in a workspace the browser's.
+//!
+//! A calendar day, such as that of an award, is no instant: [`Language::calendar_day`] writes it.
 
 use jiff::{ZonedDateTime, tz::TimeZone};
 use knackmesh_protocol::time::Timestamp;
@@ -22,7 +24,7 @@ tokio::task_local! {
 }
 
 fn zone() -> TimeZone {
-    ZONE.try_with(TimeZone::clone).unwrap_or_else(|_| TimeZone::system())
+    ZONE.try_with(TimeZone::clone).unwrap_or_else(|_| crate::clock::zone().rules())
 }
 
 /// Such as `Europe/Berlin`.

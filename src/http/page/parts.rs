@@ -12,7 +12,7 @@ use super::{
 pub(super) use crate::api::search::number::{digest_letters, person};
 use crate::{
     api::{CheckRow, ChecksRow, State},
-    clock::now,
+    clock::{LocalTime, now},
 };
 
 /// Days before its end from which on a credential needs its holder.
@@ -84,7 +84,7 @@ pub(super) fn levels(language: Language, chosen: u8) -> Markup {
 /// One check in words: how it stands, and the name of its message, which is empty if there is nothing to say.
 type Said = (&'static str, &'static str);
 
-fn said(row: &ChecksRow, is_own: bool, until: Option<Timestamp>) -> [Said; 6] {
+fn said(row: &ChecksRow, is_own: bool, until: Option<LocalTime>) -> [Said; 6] {
     let because = |name: &str, code: &str| row.reasons.iter().any(|r| r.check == name && r.code == code);
     // Import compares no address of a sealed or anchored credential.
     let is_anybodys = row.labels.contains(&crate::api::Label::HolderNotProven)
@@ -123,7 +123,7 @@ fn said(row: &ChecksRow, is_own: bool, until: Option<Timestamp>) -> [Said; 6] {
         },
         match row.unexpired {
             Check::Pass if row.unrevoked == Check::Fail => ("none", ""),
-            Check::Pass if until.is_some_and(|until| until.since_ms(now()) < SOON_MS) => {
+            Check::Pass if until.is_some_and(|until| until.instant.since_ms(now()) < SOON_MS) => {
                 ("care", "check-ends-soon")
             }
             Check::Pass => ("good", "check-valid"),
@@ -144,7 +144,7 @@ fn said(row: &ChecksRow, is_own: bool, until: Option<Timestamp>) -> [Said; 6] {
 }
 
 /// The checks that apply. In one's own list a credential is one's own: others are not taken in.
-pub(super) fn checks(language: Language, row: &ChecksRow, is_own: bool, until: Option<Timestamp>) -> Markup {
+pub(super) fn checks(language: Language, row: &ChecksRow, is_own: bool, until: Option<LocalTime>) -> Markup {
     html! {
         ul.checks.wide {
             @for (kind, name) in said(row, is_own, until).into_iter().filter(|(_, name)| !name.is_empty()) {
@@ -187,13 +187,13 @@ pub(super) fn caveats(language: Language, rows: &[ChecksRow]) -> Markup {
 }
 
 /// What follows from them for its holder: the verdict, and whether the holder should look after it.
-pub(super) fn verdict(language: Language, row: &ChecksRow, until: Option<Timestamp>) -> (Markup, bool) {
+pub(super) fn verdict(language: Language, row: &ChecksRow, until: Option<LocalTime>) -> (Markup, bool) {
     let said = said(row, true, until);
     let worst =
         said.iter().find(|(kind, _)| *kind == "bad").or(said.iter().find(|(kind, _)| *kind == "care"));
     match (row.verified, worst) {
         (true, Some(("care", "check-ends-soon"))) => {
-            let day = until.map(|until| dates::day(language, until)).unwrap_or_default();
+            let day = until.map(|until| language.calendar_day(until.day())).unwrap_or_default();
             (tag("care", &language.with("verdict-ends", [("day", day.into())])), true)
         }
         (true, _) => {

@@ -25,8 +25,8 @@ use crate::{
 };
 
 fn day(language: Language, at: Timestamp) -> String {
-    let text = at.to_rfc3339_seconds();
-    let mut parts = text.split(['-', 'T']);
+    let text = crate::clock::zone().day_at(at).to_string();
+    let mut parts = text.split('-');
     language.with(
         "date-numeric",
         ["year", "month", "day"].map(|name| (name, parts.next().unwrap_or_default().into())),

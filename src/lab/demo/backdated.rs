@@ -50,7 +50,7 @@ pub(super) async fn found(academy: &Actor, cosigners: &[Actor], holder: &Did) ->
     let stated: Timestamp = STATED.parse().map_err(|_| failed("has no calendar"))?;
     let level = Level::try_from(5).map_err(|e| failed(&e.to_string()))?;
     let order = IssueOrder {
-        awarded: Some(stated),
+        awarded: Some(stated.into()),
         ..IssueOrder::new(holder.clone(), vec!["rust".to_owned()], level)
     };
     let text = academy.named(academy.client.issuer().sign_badge(order).await)?;

@@ -27,3 +27,35 @@ pub mod optional {
         text.map(|t| t.parse().map_err(D::Error::custom)).transpose()
     }
 }
+
+/// A day as its first instant in UTC. Any instant is read as the day that is written in it.
+pub mod day {
+    use knackmesh_protocol::time::Day;
+
+    use super::{Deserialize, Deserializer, Serializer};
+    use crate::clock::{LocalTime, Zone};
+
+    pub fn serialize<S: Serializer>(day: &Day, s: S) -> Result<S::Ok, S::Error> {
+        s.collect_str(&Zone::UTC.start_of(*day))
+    }
+
+    pub fn deserialize<'de, D: Deserializer<'de>>(d: D) -> Result<Day, D::Error> {
+        LocalTime::deserialize(d).map(LocalTime::day)
+    }
+}
+
+/// The same, or null.
+pub mod optional_day {
+    use knackmesh_protocol::time::Day;
+
+    use super::{Deserialize, Deserializer, Serializer};
+    use crate::clock::{LocalTime, Zone};
+
+    pub fn serialize<S: Serializer>(day: &Option<Day>, s: S) -> Result<S::Ok, S::Error> {
+        super::optional::serialize(&day.map(|day| Zone::UTC.start_of(day)), s)
+    }
+
+    pub fn deserialize<'de, D: Deserializer<'de>>(d: D) -> Result<Option<Day>, D::Error> {
+        Ok(Option::<LocalTime>::deserialize(d)?.map(LocalTime::day))
+    }
+}

@@ -1,6 +1,6 @@
 //! Until when somebody counts: the columns that end a licence, a membership or a certificate, and their dates.
 
-use knackmesh_protocol::{limits::CSV_FAULTS_MAX, text::shown, time::Timestamp};
+use knackmesh_protocol::{limits::CSV_FAULTS_MAX, text::shown, time::Day};
 
 use super::{
     import::{Import, folded, option},
@@ -9,7 +9,7 @@ use super::{
 };
 use crate::{
     api::table::{ColumnRole, ListQuestion, Topic},
-    clock::now,
+    clock::{LocalTime, now, zone},
     files::date::{self, Date, Order},
 };
 
@@ -51,13 +51,13 @@ pub(super) fn any_day(text: &str) -> Option<Date> {
     last_day(text, Some(Order::DayFirst)).or_else(|| last_day(text, Some(Order::MonthFirst)))
 }
 
-/// The last second of a day, in UTC, unless it stands for "no end".
-pub(super) fn last_second(day: Date) -> Option<Timestamp> {
-    Timestamp::nearest(&format!("{day}T23:59:59Z")).filter(|_| day.year() < ENDLESS_YEAR)
+/// The last second of a day, unless it stands for "no end".
+pub(super) fn last_second(day: Date) -> Option<LocalTime> {
+    (day.year() < ENDLESS_YEAR).then(|| zone().through(Day::nearest(day)))
 }
 
 pub(super) fn is_ahead(day: Date) -> bool {
-    last_second(day).is_none_or(|end| end > now())
+    last_second(day).is_none_or(|end| end.instant > now())
 }
 
 /// Reads each row's earliest date in the columns of a role.

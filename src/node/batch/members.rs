@@ -158,8 +158,13 @@ fn members(list: &Import, rows: &[usize]) -> Vec<Listed> {
         email: cell(row, ColumnRole::Email).to_owned(),
         grade: cell(row, ColumnRole::Grade).to_owned(),
         counts: counted.contains(&row),
-        paid_until: paid_until[row].and_then(expiry::last_second),
-        ends: expires[row].into_iter().chain(left[row]).min().and_then(expiry::last_second),
+        paid_until: paid_until[row].and_then(expiry::last_second).map(|end| end.instant),
+        ends: expires[row]
+            .into_iter()
+            .chain(left[row])
+            .min()
+            .and_then(expiry::last_second)
+            .map(|end| end.instant),
     };
     latest.into_iter().map(listed).collect()
 }

@@ -18,6 +18,7 @@ mod selection;
 mod structure;
 mod table;
 mod template;
+mod validity;
 pub mod wording;
 
 use schemars::JsonSchema;
@@ -25,9 +26,10 @@ use serde::Serialize;
 
 pub use self::cell::{flaw, is_date, unquoted};
 pub use self::{
-    row::{Batch, Row, is_same_achievement, valid_for_ms},
+    row::{Batch, Row, is_same_achievement},
     table::Table,
     template::{Template, TemplateError, template_text},
+    validity::{Expiry, valid_for_ms},
 };
 use crate::api::Code;
 

@@ -9,9 +9,9 @@ use super::{
     Table, TableFault, cell, expiry,
     import::{Import, Refused},
     members, number, outcome, questions,
-    row::awarded_at,
     table::{self, plain},
     template::{DID, EMAIL},
+    validity::awarded_at,
     wording::{Wording, entries},
 };
 use crate::{
@@ -19,6 +19,7 @@ use crate::{
         Code, Error,
         table::{ColumnRole, NameOrder, RowKind, TableChoices, TableKind},
     },
+    clock::LocalTime,
     files::date::{self, Order},
 };
 
@@ -528,12 +529,12 @@ pub fn readings(text: &str) -> Option<[String; 2]> {
 }
 
 /// The end of a last day; `Some(None)` for a date that means no end, and `None` for a text that is no date.
-pub fn expiry_date(text: &str) -> Option<Option<Timestamp>> {
+pub fn expiry_date(text: &str) -> Option<Option<LocalTime>> {
     expiry::last_day(text, None).map(expiry::last_second)
 }
 
-/// The start of a day that has come.
-pub fn award_date(text: &str, now: Timestamp) -> Option<Timestamp> {
+/// An award on a day that has come.
+pub fn award_date(text: &str, now: Timestamp) -> Option<LocalTime> {
     awarded_at(text, None, now).ok()
 }
 

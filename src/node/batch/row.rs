@@ -23,6 +23,7 @@ use super::{
     people::{self, Columns, Purpose},
     table::Missing,
     template::{DID, EMAIL, Pattern},
+    validity::{Expiry, awarded_at},
 };
 use crate::{
     api::{
@@ -30,6 +31,7 @@ use crate::{
         issuer::pickup::Certificate,
         table::{ColumnRole, ListQuestion, TableChoices, TableReading},
     },
+    clock::LocalTime,
     files::date::{Date, Order},
 };
 
@@ -71,7 +73,7 @@ pub struct Row {
 }
 
 /// Reads a date of a cell, whose column writes dates in this order.
-type ReadDate<'a> = dyn Fn(&str, Option<Order>) -> Result<Timestamp, String> + 'a;
+type ReadDate<'a> = dyn Fn(&str, Option<Order>) -> Result<LocalTime, String> + 'a;
 
 /// Whom a row is for.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -138,7 +140,7 @@ impl Batch {
             level: Some(order.level),
             issuer_name: order.issuer_name,
             awarded: order.awarded,
-            valid_until: order.valid_for_ms.map(|ms| self.now.plus_ms(ms)),
+            valid_until: order.valid_until,
             hours: people::hours(&self.table, row.at),
             status: order.status,
             format: order.format,
@@ -334,8 +336,9 @@ impl Batch {
         let awarded = awarded.as_ref().and_then(constant);
         let awarded = awarded.map(|text| awarded_at(text.trim(), None, self.now));
         let expires = expires.as_ref().and_then(constant);
-        let from = awarded.clone().and_then(Result::ok).unwrap_or(self.now);
-        let expires = expires.and_then(|text| ends_at(text.trim(), None, from, self.now).err());
+        let from = awarded.clone().and_then(Result::ok);
+        let expires =
+            expires.and_then(|text| text.parse::<Expiry>().and_then(|end| end.ahead(from, self.now)).err());
         let faults = [level, awarded.and_then(Result::err), expires].into_iter().flatten();
         faults
             .map(|message| {
@@ -400,11 +403,11 @@ impl Batch {
                 begins.as_ref().err().map(|message| TableFault::at(line, self.table.key(column), message)),
             );
         }
-        let from = begins.clone().ok().flatten().unwrap_or(self.now);
-        let mut ends = read(expires, &|text, order| ends_at(text, order, from, self.now));
+        let from = begins.clone().ok().flatten();
+        let mut ends = read(expires, &|text, order| Expiry::read(text, order)?.ahead(from, self.now));
         if let Some((day, column)) = self.expires[at].zip(self.table.first(ColumnRole::Expires)) {
             let end = expiry::last_second(day);
-            let has_passed = end.is_some_and(|end| end <= self.now);
+            let has_passed = end.is_some_and(|end| end.instant <= self.now);
             faults.extend(
                 has_passed.then(|| TableFault::at(line, self.table.key(column), format!("{day} has passed"))),
             );
@@ -440,7 +443,7 @@ impl Batch {
             criteria: optional(&self.template.criteria),
             issuer_name: optional(&self.template.issuer_name),
             awarded,
-            valid_for_ms: ends.map(|ends| ends.since_ms(self.now)),
+            valid_until: ends,
             format: self.template.format,
             algorithm: Some(self.template.algorithm),
             status: self.template.status,
@@ -582,37 +585,6 @@ fn flaw(cell: &str) -> Option<String> {
         return Some("a control character".to_owned());
     }
     cell::flaw(cell)
-}
-
-/// When something was awarded, which has come.
-pub(super) fn awarded_at(text: &str, order: Option<Order>, now: Timestamp) -> Result<Timestamp, String> {
-    let read = cell::instant(text, order);
-    let (day, instant) =
-        read.ok_or_else(|| format!("`{}` is not a date: write 2026-06-30", shown(text)))??;
-    let at =
-        instant.or_else(|| cell::start(day)).ok_or_else(|| format!("{day} is not a valid award date"))?;
-    if at > now { Err(format!("the award date {day} is in the future")) } else { Ok(at) }
-}
-
-/// When something ends that began at `from`: at an instant, with a day, or after a duration.
-fn ends_at(text: &str, order: Option<Order>, from: Timestamp, now: Timestamp) -> Result<Timestamp, String> {
-    let ends = match cell::instant(text, order) {
-        Some(read) => {
-            let (day, instant) = read?;
-            let end = || Timestamp::nearest(&format!("{day}T23:59:59Z"));
-            instant.or_else(end).ok_or_else(|| format!("{day} is not a valid expiry"))?
-        }
-        None => from.plus_ms(cell::duration_ms(text)?),
-    };
-    if ends > now { Ok(ends) } else { Err(format!("{} has passed", ends.to_rfc3339_seconds())) }
-}
-
-/// How long something holds from now on that ends as `text` says: after a duration, with a day, at an instant.
-///
-/// # Errors
-/// Why it says nothing of that, or several things.
-pub fn valid_for_ms(text: &str, now: Timestamp) -> Result<u64, String> {
-    ends_at(text.trim(), None, now, now).map(|ends| ends.since_ms(now))
 }
 
 /// A name for a row's file: the address before any other, with what a file system might take amiss replaced.

@@ -13,14 +13,16 @@ use knackmesh_protocol::{
     credential::{Format, status::Purpose},
     key::{Algorithm, Did},
     skill::Level,
-    time::Timestamp,
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
-use crate::api::{Code, IssuedRow};
 pub use crate::store::Registered;
+use crate::{
+    api::{Code, IssuedRow},
+    clock::LocalTime,
+};
 
 crate::api::method::operations! {
     issuer::addresses, issuer::check_links, issuer::classes, issuer::collections, issuer::confirmations, issuer::copies,
@@ -69,9 +71,12 @@ pub struct IssueOrder {
     pub issuer_name: Option<String>,
     /// When it was awarded, from when on it holds; now when absent.
     #[serde(default)]
-    pub awarded: Option<Timestamp>,
+    pub awarded: Option<LocalTime>,
     /// Until when it is valid, in milliseconds from now.
     pub valid_for_ms: Option<u64>,
+    /// When it expires. It takes the place of `valid_for_ms`.
+    #[serde(default)]
+    pub valid_until: Option<LocalTime>,
     /// In which form.
     #[serde(default)]
     pub format: Format,
@@ -121,6 +126,7 @@ impl IssueOrder {
             issuer_name: None,
             awarded: None,
             valid_for_ms: None,
+            valid_until: None,
             format: Format::default(),
             algorithm: None,
             status: false,

@@ -7,7 +7,7 @@ use knackmesh_protocol::{credential::status::Purpose, limits::SHARE_TTL_MAX_MS, 
 use super::{issuance::Extras, pickups::order};
 use crate::{
     api::{Error, issuer::pickup::link_barred, share::CheckLink},
-    clock::now,
+    clock::{now, zone},
     open_home::{OpenHome, random_id},
     share::link_of,
     store::{
@@ -73,8 +73,8 @@ impl OpenHome {
 
     /// A link's document states the roll's end. Unlike the holder's credential, it can be replaced without her.
     fn link_extras(&self, record: &PickupRecord, status_url: Option<String>) -> Result<Extras, Error> {
-        let valid_until = record.valid_until.or(self.roll_end(record)?);
-        Ok(Extras { valid_until, ..Extras::of(record, status_url) })
+        let roll_end = self.roll_end(record)?.map(|end| zone().ending(end));
+        Ok(Extras { roll_end, ..Extras::of(record, status_url) })
     }
 
     /// Has the pickup's personal link ask for a proof of its present address.

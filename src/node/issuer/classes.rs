@@ -122,7 +122,7 @@ fn key_of(student: &NodeId, course: &PublicKey) -> String {
 
 /// The class of those who pass now.
 fn month() -> String {
-    now().to_rfc3339_seconds().chars().take("2027-01".len()).collect()
+    crate::clock::today().to_string().chars().take("2027-01".len()).collect()
 }
 
 #[knackmesh_macros::operations]

@@ -17,7 +17,7 @@ use knackmesh_protocol::{
     key::{Algorithm, Did, SecretKey, SigningKey},
     limits::{ALIGNMENTS_MAX, ISSUE_AT_ONCE_MAX, ISSUED_ID_BYTES_MAX, STATUS_URL_BYTES_MAX},
     skill::SkillId,
-    time::Timestamp,
+    time::{Offsets, Timestamp},
     vocabulary::licence,
 };
 use serde_json::{Map, Value, json};
@@ -30,7 +30,7 @@ use crate::{
         share::{REFERENCE_TYPE, WorkEvidence},
         workspace::Concerned,
     },
-    clock::now,
+    clock::{LocalTime, now, zone},
     home::{HomeError, IssuerSettings},
     open_home::{OpenHome, random_id},
     settings,
@@ -65,8 +65,8 @@ pub(super) struct Extras {
     pub employment: Option<(Timestamp, Option<Timestamp>)>,
     pub hours: Option<f64>,
     pub evidence: Vec<WorkEvidence>,
-    /// The exact end, which is in the past when an expired certificate is corrected.
-    pub valid_until: Option<Timestamp>,
+    /// The end of a check link's document whose certificate has none.
+    pub roll_end: Option<LocalTime>,
 }
 
 impl Extras {
@@ -80,7 +80,7 @@ impl Extras {
                 .iter()
                 .map(|(skill, counts, passages)| WorkEvidence::new(skill, counts, passages.clone()))
                 .collect(),
-            valid_until: record.valid_until,
+            roll_end: None,
         }
     }
 }
@@ -265,7 +265,6 @@ impl OpenHome {
         terms.place = terms.place.or(status);
         let mut issuance = self.issuance(order, &settings, &terms)?;
         issuance.nonce = nonce_once(self.first_root(), order.once.as_deref().unwrap_or_default());
-        issuance.valid_until = extras.valid_until;
         let credential = self.sign_issuance(order, &issuance, extras, &terms, None)?;
         self.keep_at(&credential, &terms, true, &order.registered, new_page.as_ref())?;
         self.enter(credential.id(), None)?;
@@ -291,8 +290,8 @@ impl OpenHome {
             page.issuer == *terms.signer.controller() && Some(&page.base) == extras.status_url.as_ref()
         };
         terms.place = self.with_page(kept)?.filter(is_present).or(terms.place);
-        let issuance =
-            Issuance { valid_until: extras.valid_until, ..self.issuance(order, &settings, &terms)? };
+        let order = &IssueOrder { valid_until: order.valid_until.or(extras.roll_end), ..order.clone() };
+        let issuance = self.issuance(order, &settings, &terms)?;
         let mut document = self.completed(issuance.document(), extras)?;
         if let Some(Value::Object(subject)) = document.get_mut("credentialSubject") {
             let name = &order.registered.name;
@@ -430,6 +429,8 @@ impl OpenHome {
         let name = name.unwrap_or_else(|| skills.iter().map(label).collect::<Vec<_>>().join(", "));
         let described =
             order.description.clone().or_else(|| skills.iter().all(licence::is_exact).then(|| name.clone()));
+        let from = order.awarded.unwrap_or_else(|| zone().local(terms.at));
+        let until = order.valid_until.or_else(|| Some(zone().local(terms.at.plus_ms(order.valid_for_ms?))));
         Ok(Issuance {
             nonce: random_id()?,
             issuer: terms.signer.controller().clone(),
@@ -448,9 +449,12 @@ impl OpenHome {
                 })
                 .collect(),
             level: order.level,
-            valid_from: order.awarded.unwrap_or(terms.at),
-            valid_until: order.valid_for_ms.map(|ms| terms.at.plus_ms(ms)),
-            offsets: Default::default(),
+            valid_from: from.instant,
+            valid_until: until.map(|until| until.instant),
+            offsets: Offsets {
+                from: from.offset,
+                until: until.map(|until| until.offset).unwrap_or_default(),
+            },
             status: terms.entries(),
         })
     }
@@ -532,6 +536,7 @@ impl OpenHome {
             algorithm: Some(terms.signer.key().public().algorithm()),
             issued: terms.at,
             valid_until: credential.valid_until(),
+            until_offset: credential.offsets().until,
             place: terms.place.as_ref().map(|(place, _)| *place),
             text: with_text.then(|| credential.text().to_owned()),
             registered: registered.clone(),

@@ -72,7 +72,7 @@ impl OpenHome {
         let (number, row) = (record.number, self.pickup_row(record)?);
         let is_valid = row.standing.is_none()
             && row.resend_refusal().is_none()
-            && row.valid_until.is_none_or(|until| now() < until);
+            && row.valid_until.is_none_or(|until| now() < until.instant);
         let Some(mail) = self.store.mails().get(number)?.filter(|_| is_valid) else { return Ok(()) };
         self.resend_pickup(ResendPickup {
             number,

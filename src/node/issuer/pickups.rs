@@ -11,7 +11,7 @@ use knackmesh_protocol::{
     pickup::{CollectionCode, Handover, Secret},
     skill::{Level, SkillId},
     text::shown,
-    time::{Day, Timestamp},
+    time::{Day, Offsets, Timestamp},
     vocabulary::licence,
 };
 
@@ -19,16 +19,18 @@ use super::{corrections::Corrected, issuance::Extras};
 use crate::{
     api::{
         Code, Error, Exit, IssueOrder, Registered, Standing, StatusOrder,
-        issuer::pickup::{
-            Certificate, Class, CreatePickups, GetPickups, Pickup, PickupFilter, PickupPage, PickupRow,
-            PickupState, Prepared, ResendPickup, Verdict,
+        issuer::{
+            pickup::{
+                Certificate, Class, CreatePickups, GetPickups, Pickup, PickupFilter, PickupPage, PickupRow,
+                PickupState, Prepared, ResendPickup, Verdict,
+            },
+            roll::RollAction,
         },
-        issuer::roll::RollAction,
         share::{Employment, WorkEvidence},
         workspace::Concerned,
     },
     batch::{flaw, is_same_achievement, people::is_email},
-    clock::now,
+    clock::{Zone, now, zone},
     open_home::{OpenHome, random_id},
     store::{
         Mark,
@@ -126,13 +128,14 @@ impl OpenHome {
     pub(super) fn draft_pickup(&mut self, certificate: Certificate) -> Result<PickupRecord, Error> {
         let at = now();
         let (name, email) = recipient(&certificate.name, &certificate.email)?;
-        let awarded = certificate.awarded.unwrap_or(at);
-        if awarded > at || certificate.valid_until.is_some_and(|until| until <= at) {
+        let awarded = certificate.awarded.unwrap_or_else(|| zone().local(at));
+        let valid_until = certificate.valid_until.map(|until| until.instant);
+        if awarded.instant > at || valid_until.is_some_and(|until| until <= at) {
             let message = "the date of the award is in the future, or the certificate has expired already";
             return Err(Error::new(Exit::Usage, message, "correct the dates").with_code(Code::PICKUP_DATE));
         }
         let employment = certificate.employment.map(|period| (period.from, period.until));
-        if employment.is_some_and(|(from, until)| from > until.unwrap_or(at).min(at)) {
+        if employment.is_some_and(|(from, until)| from > until.unwrap_or(Day::MAX).min(zone().day_at(at))) {
             let message = "the employment begins in the future, or after its end";
             return Err(Error::new(Exit::Usage, message, "correct the dates").with_code(Code::PICKUP_DATE));
         }
@@ -154,10 +157,9 @@ impl OpenHome {
         let achievement = line("the achievement's name", &achievement.unwrap_or_else(|| labels.join(", ")))?;
         labels.retain(|label| !matches!(skills.as_slice(), [one] if one.starts_with("credential:") && shown(label) == achievement));
         let batch = certificate.batch.filter(|batch| !batch.is_empty());
-        let day = |at| Day::in_utc(at).to_string();
         let employed = employment.map(|(from, until)| match until {
-            Some(until) => format!("Employed as {achievement} from {} to {}", day(from), day(until)),
-            None => format!("Employed as {achievement} since {}", day(from)),
+            Some(until) => format!("Employed as {achievement} from {from} to {until}"),
+            None => format!("Employed as {achievement} since {from}"),
         });
         let evidence = evidence(certificate.evidence, &skills, certificate.level)?;
         let record = PickupRecord {
@@ -173,16 +175,21 @@ impl OpenHome {
             labels,
             level: certificate.level.unwrap_or(Level::MIN),
             issuer_name: self.pickup_issuer(certificate.issuer_name)?,
-            awarded,
-            valid_until: certificate.valid_until,
+            awarded: awarded.instant,
+            valid_until,
+            offsets: Offsets {
+                from: awarded.offset,
+                until: certificate.valid_until.map(|until| until.offset).unwrap_or_default(),
+            },
             status: certificate.status,
             preferred: (certificate.format, certificate.algorithm),
             secret: Secret::new(random_id()?),
-            expires: code_expiry(certificate.code_valid_for_ms, certificate.valid_until)?,
+            expires: code_expiry(certificate.code_valid_for_ms, valid_until)?,
             collected: None,
             revocation_reason: None,
             pin: certificate.pin.then(|| self.new_pin()).transpose()?,
-            employment,
+            employment: employment
+                .map(|(from, until)| (Zone::UTC.start_of(from), until.map(|day| Zone::UTC.start_of(day)))),
             share: None,
             places: Vec::new(),
             update_secret: None,
@@ -190,7 +197,7 @@ impl OpenHome {
             centihours: certificate.hours.map(centihours).transpose()?,
             evidence,
         };
-        let extras = Extras { hours: None, valid_until: None, ..Extras::of(&record, None) };
+        let extras = Extras { hours: None, ..Extras::of(&record, None) };
         self.issue_listed_at(&order(&record, self.identity.root.did()), true, &extras, None)?;
         Ok(record)
     }
@@ -480,7 +487,7 @@ impl OpenHome {
         let has_update = !is_revoked
             && record.stage == Stage::Collected
             && self.store.pickups().has_update(record.number)?;
-        let hours = record.hours();
+        let (hours, awarded, valid_until) = (record.hours(), record.beginning(), record.end());
         let is_released = has_update && record.is_released();
         let (confirmed_until, oversight) = (self.roll_end(&record)?, self.oversight_of(&record)?);
         let collected = record.collected;
@@ -505,8 +512,8 @@ impl OpenHome {
             skills: record.labels,
             level: record.level,
             issuer_name: record.issuer_name,
-            awarded: record.awarded,
-            valid_until: record.valid_until,
+            awarded,
+            valid_until,
             code_expires: record.expires,
             collected: collected.as_ref().map(|one| one.at),
             holder: collected.as_ref().map(|one| one.holder.to_string()),
@@ -519,7 +526,9 @@ impl OpenHome {
             confirmed_until,
             oversight,
             hours,
-            employment: record.employment.map(|(from, until)| Employment::new(from, until)),
+            employment: record
+                .employment
+                .map(|(from, until)| Employment::new(Day::in_utc(from), until.map(Day::in_utc))),
             check,
             mail,
         })
@@ -533,8 +542,8 @@ pub(super) fn order(record: &PickupRecord, holder: Did) -> IssueOrder {
         description: record.description.clone(),
         criteria: record.criteria.clone(),
         issuer_name: Some(record.issuer_name.clone()),
-        awarded: Some(record.awarded),
-        valid_for_ms: record.valid_until.map(|until| until.since_ms(now())),
+        awarded: Some(record.beginning()),
+        valid_until: record.end(),
         format: record.preferred.0,
         algorithm: record.preferred.1,
         status: record.status,

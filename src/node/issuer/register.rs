@@ -34,7 +34,7 @@ use crate::{
         issuer::{copy_purpose, report::StatusChange, roll::RollAction, token_purpose},
         workspace::Concerned,
     },
-    clock::now,
+    clock::{LocalTime, now},
     open_home::OpenHome,
     store::{
         IssuedRecord, Mark, Page, Place,
@@ -493,7 +493,7 @@ impl OpenHome {
             issuer: record.issuer,
             format: record.format.name_with(algorithm).to_owned(),
             issued: record.issued,
-            valid_until: record.valid_until,
+            valid_until: record.valid_until.map(|until| LocalTime::new(until, record.until_offset)),
             registered: record.registered,
             oversight: None,
             status,

@@ -3,9 +3,9 @@
 use knackmesh_protocol::{
     credential::status::Purpose,
     limits::{
-        ISSUE_AT_ONCE_MAX, ROLL_AT_ONCE_MAX, ROLL_GRACE_DAYS_DEFAULT, ROLL_UNDATED_MS, ROLL_WARNING_MS,
+        ISSUE_AT_ONCE_MAX, ROLL_AT_ONCE_MAX, ROLL_GRACE_DAYS_DEFAULT, ROLL_UNDATED_MONTHS, ROLL_WARNING_MS,
     },
-    time::Timestamp,
+    time::{Period, Timestamp},
     vocabulary::licence,
 };
 
@@ -23,7 +23,7 @@ use crate::{
             },
         },
     },
-    clock::now,
+    clock::{now, today, zone},
     language::{Language, Translate},
     open_home::OpenHome,
     store::{
@@ -97,7 +97,8 @@ impl OpenHome {
             if !is_about || pickup.name == format!("#{number}") {
                 continue;
             }
-            let until = pickup.valid_until.unwrap_or_else(|| now().plus_ms(ROLL_UNDATED_MS));
+            let undated = || zone().through(today().plus(Period::Months(ROLL_UNDATED_MONTHS))).instant;
+            let until = pickup.valid_until.unwrap_or_else(undated);
             let record = RollRecord::new(subject, member_of(&pickup, until), Some(number));
             let entry = self.roll_entry(RollTarget::Pickup(number), record)?;
             let can_continue =

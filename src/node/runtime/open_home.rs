@@ -165,6 +165,7 @@ impl OpenHome {
 
     fn take_up_store(&mut self) -> Result<(), StoreError> {
         self.store.seal(&self.home);
+        self.home.follow_hub_zone();
         self.share_clock();
         self.open_log()?;
         if let Err(error) = self.migrate_directories() {

@@ -5,13 +5,14 @@ use knackmesh_protocol::{
     id::{Id, NodeId},
     share::{ShareKey, Upload},
     skill::Level,
-    time::Timestamp,
+    time::{Day, Timestamp},
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::{
     api::{Code, carried::Cbor, rfc3339, schemas},
+    clock::LocalTime,
     language::{Language, Translate},
     store::shares::Replaced,
 };
@@ -128,18 +129,18 @@ impl WorkEvidence {
 #[serde(deny_unknown_fields)]
 pub struct Employment {
     /// The first day.
-    #[serde(with = "rfc3339")]
+    #[serde(with = "rfc3339::day")]
     #[schemars(with = "schemas::DateTime")]
-    pub from: Timestamp,
+    pub from: Day,
     /// The last day; null while the person is employed.
-    #[serde(default, with = "rfc3339::optional")]
+    #[serde(default, with = "rfc3339::optional_day")]
     #[schemars(with = "Option<schemas::DateTime>")]
-    pub until: Option<Timestamp>,
+    pub until: Option<Day>,
 }
 
 impl Employment {
     /// A period.
-    pub fn new(from: Timestamp, until: Option<Timestamp>) -> Self {
+    pub fn new(from: Day, until: Option<Day>) -> Self {
         Employment { from, until }
     }
 }
@@ -220,13 +221,11 @@ pub struct SharedCredential {
     /// A domain that is proven to be the issuer's.
     pub domain: Option<String>,
     /// When it was awarded.
-    #[serde(with = "rfc3339::optional")]
     #[schemars(with = "Option<schemas::DateTime>")]
-    pub awarded: Option<Timestamp>,
+    pub awarded: Option<LocalTime>,
     /// When it expires.
-    #[serde(with = "rfc3339::optional")]
     #[schemars(with = "Option<schemas::DateTime>")]
-    pub valid_until: Option<Timestamp>,
+    pub valid_until: Option<LocalTime>,
     /// When the issuer signed its status list; null without one.
     #[serde(with = "rfc3339::optional")]
     #[schemars(with = "Option<schemas::DateTime>")]

@@ -19,19 +19,21 @@ use knackmesh_protocol::{
     share::ShareKey,
     skill::Tier,
     text::shown,
-    time::Timestamp,
     vocabulary::licence,
 };
 use serde_json::{Value, json};
 
 use super::{Asker, Examination, gather, needs_of, organisation, signers};
-use crate::api::{
-    format_of,
-    search::proof::mentioned_licences,
-    share::{
-        Employment, NARRATIVE_TYPE, OWN_CLAIMS, OwnWords, PORTFOLIO_DOMAIN, REFERENCE_TYPE, ShareReport,
-        SharedCredential, Validity, WorkEvidence,
+use crate::{
+    api::{
+        format_of,
+        search::proof::mentioned_licences,
+        share::{
+            Employment, NARRATIVE_TYPE, OWN_CLAIMS, OwnWords, PORTFOLIO_DOMAIN, REFERENCE_TYPE, ShareReport,
+            SharedCredential, Validity, WorkEvidence,
+        },
     },
+    clock::LocalTime,
 };
 
 /// Issuers whose domains are asked about.
@@ -237,7 +239,7 @@ fn read(credential: &Credential, validity: Validity, known: &Known) -> SharedCre
         return blank;
     }
     let (subject, title) = (subject_of(credential), credential.title());
-    let day = |name: &str| subject[name].as_str()?.parse::<Timestamp>().ok();
+    let day = |name: &str| subject[name].as_str()?.parse().ok().map(LocalTime::day);
     let from =
         day("activityStartDate").filter(|_| subject["achievement"]["achievementType"] == REFERENCE_TYPE);
     let signed_at = |url: &String| {
@@ -256,8 +258,8 @@ fn read(credential: &Credential, validity: Validity, known: &Known) -> SharedCre
         number: subject["licenseNumber"].as_str().map(shown),
         issuer: shown(credential.issuer()),
         issuer_name: credential.issuer_name(),
-        awarded: credential.valid_from(),
-        valid_until: credential.valid_until(),
+        awarded: LocalTime::beginning_of(credential),
+        valid_until: LocalTime::end_of(credential),
         status_as_of: status_urls(credential).iter().filter_map(signed_at).min(),
         employment: from.map(|from| Employment::new(from, day("activityEndDate"))),
         skills: skills.map(|one| (one.name, one.level.filter(|_| !licence::is_exact(&one.skill)))).collect(),

@@ -26,7 +26,7 @@ use crate::{
         SuggestionRow,
         hub::confirmations::{BadgeIssuer, HeldBadge},
     },
-    clock::now,
+    clock::{LocalTime, now},
     fetch::{FetchConfig, Fetcher},
     open_home::{OpenHome, short},
     store::{KeptBadge, KeptCopy, KeptCredential, address_of},
@@ -499,8 +499,8 @@ fn badge_row(badge: &Badge, mut checks: ChecksRow, about: &KeptBadge) -> Credent
     CredentialRow {
         checks,
         skills: skills_of(about),
-        valid_from: Some(assertion.issued_on),
-        valid_until: assertion.expires,
+        valid_from: Some(LocalTime::new(assertion.issued_on, assertion.offsets.from)),
+        valid_until: assertion.expires.map(|end| LocalTime::new(end, assertion.offsets.until)),
         copy: None,
     }
 }

@@ -15,7 +15,6 @@ use crate::{
         Code, Error, Exit, ProfileOrder,
         wallet::paper::{PaperCertificate, PaperRow},
     },
-    clock::now,
     open_home::OpenHome,
     store::{
         StoreError,
@@ -32,7 +31,7 @@ impl OpenHome {
     }
 
     pub(crate) fn papers(&self) -> Result<Vec<PaperRow>, StoreError> {
-        let today = Day::in_utc(now());
+        let today = crate::clock::today();
         let row = |(claim, certificate): (SkillId, PaperCertificate)| {
             let last_day = certificate.expires.as_ref().and_then(|day| day.parse::<Day>().ok());
             PaperRow { expired: last_day.is_some_and(|day| day < today), certificate, claim }

@@ -78,7 +78,7 @@ fn copy_of(run: impl Fn(&[&str]) -> Outcome) -> Knack {
 /// Writes a credential that is dated a year back and cannot be revoked, and returns its file.
 fn backdate(copy: &Knack, holder: &Knack, skill: &str) -> String {
     let mut order = IssueOrder::new(holder.did().parse().expect("a DID"), vec![skill.to_owned()], Level::MIN);
-    order.awarded = Some(now().minus_ms(365 * 86_400_000));
+    order.awarded = Some(now().minus_ms(365 * 86_400_000).into());
     let client = Client::open(copy.home()).expect("a home");
     let credential = world::block_on(client.call(IssueCredential(order))).expect("issued");
     let mut document: serde_json::Map<String, Value> = serde_json::from_str(&credential).expect("JSON");

@@ -86,7 +86,7 @@ impl Association {
             let mut old = Certificate::new(name(nurse), address(nurse), title);
             (old.skills, old.status) = (vec!["Registered Nurse licence (RN)".to_owned()], true);
             old.criteria = Some(Language::English.say("licence-method-members"));
-            old.valid_until = Some(now().plus_ms(365 * 86_400_000));
+            old.valid_until = Some(now().plus_ms(365 * 86_400_000).into());
             let number = world::block_on(office.issuer().create_pickup(old)).expect("issued").row.number;
             world::block_on(office.issuer().queue_emails(&[number], Language::English, false))
                 .expect("queued");

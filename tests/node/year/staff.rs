@@ -57,7 +57,7 @@ fn award(hub: &Association, issuer: &Client, member: usize, title: &str, days: u
     let mut certificate = Certificate::new(name(member), address(member), title);
     (certificate.skills, certificate.status) = (vec![format!("credential:{title}")], true);
     (certificate.valid_until, certificate.batch) =
-        (Some(now().plus_ms(days * DAY_MS)), Some(days.to_string()));
+        (Some(now().plus_ms(days * DAY_MS).into()), Some(days.to_string()));
     let pickup = world::block_on(issuer.issuer().create_pickup(certificate)).expect("issued");
     settle();
     (pickup.row.number, hub.url(&format!("/app/collect#{}", pickup.code.expect("a code"))))
@@ -114,7 +114,7 @@ fn assert_unlinked(guild: &Association, phone: &mut Browser, number: u64) {
     }));
     let mut secrets = Vec::from_iter(secrets.into_iter().map(String::into_bytes));
     secrets.extend(keys.iter().map(|key| key.as_bytes().to_vec()));
-    let expiry = issued.valid_until.expect("an expiry").unix_ms();
+    let expiry = issued.valid_until.expect("an expiry").instant.unix_ms();
     secrets.extend([expiry, expiry / 1000 * 1000].map(|ms| ms.to_be_bytes().to_vec()));
     secrets.push(b"/revocation-".to_vec());
     let stored = bytes_below(&guild.home_of(WORKS));

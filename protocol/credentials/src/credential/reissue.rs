@@ -20,7 +20,7 @@ use crate::{
     json::items,
     key::Did,
     text::shown,
-    time::{Day, Offset, Timestamp},
+    time::{Offset, Timestamp},
 };
 
 /// What a badge says that another issuer can say again.
@@ -152,9 +152,9 @@ impl Original {
         self.valid_until
     }
 
-    /// The day on which it expires for its issuer.
-    pub fn last_day(&self) -> Option<Day> {
-        self.valid_until.map(|until| self.until_offset.day_at(until))
+    /// The offset from UTC in which that is written.
+    pub fn until_offset(&self) -> Offset {
+        self.until_offset
     }
 
     /// Who awarded it, fit to be shown.

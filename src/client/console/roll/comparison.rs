@@ -3,20 +3,21 @@
 use std::collections::{BTreeSet, HashMap};
 
 use knackmesh_protocol::{
-    limits::{ROLL_GRADE_CHARS_MAX, ROLL_UNDATED_MS, SHOWN_TEXT_BYTES_MAX},
+    limits::{ROLL_GRADE_CHARS_MAX, ROLL_UNDATED_MONTHS, SHOWN_TEXT_BYTES_MAX},
     text::shown,
     time::Timestamp,
 };
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::{DAY_MS, RollOptions};
+use super::RollOptions;
 use crate::{
     api::{
         issuer::roll::{Hold, Member, RollEntry, RollTarget},
         table::Listed,
     },
-    batch::{flaw, people::is_email},
+    batch::{Expiry, flaw, people::is_email},
+    clock::zone,
 };
 
 /// What a list means for one person. What needs attention comes first.
@@ -127,8 +128,10 @@ fn pair(rows: &[Key], entries: &[RollEntry]) -> Vec<Option<(usize, bool)>> {
 }
 
 pub fn member_of(listed: &Listed, options: &RollOptions, grace_days: u16, now: Timestamp) -> Member {
-    let fixed = listed.ends.into_iter().chain(options.valid_for_ms.map(|ms| now.plus_ms(ms))).min();
-    let paid = listed.paid_until.or(fixed).unwrap_or(now.plus_ms(ROLL_UNDATED_MS));
+    let (zone, undated) = (zone(), Expiry::After { months: ROLL_UNDATED_MONTHS, days: 0 });
+    let end = |expiry: Expiry| expiry.end(zone.local(now)).instant;
+    let fixed = listed.ends.into_iter().chain(options.expiry.map(end)).min();
+    let paid = listed.paid_until.or(fixed).unwrap_or_else(|| end(undated));
     let bounded = |at: Timestamp| fixed.map_or(at, |fixed| fixed.min(at));
     let short = |text: &str| shown(text).chars().take(ROLL_GRADE_CHARS_MAX).collect::<String>();
     Member {
@@ -137,7 +140,7 @@ pub fn member_of(listed: &Listed, options: &RollOptions, grace_days: u16, now: T
         email: shown(&listed.email).to_lowercase(),
         grade: Some(short(&listed.grade)).filter(|grade| flaw(grade).is_none()).unwrap_or_default(),
         until: bounded(paid),
-        lapses: bounded(paid.plus_ms(u64::from(grace_days) * DAY_MS)),
+        lapses: bounded(zone.through(zone.ending(paid).day().plus_days(grace_days.into())).instant),
     }
 }
 
@@ -235,7 +238,7 @@ fn continued(
             new.clone_from(old);
         }
     }
-    let day = |member: &Member| member.until.unix_ms() / DAY_MS;
+    let day = |member: &Member| zone().ending(member.until).day();
     let differs =
         old.name != new.name || old.email != new.email || !old.grade.is_empty() && old.grade != new.grade;
     let change = match (entry.hold, entry.target) {

@@ -15,7 +15,7 @@ use super::{
 };
 use crate::{
     api::{Error, Exit, StatusListRow, schemas},
-    batch::{TableFault, Template, valid_for_ms},
+    batch::{Expiry, TableFault, Template},
     client::{
         Client,
         issuer::{Badge, BatchOptions, BatchReport, Roster, StatusChange},
@@ -120,7 +120,7 @@ pub(super) async fn issue(client: Client, Body(new): Body<NewBadge>) -> Result<S
     if ![Algorithm::EdDsa, Algorithm::Es256].contains(&algorithm) {
         return Err(invalid("algorithm", format!("it must be EdDSA or ES256, not {}", algorithm.name())));
     }
-    let expires = new.expires.map(|text| valid_for_ms(&text, now()).map_err(|why| invalid("expires", why)));
+    let expires = new.expires.map(|text| text.parse::<Expiry>()?.ahead(None, now()));
     let badge = Badge {
         skills: new.skills,
         level: new.level,
@@ -129,7 +129,7 @@ pub(super) async fn issue(client: Client, Body(new): Body<NewBadge>) -> Result<S
         format: new.format,
         algorithm,
         status: new.status,
-        valid_for_ms: expires.transpose()?,
+        valid_until: expires.transpose().map_err(|why| invalid("expires", why))?,
         ..Badge::blank(did("to", &new.to)?)
     };
     let credential = client.issuer().issue(badge).await?;

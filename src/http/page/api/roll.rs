@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use axum::http::StatusCode;
-use knackmesh_protocol::time::Timestamp;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -15,13 +14,14 @@ use crate::{
     api::{
         Error,
         issuer::roll::{Hold, Member, RollEntry},
-        rfc3339, schemas,
+        schemas,
     },
+    batch::Expiry,
     client::{
         Client,
         console::roll::{MEMBERSHIP, RollOptions, RollReport, licence_named},
     },
-    clock::now,
+    clock::{LocalTime, now, zone},
 };
 
 #[derive(Deserialize, JsonSchema)]
@@ -79,9 +79,8 @@ struct RollMember {
     /// May be empty.
     grade: String,
     /// The end, without the grace period.
-    #[serde(with = "rfc3339")]
     #[schemars(with = "schemas::DateTime")]
-    until: Timestamp,
+    until: LocalTime,
     state: RollState,
     /// Whether the member has collected it.
     is_collected: bool,
@@ -109,7 +108,7 @@ impl From<RollEntry> for RollMember {
             None if lapses <= now() => RollState::Lapsed,
             None => RollState::Current,
         };
-        RollMember { number, name, email, grade, until, state, is_collected }
+        RollMember { number, name, email, grade, until: zone().ending(until), state, is_collected }
     }
 }
 
@@ -125,7 +124,7 @@ pub(super) async fn upload(client: Client, Body(new): Body<NewMemberList>) -> Re
     let language = language(new.language.as_deref())?;
     let options = RollOptions {
         licence: (new.confirms != MEMBERSHIP).then(|| licence_named(&new.confirms)).transpose()?,
-        valid_for_ms: new.valid_for_ms.map(u64::from),
+        expiry: new.valid_for_ms.map(|ms| Expiry::AfterMs(ms.get())),
         grace_days: new.grace_days,
         same: new.same,
         as_new: new.as_new,

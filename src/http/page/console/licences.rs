@@ -10,19 +10,20 @@ use crate::{
         Code, Error, VerificationReport,
         hub::{GetAppearance, GetDesk, ListBadgeIssuers},
     },
+    batch::Expiry,
     client::{
         console::{CaseKind, Desk, LicenceFile, Method, Obstacle},
         issuer::PickupState,
         partial::Partial,
         trust::Examined,
     },
-    clock::now,
+    clock::{now, zone},
     page::{access::Access, dates, frame, parts},
 };
 
 const PLACE: &str = "/console/licences";
 const ISSUERS: &str = "/console/badge-issuers";
-const YEARS: [u64; 4] = [1, 2, 3, 5];
+const YEARS: [u32; 4] = [1, 2, 3, 5];
 
 pub(super) fn rows(page: &Page, desk: &Desk) -> Vec<Markup> {
     let checks = desk.cases.iter().filter(|case| case.kind == CaseKind::Licence);
@@ -109,7 +110,7 @@ pub(super) fn validity(form: &Form) -> Markup {
 
 pub(super) fn until(form: &Form) -> Timestamp {
     let years = form.sent.get("years").parse().ok().filter(|years| YEARS.contains(years));
-    now().plus_ms(years.unwrap_or(1) * 365 * 86_400_000)
+    Expiry::years(years.unwrap_or(1)).end(zone().local(now())).instant
 }
 
 fn is_visitor(file: &LicenceFile) -> bool {
@@ -142,7 +143,7 @@ async fn evidence(page: &Page, number: u64, file: &LicenceFile) -> Result<Markup
                 strong { (page.say("console-before")) }
                 ul { @for (row, is_same) in before.iter().take(super::AT_ONCE) { li {
                     (page.say(if *is_same { "console-same-number" } else { "console-same-name" })) ": "
-                    bdi { (row.name) } ", " (row.achievement) ", " (dates::day(language, row.awarded)) ". "
+                    bdi { (row.name) } ", " (row.achievement) ", " (language.calendar_day(row.awarded.day())) ". "
                     (page.say(match &row.holder {
                         _ if row.state == PickupState::Revoked => "console-before-revoked",
                         Some(holder) if *holder == file.holder => "console-before-own",

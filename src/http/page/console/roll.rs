@@ -8,14 +8,18 @@ use maud::{Markup, html};
 use super::{Answer, Form, Outcome, Page, Translate, members};
 use crate::{
     api::{Code, Error},
-    client::console::roll::{MEMBERSHIP, RollChange, RollOptions, RollPlan, RollRow, subject_label},
+    batch::Expiry,
+    client::{
+        console::roll::{MEMBERSHIP, RollChange, RollOptions, RollPlan, RollRow, subject_label},
+        lifetimes::last_day,
+    },
     clock::now,
     page::{columns, parts},
 };
 
 const PLACE: &str = "/console/members";
 const ROWS_A_PAGE: usize = 100;
-const YEAR_MS: u64 = 365 * 86_400_000;
+const DAY_MS: u64 = 86_400_000;
 
 /// What became of an upload, and a warning of confirmations that lapse soon.
 pub(super) async fn notices(page: &Page, form: &Form) -> Result<Markup, Error> {
@@ -29,7 +33,7 @@ pub(super) async fn notices(page: &Page, form: &Form) -> Result<Markup, Error> {
         @if !form.sent.get("lost").is_empty() { p.note.care { (page.say("roll-lost")) } }
         @if let Some((first, _)) = lapses.first() {
             p.note.care {
-                (page.language.with("roll-lapsing", [("n", count.into()), ("day", page.language.day(*first).into())])) " "
+                (page.language.with("roll-lapsing", [("n", count.into()), ("day", last_day(page.language, *first).into())])) " "
                 a href={ (PLACE) "#upload" } { (page.say("roll-lapsing-upload")) }
             }
         }
@@ -101,7 +105,7 @@ pub(super) async fn upload(page: Page, mut form: Form) -> Outcome {
     };
     let options = RollOptions {
         licence: if subject == MEMBERSHIP { None } else { form.sent.parsed("licence")? },
-        valid_for_ms: form.sent.parsed::<u8>("years")?.map(|years| u64::from(years.max(1)) * YEAR_MS),
+        expiry: form.sent.parsed::<u8>("years")?.map(|years| Expiry::years(years.max(1).into())),
         grace_days: form.sent.parsed("grace")?,
         ..RollOptions::default()
     };
@@ -132,7 +136,7 @@ async fn preview(page: &Page, file: Arc<[u8]>, options: RollOptions) -> Result<S
 
 /// Previews are kept in memory, and for a day: their dates are compared with the time when they were made.
 fn find(page: &Page, number: u64) -> Option<Arc<RollPlan>> {
-    page.site.tables().rolls.find(number).filter(|_| now().unix_ms() < number + YEAR_MS / 365)
+    page.site.tables().rolls.find(number).filter(|_| now().unix_ms() < number + DAY_MS)
 }
 
 fn lost() -> Outcome {
@@ -264,9 +268,9 @@ fn person(page: &Page, one: &RollRow) -> Markup {
                 @if one.change == RollChange::Revoked { (answer("checkbox", "as_new", "roll-as-new")) }
             }
             td role="cell" data-name=(page.say("roll-until")) {
-                @if let Some(day) = one.until().map(|until| language.day(until)) {
+                @if let Some(day) = one.until().map(|until| last_day(language, until)) {
                     (day) " "
-                    @if let Some(old) = one.before.as_ref().map(|old| language.day(old.until)).filter(|old| *old != day) { (before(old)) }
+                    @if let Some(old) = one.before.as_ref().map(|old| last_day(language, old.until)).filter(|old| *old != day) { (before(old)) }
                 }
             }
             td role="cell" data-name=(page.say("certs-row")) { @if let Some(row) = one.row { (row) } }

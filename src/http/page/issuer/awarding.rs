@@ -15,7 +15,7 @@ use super::{
     super::frame,
     certificates::{PLACE, YEARS},
     class_list::Draft,
-    columns, dates,
+    columns,
     form::Form,
     labels::{self, Labels, Wanted},
     parts, revocation,
@@ -363,7 +363,7 @@ fn reads(site: &Site, language: Language, order: &IssueOrder, by: &str) -> Marku
     let labels = Labels::new(site, language);
     let skills: Vec<String> =
         order.skills.iter().map(|skill| labels.named(skill.trim_start_matches("credential:"))).collect();
-    let until = order.valid_for_ms.map(|ms| dates::day(language, now().plus_ms(ms)));
+    let until = order.valid_until.map(|end| language.calendar_day(end.day()));
     let facts = [
         ("award-name", order.achievement.clone().unwrap_or_default()),
         ("award-by", order.issuer_name.clone().unwrap_or_else(|| by.to_owned())),

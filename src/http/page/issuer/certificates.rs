@@ -1,10 +1,10 @@
 //! Certificates: the classes with how many have collected, and the form that begins a new one.
 
-use knackmesh_protocol::{skill::Level, time::Timestamp};
+use knackmesh_protocol::skill::Level;
 use maud::{Markup, html};
 
 use super::{
-    class_list, dates,
+    class_list,
     form::Form,
     labels::{self, Labels, Wanted},
     parts, recipients, results, revocation,
@@ -18,7 +18,7 @@ use crate::{
         inquiry::details::{Attachment, OrganisationProfile},
         issuer::{ListClasses, pickup::Class},
     },
-    batch::{people::award_date, valid_for_ms},
+    batch::{Expiry, people::award_date},
     client::issuer::{Certificate, PickupRow},
     clock::now,
     wallet_settings::WalletSettings,
@@ -27,7 +27,6 @@ use crate::{
 pub(super) const PLACE: &str = "/certificates";
 const CLASSES_A_PAGE: u64 = 20;
 pub(super) const YEARS: [u64; 4] = [1, 2, 3, 5];
-const YEAR_MS: u64 = 365 * 24 * 60 * 60 * 1000;
 
 /// The classes; without any, the form for the first.
 pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outcome {
@@ -77,7 +76,7 @@ pub(super) fn counts(language: Language, issued: u64, collected: u64, revoked: u
 /// The form, filled in from the last class, or with `class` for more people of that one.
 pub(super) async fn begin(site: &Site, language: Language, asked: &Sent) -> Outcome {
     let (issuer, mut form) = (site.client().issuer(), Form::new(language));
-    let today = iso_day(now());
+    let today = crate::clock::today().to_string();
     form.sent.set("class", today.get(..7).unwrap_or_default());
     form.sent.set("date", today);
     form.sent.set("level", "3");
@@ -86,7 +85,7 @@ pub(super) async fn begin(site: &Site, language: Language, asked: &Sent) -> Outc
         Some(number) => {
             let row = issuer.pickup_row(number).await?;
             fill(site, &mut form, &row);
-            form.sent.set("date", iso_day(row.awarded));
+            form.sent.set("date", row.awarded.day().to_string());
             form.sent.set("class", row.batch);
         }
         None => {
@@ -114,12 +113,11 @@ fn fill(site: &Site, form: &mut Form, row: &PickupRow) {
         form.sent.set("level", row.level.get().to_string());
     }
     if let Some(until) = row.valid_until {
-        form.sent.set("valid", format!("{}y", (until.since_ms(row.awarded) + YEAR_MS / 2) / YEAR_MS));
+        form.sent.set(
+            "valid",
+            format!("{}y", (until.day().days().saturating_sub(row.awarded.day().days()) + 182) / 365),
+        );
     }
-}
-
-pub(super) fn iso_day(at: Timestamp) -> String {
-    at.to_rfc3339_seconds().chars().take(10).collect()
 }
 
 async fn draw(site: &Site, form: &Form) -> Outcome {
@@ -249,11 +247,12 @@ fn read_class(site: &Site, form: &mut Form) -> Certificate {
     match (awarded, form.sent.get("valid")) {
         (None, _) => form.fault("date", language.say("certs-fault-date")),
         (Some(_), "") => {}
-        (Some(from), valid) if valid_for_ms(valid, from).is_ok_and(|ms| from.plus_ms(ms) > now()) => {}
+        (Some(from), valid)
+            if valid.parse::<Expiry>().is_ok_and(|end| end.ahead(Some(from), now()).is_ok()) => {}
         (Some(from), _) => {
             form.fault(
                 "valid",
-                language.with("certs-fault-valid", [("day", dates::day(language, from).into())]),
+                language.with("certs-fault-valid", [("day", language.calendar_day(from.day()).into())]),
             );
         }
     }

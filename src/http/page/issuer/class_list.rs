@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use axum::body::Bytes;
-use knackmesh_protocol::time::Timestamp;
 use maud::{Markup, html};
 
 use super::{
@@ -19,11 +18,11 @@ use crate::{
         table::{ColumnRole, TableChoices, TableReading},
     },
     batch::{
+        Expiry,
         people::{Columns, Person, award_date, expiry_date, read_list, readings},
-        valid_for_ms,
     },
     client::issuer::{Certificate, PickupPlan, Prepared, Verdict},
-    clock::now,
+    clock::{LocalTime, now},
 };
 
 /// Each row has six fields, and a form at most `PAGE_FIELDS_MAX`.
@@ -108,13 +107,13 @@ pub(in crate::page) async fn begin(
 
 impl List {
     /// `None` for a date that cannot be used.
-    fn awarded(&self, person: &Person) -> Option<Timestamp> {
+    fn awarded(&self, person: &Person) -> Option<LocalTime> {
         if person.date.is_empty() { self.class.awarded } else { award_date(&person.date, now()) }
     }
 
     fn certificate(&self, person: &Person) -> Certificate {
         let awarded = self.awarded(person).or(self.class.awarded);
-        let end = |(from, valid): (Timestamp, &str)| Some(from.plus_ms(valid_for_ms(valid, from).ok()?));
+        let end = |(from, valid): (LocalTime, &str)| Some(valid.parse::<Expiry>().ok()?.end(from));
         let valid_until = expiry_date(&person.expires)
             .unwrap_or_else(|| awarded.zip(self.valid_for.as_deref()).and_then(end));
         Certificate {
@@ -146,7 +145,7 @@ impl List {
                 Some(_)
                     if !person.expires.is_empty()
                         && expiry_date(&person.expires)
-                            .is_none_or(|end| end.is_some_and(|end| end <= now())) =>
+                            .is_none_or(|end| end.is_some_and(|end| end.instant <= now())) =>
                 {
                     Finding::Problem("expires", "certs-fault-expired")
                 }

@@ -276,9 +276,12 @@ fn email(language: Language, row: &PickupRow) -> String {
 
 fn state(language: Language, row: &PickupRow) -> Markup {
     let dated = |name: &str, at| language.with(name, [("day", dates::day(language, at).into())]);
-    match (row.state, row.collected, row.valid_until.filter(|end| *end < now())) {
+    match (row.state, row.collected, row.valid_until.filter(|end| end.instant < now())) {
         (PickupState::Revoked, ..) => tag("bad", &language.say("standing-cancelled")),
-        (.., Some(end)) => tag("care", &dated("certs-expired-on", end)),
+        (.., Some(end)) => tag(
+            "care",
+            &language.with("certs-expired-on", [("day", language.calendar_day(end.day()).into())]),
+        ),
         _ if row.standing == Some(Standing::Suspended) => tag("care", &language.say("check-on-hold")),
         (_, Some(at), _) => tag("good", &dated("certs-collected-on", at)),
         (PickupState::Expired, ..) => tag("care", &language.say("certs-state-expired")),

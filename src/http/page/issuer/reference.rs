@@ -61,7 +61,7 @@ pub(super) async fn issue(site: &Site, mut form: Form) -> Outcome {
     let skills = super::skills::read(site, &mut form, "skills");
     let [from, until] = ["from", "until"].map(|field| {
         let (text, is_needed) = (form.sent.get(field), field == "from" || !form.sent.get(field).is_empty());
-        let day = award_date(text, now()).filter(|_| !text.is_empty());
+        let day = award_date(text, now()).filter(|_| !text.is_empty()).map(|at| at.day());
         if is_needed && day.is_none() {
             form.fault(field, language.say("certs-fault-date"));
         }

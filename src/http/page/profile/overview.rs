@@ -4,7 +4,7 @@ use knackmesh_protocol::credential::Check;
 use maud::{Markup, html};
 
 use super::{
-    card, changes, dates, editor,
+    card, changes, editor,
     form::Form,
     labels::{Labels, Wanted},
     levels, paper,
@@ -191,7 +191,9 @@ pub(super) fn issued_by(language: Language, row: &CredentialRow, names: &Names) 
     let name = row.checks.confirmed_name().unwrap_or_else(|| names.of(language, &row.checks.issuer));
     let who = ("who", name.into());
     match row.valid_from {
-        Some(from) => language.with("profile-issued-on", [who, ("day", dates::day(language, from).into())]),
+        Some(from) => {
+            language.with("profile-issued-on", [who, ("day", language.calendar_day(from.day()).into())])
+        }
         None => language.with("profile-issued-by", [who]),
     }
 }

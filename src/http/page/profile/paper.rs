@@ -1,14 +1,9 @@
 //! Certificates on paper: the drafts of an upload for their owner to correct, and those in the profile.
 
-use knackmesh_protocol::{
-    limits::CLAIMS_MAX,
-    skill::SkillId,
-    time::{Day, Timestamp},
-};
+use knackmesh_protocol::{limits::CLAIMS_MAX, skill::SkillId, time::Day};
 use maud::{Markup, html};
 
 use super::{
-    dates,
     form::Form,
     labels::Labels,
     parts::tag,
@@ -130,7 +125,7 @@ async fn add(site: &Site, form: &Form, certificates: Vec<PaperCertificate>) -> R
 
 /// The certificates on paper in the profile.
 pub(super) fn list(language: Language, rows: &[PaperRow]) -> Markup {
-    let day = |day: &String| Some(dates::day(language, Timestamp::nearest(&format!("{day}T12:00:00Z"))?));
+    let day = |day: &String| Some(language.calendar_day(day.parse().ok()?));
     html! {
         @if !rows.is_empty() {
             ul.list {

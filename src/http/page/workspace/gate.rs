@@ -160,12 +160,12 @@ async fn screen(server: Arc<Server>, session: Session, route: Route, request: Re
     ON_SERVER.scope(true, routes::respond(site, request, move |visit| Box::pin(screen(visit)))).await
 }
 
-/// What the page's script has noted, or else the server's.
+/// What the page's script has noted, or else the hub's.
 fn zone(request: &Request) -> TimeZone {
     let lines = request.headers().get_all(header::COOKIE).iter().filter_map(|line| line.to_str().ok());
     let name =
         lines.flat_map(|line| line.split(';')).find_map(|pair| pair.trim().strip_prefix("knack-zone="));
-    name.and_then(|name| TimeZone::get(name).ok()).unwrap_or_else(TimeZone::system)
+    name.and_then(|name| TimeZone::get(name).ok()).unwrap_or_else(|| crate::clock::zone().rules())
 }
 
 /// The job or the conversation that a path names.

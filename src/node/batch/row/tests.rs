@@ -107,10 +107,10 @@ fn days_of_award_and_end_are_whole() {
         false,
     )
     .unwrap();
-    let ends = |order: &IssueOrder| order.valid_for_ms.map(|ms| NOW.plus_ms(ms).to_string());
-    assert_eq!(orders[0].awarded.unwrap().to_string(), "2026-06-07T00:00:00Z", "the column decides");
-    assert_eq!(ends(&orders[0]).as_deref(), Some("2030-12-31T23:59:59Z"));
-    assert!(ends(&orders[1]).unwrap().starts_with("2028-06-29"));
+    let ends = |order: &IssueOrder| order.valid_until.map(|end| end.day().to_string());
+    assert_eq!(orders[0].awarded.unwrap().day().to_string(), "2026-06-07", "the column decides");
+    assert_eq!(ends(&orders[0]).as_deref(), Some("2030-12-31"));
+    assert_eq!(ends(&orders[1]).as_deref(), Some("2028-06-30"));
     assert_eq!(ends(&orders[2]), None);
     assert!(
         with(template, "did,passed,end\ndid:web:a.example,2090-01-01,\n", false).unwrap_err()[0]

@@ -84,7 +84,7 @@ impl Confirmation {
             view,
             label,
             number: None,
-            until: row.valid_until,
+            until: row.valid_until.map(|until| until.instant),
             badge: None,
             issuer: None,
             unverified_since: None,

@@ -336,6 +336,7 @@ impl Node {
     }
 
     pub(super) fn apply_hub_settings(&mut self, settings: HubSettings) {
+        crate::clock::set_zone(settings.time_zone.clone());
         let members_only = settings.audience == Audience::Members;
         match &mut self.hub_server {
             Some(server) => server.configure(&self.own.store, settings),

@@ -1,21 +1,20 @@
 //! Pickups: credentials that wait until somebody brings their collection code.
 
 use knackmesh_protocol::{
-    credential::Format,
-    key::Algorithm,
-    pickup::Handover,
-    skill::Level,
-    time::{Day, Timestamp},
+    credential::Format, key::Algorithm, pickup::Handover, skill::Level, time::Timestamp,
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{
-    Code, Error, Exit, Standing,
-    issuer::{batch::SkipReason, mailing::MailDelivery, roll::Oversight},
-    openid4vci::WalletLinks,
-    rfc3339, schemas,
-    share::{CheckLink, Employment, WorkEvidence},
+use crate::{
+    api::{
+        Code, Error, Exit, Standing,
+        issuer::{batch::SkipReason, mailing::MailDelivery, roll::Oversight},
+        openid4vci::WalletLinks,
+        rfc3339, schemas,
+        share::{CheckLink, Employment, WorkEvidence},
+    },
+    clock::LocalTime,
 };
 
 impl Code {
@@ -89,14 +88,14 @@ pub struct Certificate {
     pub level: Option<Level>,
     /// The issuer's name. Default: the organisation's, else that of `config.toml`.
     pub issuer_name: Option<String>,
-    /// When it was awarded. Default: now.
-    #[serde(default, with = "rfc3339::optional")]
+    /// When it was awarded. The day is the one that is written here. Default: now.
+    #[serde(default)]
     #[schemars(with = "Option<schemas::DateTime>")]
-    pub awarded: Option<Timestamp>,
-    /// When the credential expires. Default: never.
-    #[serde(default, with = "rfc3339::optional")]
+    pub awarded: Option<LocalTime>,
+    /// When the credential expires. The day is the one that is written here. Default: never.
+    #[serde(default)]
     #[schemars(with = "Option<schemas::DateTime>")]
-    pub valid_until: Option<Timestamp>,
+    pub valid_until: Option<LocalTime>,
     /// Whether the credential gets a status, by which others learn of a revocation. Needs a status URL.
     /// With a site or a hub it always gets one.
     #[serde(default)]
@@ -145,8 +144,8 @@ impl Certificate {
         role: impl Into<String>,
         period: Employment,
     ) -> Self {
-        let day = |at| Day::in_utc(at).to_string();
-        let batch = format!("{}/{}", day(period.from), period.until.map(day).unwrap_or_default());
+        let batch =
+            format!("{}/{}", period.from, period.until.map(|day| day.to_string()).unwrap_or_default());
         Certificate { batch: Some(batch), employment: Some(period), ..Certificate::new(name, email, role) }
     }
 }
@@ -210,13 +209,11 @@ pub struct PickupRow {
     /// The issuer's name.
     pub issuer_name: String,
     /// When it was awarded.
-    #[serde(with = "rfc3339")]
     #[schemars(with = "schemas::DateTime")]
-    pub awarded: Timestamp,
+    pub awarded: LocalTime,
     /// When the credential expires.
-    #[serde(with = "rfc3339::optional")]
     #[schemars(with = "Option<schemas::DateTime>")]
-    pub valid_until: Option<Timestamp>,
+    pub valid_until: Option<LocalTime>,
     /// How it stands.
     pub state: PickupState,
     /// When its code expires.
@@ -303,7 +300,7 @@ impl PickupRow {
 
     /// The expiry of a collected certificate that is in force, and has no newer version.
     #[doc(hidden)]
-    pub fn final_expiry(&self) -> Option<Timestamp> {
+    pub fn final_expiry(&self) -> Option<LocalTime> {
         let is_in_force = !matches!(self.standing, Some(Standing::Suspended | Standing::Revoked));
         self.valid_until.filter(|_| self.state == PickupState::Collected && !self.has_update && is_in_force)
     }

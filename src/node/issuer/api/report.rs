@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     api::{rfc3339, schemas},
+    clock::LocalTime,
     store::Registered,
 };
 
@@ -30,9 +31,8 @@ pub struct IssuedRow {
     #[schemars(with = "schemas::DateTime")]
     pub issued: Timestamp,
     /// When it ceases to hold.
-    #[serde(with = "rfc3339::optional")]
     #[schemars(with = "Option<schemas::DateTime>")]
-    pub valid_until: Option<Timestamp>,
+    pub valid_until: Option<LocalTime>,
     /// How it stands.
     pub standing: Standing,
     /// Whom it is about and what it belongs to, as the issuer remembers it.

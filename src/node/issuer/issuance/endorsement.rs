@@ -12,13 +12,14 @@ use knackmesh_protocol::{
     key::Algorithm,
     skill::{Level, SkillId},
     team::{Held, Outcome, TeamResult},
+    time::Offsets,
 };
 use serde_json::{Value, json};
 
 use super::{OpenHome, Terms, id_of, refusal, signer, status_base};
 use crate::{
     api::{Code, Error, IssuedRow},
-    clock::now,
+    clock::{now, zone},
     home::IssuerSettings,
     profiles::require_main,
     store::Registered,
@@ -98,7 +99,7 @@ impl OpenHome {
                 level,
                 valid_from: now(),
                 valid_until: None,
-                offsets: Default::default(),
+                offsets: Offsets { from: zone().offset_at(now()), ..Offsets::default() },
                 status: Vec::new(),
             };
             if held.outcomes().any(|known| id_of(known) == issuance.id()) {

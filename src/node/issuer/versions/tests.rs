@@ -30,7 +30,7 @@ fn office(days: u64, format: Format) -> (TempDir, OpenHome) {
     let mut own = OpenHome::open(&home).unwrap();
     let certificate = Certificate {
         skills: vec!["rust".to_owned()],
-        valid_until: Some(now().plus_ms(days * DAY_MS)),
+        valid_until: Some(now().plus_ms(days * DAY_MS).into()),
         status: true,
         format,
         ..Certificate::new("Sample Person", "person@example.org", "Rust basics")

@@ -97,7 +97,7 @@ impl PostingOptions {
     /// Thirty days from today.
     #[doc(hidden)]
     pub fn usual_closing_date() -> Day {
-        Day::in_utc(crate::clock::now().plus_ms(POSTING_OPEN_MS))
+        crate::clock::zone().day_at(crate::clock::now().plus_ms(POSTING_OPEN_MS))
     }
 }
 

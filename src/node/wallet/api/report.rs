@@ -5,12 +5,14 @@ use std::fmt;
 use knackmesh_protocol::{
     credential::{Checks, Credential, Shown},
     skill::{Level, SkillId, Tier},
-    time::Timestamp,
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::{ChecksRow, rfc3339, schemas};
+use crate::{
+    api::{ChecksRow, schemas},
+    clock::LocalTime,
+};
 
 /// A credential in the home.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
@@ -26,13 +28,11 @@ pub struct CredentialRow {
     #[schemars(extend("enum" = ["unused", "used"]))]
     pub copy: Option<String>,
     /// From when it is valid.
-    #[serde(with = "rfc3339::optional")]
     #[schemars(with = "Option<schemas::DateTime>")]
-    pub valid_from: Option<Timestamp>,
+    pub valid_from: Option<LocalTime>,
     /// Until when.
-    #[serde(with = "rfc3339::optional")]
     #[schemars(with = "Option<schemas::DateTime>")]
-    pub valid_until: Option<Timestamp>,
+    pub valid_until: Option<LocalTime>,
 }
 
 /// A skill that a credential states.
@@ -92,8 +92,8 @@ impl CredentialRow {
             checks: ChecksRow::new(credential, checks, Shown::File),
             skills: SkillRow::of(credential),
             copy: None,
-            valid_from: credential.valid_from(),
-            valid_until: credential.valid_until(),
+            valid_from: LocalTime::beginning_of(credential),
+            valid_until: LocalTime::end_of(credential),
         }
     }
 }

@@ -46,7 +46,7 @@ pub(super) async fn links_arrive(column: Column) -> Result<(), Error> {
     let organisation = story.begin(ORGANISATION).await;
     let mut certificate = Certificate::new("Sample Person", "person@example.org", "Rust basics");
     certificate.issuer_name = Some("Sample Works".to_owned());
-    let period = Employment::new("2021-03-01T00:00:00Z".parse().expect("a day"), None);
+    let period = Employment::new("2021-03-01".parse().expect("a day"), None);
     let mut reference = Certificate::reference("Sample Person", "", "Developer", period);
     reference.issuer_name.clone_from(&certificate.issuer_name);
     let pickup = organisation.issuer().create_pickup(certificate).await?;

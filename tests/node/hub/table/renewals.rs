@@ -46,7 +46,7 @@ pub(super) async fn renewals_arrive(column: Column) -> Result<(), Error> {
     let mut old = Certificate::new("Sample Person", "person@example.org", "");
     (old.skills, old.issuer_name) = (vec![LICENCE.to_owned()], Some("Sample Guild".to_owned()));
     old.criteria = Some(Language::English.say("licence-method-members"));
-    old.valid_until = Some(now().plus_ms(100 * 86_400_000));
+    old.valid_until = Some(now().plus_ms(100 * 86_400_000).into());
     let code = organisation.issuer().create_pickup(old).await?.code.expect("a code");
     story.end(ORGANISATION, organisation).await;
 

@@ -9,7 +9,7 @@ use super::{Draft, PLACE, Table, lost};
 use crate::{
     batch::{number, people::award_date},
     client::readers::evidence::{Assessment, ClassResults, PassMark},
-    clock::now,
+    clock::{Zone, now},
     page::{
         columns,
         form::Form,
@@ -131,7 +131,8 @@ fn read(labels: Labels<'_>, form: &mut Form, results: &ClassResults) -> BTreeMap
         }
         let day = Some(form.sent.get(&date))
             .filter(|text| !text.is_empty())
-            .and_then(|text| award_date(text, now()));
+            .and_then(|text| award_date(text, now()))
+            .map(|at| Zone::UTC.start_of(at.day()));
         if day.is_none() && !one.is_dated {
             form.fault(&date, language.with("evidence-fault-day", [("name", one.name.clone().into())]));
         }

@@ -12,10 +12,9 @@ use crate::{
         issuer::{Certificate, PickupPlan, Verdict},
         readers::evidence::{EvidenceRow, Learner, Rules},
     },
-    clock::now,
     page::{
         form::Form,
-        issuer::certificates::{iso_day, save_school},
+        issuer::certificates::save_school,
         labels::Labels,
         parts,
         sent::Sent,
@@ -57,7 +56,7 @@ pub(in crate::page) async fn show(site: &Site, language: Language, number: u64, 
     let Some(draft) = site.tables().evidence.find(number) else { return lost(site, language) };
     if sent.get("title").is_empty() {
         sent.set("title", language.say("by-work"));
-        sent.set("class", iso_day(now()).get(..7).unwrap_or_default());
+        sent.set("class", crate::clock::today().to_string().get(..7).unwrap_or_default());
     }
     for at in page(&draft, &sent) {
         let (person, [name, email, skills]) = (&draft.people[at], fields(at));
