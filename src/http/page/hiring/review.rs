@@ -99,7 +99,7 @@ fn screen(site: &Site, form: &Form, advert: &Advert) -> Outcome {
         div.head { h1 { (title) } p { (language.with("hire-review-how", [("n", advert.questions.len().into())])) } }
         (form.summary())
         div.split.even {
-            form.flow method="post" action="/hire/review" {
+            form.flow method="post" action="/hire/review" data-draft {
                 (questions(site, form, advert))
                 (editing::fields(form, advert))
                 @if advert.career.is_some() {
