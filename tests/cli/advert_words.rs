@@ -258,7 +258,7 @@ fn an_advert_without_skills_asks_for_the_occupation() {
     let job = home.json(&["job", "save", &file, "--occupation", "bicycle mechanic", "--anywhere"]);
     assert_eq!((&job["title"], &job["questions"]), (&json!("Zorbler"), &json!([])));
     let browser = Visitor::of(&home);
-    assert!(browser.upload("/hire", &[], ("file", UNKNOWN)).contains(question));
+    assert!(browser.follow(&browser.upload("/hire", &[], ("file", UNKNOWN))).contains(question));
     home.json(&["job", "save", &written(&home, "Zorbler\n\nRequirements:\n- SQL\n")]);
     assert_eq!(["/hire/1", "/hire/2"].map(|path| browser.get(path).contains(question)), [false, true]);
 }

@@ -154,7 +154,7 @@ fn the_web_ui_saves_nothing_before_the_review() {
     let mut home = employer();
     home.up(&[]);
     let (browser, advert) = (Visitor::of(&home), format!("{NURSE}Pay: $31 an hour <b>{NEEDS}"));
-    let page = browser.upload("/hire", &[], ("file", &advert));
+    let page = browser.follow(&browser.upload("/hire", &[], ("file", &advert)));
     assert!(page.contains("Is this right?") && page.contains("In which currency is the pay?"), "{page}");
     assert!(page.contains("$31 an hour &lt;b&gt;") && !page.contains(r#"value="0" checked"#), "{page}");
     assert_eq!(home.json(&["job", "saved"]), json!([]));

@@ -57,6 +57,30 @@ impl Visitor {
         self.send("POST", path, "application/x-www-form-urlencoded", form)
     }
 
+    /// The page to which a response leads.
+    pub fn follow(&self, response: &str) -> String {
+        let to = response.lines().find_map(|line| line.strip_prefix("location: "));
+        self.get(to.unwrap_or_else(|| panic!("it leads nowhere: {response}")))
+    }
+
+    /// Sends the first form of a page that contains `mark`, with its hidden fields and those `entered`.
+    pub fn submit(&self, page: &str, mark: &str, entered: &[(&str, &str)]) -> String {
+        let mut forms = page.split("<form").skip(1).filter_map(|rest| rest.split("</form>").next());
+        let form = forms.find(|form| form.contains(mark)).unwrap_or_else(|| panic!("no `{mark}` in {page}"));
+        let attribute = |tag: &str, name: &str| {
+            let value = tag.split(&format!(" {name}=\"")).nth(1).and_then(|rest| rest.split('"').next());
+            let entities = [("&quot;", "\""), ("&lt;", "<"), ("&gt;", ">"), ("&amp;", "&")];
+            entities
+                .iter()
+                .fold(value.unwrap_or_default().to_owned(), |text, (from, to)| text.replace(from, to))
+        };
+        let mut fields = form_urlencoded::Serializer::new(String::new());
+        for tag in form.split('<').filter(|tag| tag.starts_with("input type=\"hidden\"")) {
+            fields.append_pair(&attribute(tag, "name"), &attribute(tag, "value"));
+        }
+        self.post(&attribute(form, "action"), &fields.extend_pairs(entered).finish())
+    }
+
     /// Posts fields, and a text file in the field that is named with it.
     pub fn upload(&self, path: &str, fields: &[(&str, &str)], (field, file): (&str, &str)) -> String {
         let head = "--part\r\nContent-Disposition: form-data; name=";

@@ -67,6 +67,7 @@ class Browser:
             response = connection.getresponse()
             if cookie := response.headers["Set-Cookie"]:
                 self.headers["Cookie"] = cookie.split(";")[0]
+            self.location = response.headers["Location"] or ""
             return response.status, response.read().decode()
 
     def post(self, path: str, **fields: str) -> tuple[int, str]:

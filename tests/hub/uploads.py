@@ -46,9 +46,8 @@ class Uploads(HostingHub):
         owner = self.owner("works")
         self.program.unlink()
         self.program.write_text("another version")
-        status, review = upload(owner, ADVERT)
-        self.assertEqual(status, 200)
-        self.assertIn('value="Night Welder"', review)
+        self.assertEqual(upload(owner, ADVERT)[0], 303)
+        self.assertIn('value="Night Welder"', owner.send(owner.location)[1])
 
     def test_suggestions_searches_and_sign_ins_wait_behind_no_upload(self) -> None:
         owners = [self.owner("school"), self.owner("works")]

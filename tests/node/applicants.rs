@@ -183,3 +183,89 @@ fn a_hire_is_remembered_by_the_next_job_and_only_totals_outlast_the_retention_pe
     assert_eq!(firm.json(&["shortlist", "list"]), json!([]));
     assert!(!crate::saved_jobs::store_holds(&firm, "a close second"));
 }
+
+#[test]
+#[virtual_time]
+fn an_old_form_decides_on_nobody_whom_it_did_not_show_as_they_are() {
+    let firm = firm();
+    let [ada, ben, cleo, dan] = ["Ada", "Ben", "Cleo", "Dan"].map(|name| person(name, &[], &firm));
+    let desk = Visitor::of(&firm);
+    let refused = |response: String, words: &[&str]| {
+        let is_said = words.iter().all(|one| response.contains(one));
+        assert!(response.starts_with("HTTP/1.1 422") && is_said, "{response}");
+        response
+    };
+    for home in [&ada, &ben, &cleo] {
+        apply(home, None, &firm);
+    }
+    let view = |name: &str| {
+        let rows = listed(&firm, "1", "interested", &[]);
+        text(&rows.iter().find(|one| one["name"] == name).expect("an applicant")["view"])
+    };
+    let [hers, his, third] = ["Ada", "Ben", "Cleo"].map(view);
+
+    let (list, filling) = (desk.get("/hire/1?tab=interested"), desk.get("/hire/1/fill"));
+    firm.json(&["job", "move", "1", &hers, "--to", "offer"]);
+    let moving = |person| {
+        desk.submit(&list, "/hire/1/act", &[("do", "move"), ("to", "interview"), ("person", person)])
+    };
+    refused(moving(&hers), &["Ada: Offer"]);
+    assert!(moving(&his).starts_with("HTTP/1.1 303"), "nothing has changed about him");
+
+    apply(&dan, None, &firm);
+    let entered = [("hired", hers.as_str()), ("message", "Sample thanks")];
+    refused(desk.submit(&filling, "/hire/1/fill", &entered), &["Dan is now waiting too", "Sample thanks"]);
+    assert_eq!(counts(&firm)["closed"], 0);
+
+    let message = [("message", "Sample regrets")];
+    let two = desk.get(&format!("/hire/1/turn-down?person={his}&person={third}"));
+    let with_her = desk.get(&format!("/hire/1/turn-down?person={hers}"));
+    firm.json(&["job", "turn-down", "1", &his]);
+    let again = refused(desk.submit(&two, "/turn-down", &message), &["Ben: Turned down", "Sample regrets"]);
+    assert!(desk.follow(&desk.submit(&again, "/turn-down", &message)).contains("1 person was turned down"));
+
+    let filled = firm.run(&["job", "fill", "1", "--hired", &hers]);
+    assert_eq!(filled.stdout, "hired Ada\nended 1 conversation\n");
+    refused(desk.submit(&with_her, "/turn-down", &message), &["Ada: Hired", "Sample regrets"]);
+    assert!(firm.run(&["job", "turn-down", "1", &hers]).stderr.contains("is hired"));
+    let shortlist = desk.get("/hire/1?tab=shortlist");
+    let moved = desk.submit(&shortlist, "/hire/1/act", &[("do", "move"), ("to", "offer"), ("person", &hers)]);
+    assert!(moved.contains("Take back the hire of Ada?"), "{moved}");
+    assert_eq!(counts(&firm)["milestones"]["hired"], 1);
+}
+
+#[test]
+#[virtual_time]
+fn a_job_is_saved_once_keeps_its_address_and_takes_no_reply_once_it_is_deleted() {
+    let firm = firm();
+    let (desk, ada) = (Visitor::of(&firm), person("Ada", &["manage payroll=5", "accounting=5"], &firm));
+    let key = |jobs: Value| text(&jobs[0]["posting"]);
+    let first = key(firm.json(&["job", "saved"]));
+    let listed_for_her = |count: usize| {
+        until("her list follows", || (ada.json(&["job", "list"]).as_array()?.len() == count).then_some(()));
+    };
+    listed_for_her(1);
+    firm.json(&["job", "saved", "withdraw", "1"]);
+    listed_for_her(0);
+    assert_eq!(key(firm.json(&["job", "saved", "post", "1"])), first);
+    listed_for_her(1);
+    firm.json(&["job", "fill", "1"]);
+    firm.json(&["job", "saved", "reopen", "1"]);
+    assert_ne!(key(firm.json(&["job", "saved", "post", "1"])), first, "another vacancy");
+
+    let read = desk.upload("/hire", &[], ("file", ADVERT));
+    let (review, job) = (desk.follow(&read), desk.get("/hire/1?tab=closed"));
+    for _ in 0..2 {
+        desk.submit(&review, "/hire/review", &[("title", "Clerk"), ("required", "accounting")]);
+        desk.submit(&job, "/hire/1/copy", &[]);
+    }
+    assert_eq!(firm.json(&["job", "saved"]).as_array().map(Vec::len), Some(3));
+    assert!(desk.follow(&read).contains("You have saved this job"), "Back leads to no second job");
+
+    until("she matches", || (counts(&firm)["matches"] == 1).then_some(()));
+    firm.json(&["job", "contact", "1", &ada.view()]);
+    until("the request arrives", || ada.json(&["inquiry", "inbox"]).get(0).map(drop));
+    firm.json(&["job", "saved", "delete", "1"]);
+    until("it is closed", || (ada.json(&["inquiry", "show", "1"])["state"] == "ended").then_some(()));
+    assert_ne!(ada.run(&["inquiry", "accept", "1", "--contact", "me@example.org"]).code, Some(0));
+}

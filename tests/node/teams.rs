@@ -4,7 +4,7 @@ use std::{fs, path::Path, time::Instant};
 
 use serde_json::Value;
 
-use crate::harness::{Knack, site::Site, text, until};
+use crate::harness::{Knack, site::Site, text, until, visitor::Visitor};
 
 const CONTRACT: &str = r#"
 title = "Move the payroll"
@@ -152,6 +152,8 @@ fn a_team_is_staffed_by_proof_loses_it_regains_it_and_is_awarded() {
         Some(5),
         "nothing is done while a seat fails"
     );
+    let revoked = scene.sponsor.run(&["team", "assign", &id, &format!("engine={}", ada.did())]);
+    assert!(revoked.code == Some(5) && revoked.stderr.contains("was revoked"), "{revoked:?}");
     scene.award(&[(ada, "rust", 5)]);
     ada.json(&["team", "join", &id, "--seat", "engine"]);
     applicants(&scene.sponsor, &id, 1);
@@ -280,4 +282,75 @@ fn copy(from: &Path, to: &Path) {
             fs::copy(&path, &name).expect("copied");
         }
     }
+}
+
+#[test]
+#[virtual_time]
+fn a_project_certifies_the_level_entered_and_asks_before_its_team_changes() {
+    let [school, mut sponsor, mut ada, mut ben, mut cleo] =
+        Knack::cast(["school", "sponsor", "ada", "ben", "cleo"]);
+    for (holder, rust, kubernetes) in [(&ada, 4, 5), (&ben, 4, 3), (&cleo, 1, 5)] {
+        school.award(holder, "rust", rust);
+        school.award(holder, "kubernetes", kubernetes);
+    }
+    sponsor.up(&[]);
+    for member in [&mut ada, &mut ben, &mut cleo] {
+        member.up(sponsor.listen());
+        member.json(&["publish"]);
+    }
+    let (desk, school) = (Visitor::of(&sponsor), school.did());
+    let draft =
+        desk.get("/projects/new").replace(r#"name="positions" value="1""#, r#"name="positions" value="2""#);
+    let entered = [
+        [("title", "Payroll"), ("ends", "30days"), ("issuer", &school), ("gains-0", "")],
+        [("name-0", "engine"), ("skills-0", "Rust"), ("level-0", "2"), ("gain-level-0", "5")],
+        [("name-1", "platform"), ("skills-1", "Kubernetes"), ("level-1", "5"), ("gain-level-1", "1")],
+    ];
+    let [created, _] = [(); 2].map(|()| desk.submit(&draft, "name=\"positions\"", &entered.concat()));
+    let empty = desk.follow(&created);
+    let all = sponsor.json(&["team", "status"]);
+    assert_eq!(all.as_array().map(Vec::len), Some(1), "the button was pressed twice");
+    let id = text(&all[0]["id"]);
+    let (status, page) = (|| sponsor.json(&["team", "status", &id]), || desk.get(&format!("/projects/{id}")));
+    let gains = [0, 1].map(|at| text(&status()["places"][at]["gains"][0]));
+    assert_eq!(gains, ["Rust 5", "Kubernetes 1"]);
+
+    until("all are found", || (sponsor.status()["index"]["summaries"] == 3).then_some(()));
+    let found = desk.follow(&desk.submit(&empty, "value=\"platform\"", &[("position", "platform")]));
+    assert_eq!(found.matches("1 of 1 required").count(), 2, "Ben is no expert: {found}");
+
+    let invitation = text(&status()["invitation"]);
+    for (member, seat) in [(&ada, "engine"), (&ada, "platform"), (&ben, "engine"), (&cleo, "platform")] {
+        member.json(&["team", "join", &invitation, "--seat", seat]);
+    }
+    applicants(&sponsor, &id, 4);
+    let (unstaffed, seat) = (page(), |name: &str, member: &Knack| format!("{name}={}", member.did()));
+    let give = |page: &str, member: &Knack| desk.submit(page, &member.did(), &[("what", "assign")]);
+    sponsor.json(&["team", "assign", &id, &seat("engine", &ada)]);
+    let twice = sponsor.run(&["team", "assign", &id, &seat("platform", &ada)]);
+    assert!(twice.stderr.contains("two seats"), "{twice:?}");
+    assert!(page().contains("Has another position") && !page().contains(&format!("value=\"{}\"", ada.did())));
+    assert!(give(&unstaffed, &ben).starts_with("HTTP/1.1 422"), "that position was given meanwhile");
+    assert!(give(&unstaffed, &cleo).starts_with("HTTP/1.1 303"), "this one was not");
+
+    sponsor.json(&["team", "finish", &id, "--result", "On time"]);
+    let late = sponsor.run(&["team", "assign", &id, &seat("engine", &ben)]);
+    assert!(late.stderr.contains("--reopen"), "{late:?}");
+    let asked = give(&page(), &ben);
+    assert!(asked.contains("discards the result") && status()["result"]["text"] == "On time", "{asked}");
+    desk.submit(&asked, "name=\"sure\"", &[("sure", "yes")]);
+    assert_eq!(text(&status()["places"][0]["member"]["did"]), ben.did());
+
+    sponsor.json(&["team", "finish", &id]);
+    for member in [&ben, &cleo] {
+        until("it is done", || {
+            let seen = member.json(&["team", "status", &id]);
+            (seen["finished"] == true && seen["result"].is_null()).then_some(())
+        });
+        member.json(&["team", "agree", &id]);
+    }
+    all_see(&[&sponsor], &id, "complete");
+    assert_eq!([0, 1].map(|at| status()["awards"][at]["level"].as_u64()), [Some(5), Some(1)]);
+    let page = page();
+    assert!(page.matches("(expert)").count() == 3 && !page.contains("Rust 5"), "{page}");
 }

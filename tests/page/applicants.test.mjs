@@ -115,6 +115,8 @@ test("the others move on together, the hire stays on the job, and its copy knows
 test("a hire that fell through is taken back, and the runner-up is hired in her place", async () => {
   await page.goto(new URL("/hire/1?tab=shortlist", page.url()).href);
   await press("Undo hire");
+  await page.getByRole("heading", { name: /^Take back the hire of / }).waitFor();
+  await press("Undo hire");
   await page.getByText("and they are told").waitFor();
   await page.getByRole("link", { name: "Position filled" }).click();
   await page.getByText("Somebody whom you turned down").click();
@@ -122,4 +124,27 @@ test("a hire that fell through is taken back, and the runner-up is hired in her 
   await press("Send and close the job");
   await page.getByText("Hired: Ben Sample").waitFor();
   await row("Ada").getByText("Turned down", { exact: true }).waitFor();
+});
+
+test("an unsaved note waits beside its person, and an advert's corrections outlast a reload", async () => {
+  await page.goto(new URL("/hire/1?tab=closed", page.url()).href);
+  const [note, first] = [page.locator("#note"), await page.locator("#person").innerText()];
+  await note.fill("Ask again in May");
+  await page.locator(".stages a", { hasText: "Matches" }).click();
+  await page.locator(".stages a", { hasText: "Closed" }).click();
+  await page.locator(".restored").waitFor();
+  assert.equal(await note.inputValue(), "Ask again in May");
+  await Promise.all([page.waitForEvent("load"), page.locator("tr[data-person]", { hasNotText: first }).locator("[name=open]").first().click()]);
+  assert.notEqual(await note.inputValue(), "Ask again in May");
+
+  await page.goto(new URL("/hire/new", page.url()).href);
+  await page.getByLabel("Job advert", { exact: true }).fill("Cook\nLocation: Leeds, United Kingdom\n\nRequirements:\n- plan menus\n");
+  await press("Read the advert");
+  await page.locator("#title").fill("Head Cook");
+  await page.reload();
+  await page.locator(".restored").waitFor();
+  await press("Save and find matches");
+  await page.getByRole("heading", { name: "Head Cook" }).waitFor();
+  await page.goBack();
+  await page.getByRole("heading", { name: "You have saved this job" }).waitFor();
 });

@@ -232,6 +232,8 @@ for (const [round, way] of WAYS.entries()) {
     if (round < WAYS.length - 1) {
       if (way.width === 360) await user.go(rows.locator(".who button"));
       await user.press("Undo hire");
+      await page.getByRole("heading", { name: `Take back the hire of ${NAME}?` }).waitFor();
+      await user.press("Undo hire");
       assert.equal(await page.getByText(`Hired: ${NAME}`).count(), 0);
     }
     await Promise.all(chromium.contexts().map((/** @type {Context} */ context) => context.close()));

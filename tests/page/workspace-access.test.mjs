@@ -102,7 +102,8 @@ test("each role reaches the entries of the table, and no other route", async () 
 });
 
 test("a workspace sponsors projects, and follows no typed invitation", async () => {
-  for (const what of ["read", "join", "agree", "publish"]) assert.equal((await as.owner.post("/projects", { what })).status, 403, what);
+  assert.ok([403, 404, 405].includes((await as.owner.post("/projects/open", { line: "" })).status));
+  for (const what of ["join", "agree", "publish"]) assert.equal((await as.owner.post("/projects", { what })).status, 403, what);
   const served = ROUTES.filter(({ path, access }) => /^\/(projects|api\/v1\/contracts)/.test(path) && access !== "Local");
   assert.deepEqual(new Set(served.map(({ access }) => access)), new Set(["Recruiter"]));
   assert.deepEqual(served.filter(({ path }) => /open|refresh|join|agree/.test(path)), []);

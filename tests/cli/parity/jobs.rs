@@ -43,7 +43,11 @@ fn a_job_is_posted_and_withdrawn_alike() {
     let by_browser = mill.json(&["job", "list", "--own"]);
     assert_eq!(by_browser[0]["content"], by_command[0]["content"]);
 
-    browser.post("/announce/withdraw", &encoded(&[("id", &text(&by_browser[0]["id"]))]));
+    let page = browser.get("/announce");
+    let key = hidden(&page, "key");
+    let asked = browser.submit(&page, "/announce/withdraw", &[("key", &key)]);
+    assert_eq!(mill.json(&["job", "list", "--own"]), by_browser);
+    browser.submit(&asked, "name=\"sure\"", &[("sure", "yes")]);
     assert_eq!(mill.json(&["job", "list", "--own"]), serde_json::json!([]));
 }
 
@@ -61,8 +65,7 @@ fn an_application_discloses_the_same_credentials() {
     let by_command = fs::read_to_string(out).expect("written");
 
     let browser = Visitor::of(&ada);
-    let seen = hidden(&browser.get(&format!("/job?id={id}")), "seen");
-    let response = browser.post("/job", &encoded(&[("id", &id), ("seen", &seen)]));
+    let response = browser.submit(&browser.get(&format!("/job?id={id}")), "action=\"/job\"", &[("id", &id)]);
     let (_, by_browser) = response.split_once("\r\n\r\n").expect("a body");
     assert!(by_browser.ends_with('\n') && by_command.ends_with('\n'));
     let [first, second] =

@@ -26,7 +26,7 @@ fn employer() -> Knack {
 
 /// Pastes an advert, and confirms what it was read as.
 fn save_as_read(browser: &Visitor, advert: &str) {
-    let page = browser.post("/hire", &encoded(&[("advert", advert)]));
+    let page = browser.follow(&browser.post("/hire", &encoded(&[("advert", advert)])));
     let shown = |name: &str, before: &str, after: char| {
         let (_, field) = page.split_once(&format!("name=\"{name}\"")).expect("the field");
         field.split_once(before).and_then(|(_, rest)| rest.split(after).next()).expect("a value")

@@ -200,7 +200,7 @@ fn the_web_ui_posts_to_the_board_and_says_when_the_hub_lacks_a_job() {
     assert_eq!(reader.json(&["node", "peers"]), json!([]), "not over libp2p");
 
     site.hub.kill();
-    browser.post("/hire/1/withdraw", "");
+    browser.post("/hire/1/withdraw", "sure=yes");
     assert!(browser.get("/hire/1").contains("has not confirmed the withdrawal"));
     browser.post("/hire/1/post", "text=Join+our+ward.&closes=");
     let page = browser.get("/hire/1");

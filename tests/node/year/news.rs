@@ -60,6 +60,7 @@ fn each_step_is_mailed_to_a_member_who_ignores_them_all_and_waits_for_her_return
     assert_eq!(guild.days_of(&address(bea), "new message").len(), 1, "her message and its ending");
     guild.sign_in(guild.last_mail(&her).link("/app/"), ada).sees("Hired");
     desk.follow("Jobs").follow(TITLE).press("Reopen").go(&format!("{WORK}/hire/1?tab=interested"));
+    assert_eq!(guild.mails_after(&her, || _ = desk.press("Undo hire").sees("Take back the hire of")), 0);
     assert_eq!(guild.mails_after(&her, || _ = desk.press("Undo hire").sees("they are told")), 1);
 
     let links = [ada, bea].map(|member| guild.last_mail(&address(member)).link("/app/").to_owned());
@@ -237,7 +238,7 @@ fn an_undone_hire_leaves_neither_party_with_an_invitation_to_an_interview() {
     propose(&mut desk, 3);
     fill(&mut desk, 3);
     desk.follow("Jobs").follow(TITLE).press("Reopen").go(&format!("{WORK}/hire/1?tab=interested"));
-    desk.press("Undo hire");
+    desk.press("Undo hire").press("Undo hire");
     let mut phone = guild.opens_news(3);
     assert!(!phone.sees("Applied").follow(TITLE).sees("called off").text().contains("Accept this time"));
     desk.go(&format!("{WORK}/inbox")).follow(&name(3)).sees("called off");

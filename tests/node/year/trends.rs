@@ -91,6 +91,15 @@ fn a_job_counts_once_at_each_hub_across_partners_a_restore_and_a_bar() {
     desk.fill("Job advert", WARD_NURSE).press("Read the advert").press("Save and find matches");
     desk.follow("Post this job").proceed();
     settle();
+    let board = || Browser::open(&north.url("/jobs"));
+    let address = board().target("Ward Nurse");
+    desk.press("Withdraw the posting").sees("nobody can apply");
+    board().sees("Ward Nurse");
+    desk.press("Withdraw the posting");
+    assert!(!board().text().contains("Ward Nurse"));
+    desk.follow("Post this job").proceed();
+    settle();
+    assert_eq!(board().target("Ward Nurse"), address);
     assert_eq!([&north, &south].map(|one| sample(&one.hub, "1y")), [json!([4, 3]), json!([3, 2])]);
     south.partner_with(&mut south_console, &north, &mut console);
     world::sleep(world::DAY * 3 / 2);

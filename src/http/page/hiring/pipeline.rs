@@ -170,7 +170,7 @@ pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
                 } @else if *total == 0 {
                     div.empty { (nobody(site, language, job, stage, is_connected)) }
                 }
-                form #people method="post" action={ "/hire/" (number) "/act" } {
+                form #people method="post" action={ "/hire/" (number) "/act" } data-about=[shown.map(|one| &one.view)] {
                     // Enter on a tick would press the first button.
                     button hidden disabled {}
                     (view.hidden(&[]))
