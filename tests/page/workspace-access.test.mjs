@@ -169,7 +169,7 @@ test("strangers, removed colleagues, other workspaces and the other host name ge
   const hers = await token(as.recruiter);
   assert.equal((await as.recruiter.send("GET", "/api/v1/saved-jobs", undefined, hers)).status, 200);
   const cookie = `__Host-session=${as.recruiter.cookies.get("__Host-session")}`;
-  await as.owner.post("/team/2", { do: "remove" });
+  await as.owner.post("/team/2", { do: "remove", sure: "yes" });
   await sweep(as.recruiter, turnedAway, { cookie });
   await sweep(as.recruiter, (route, answer, name) => route.path.startsWith("/api/") && turnedAway(route, answer, name), hers);
   assert.match((await as.owner.post("/team/1", { do: "remove" })).text, /A workspace needs an owner/);

@@ -73,7 +73,7 @@ test("after a restore from the journal, sessions go on, and no revocation, erasu
   await nurses[0].ask("inquiry", "message", "1", "Written after the backup");
   await eventually(async () => (await nurses[0].ask("inquiry", "inbox"))[0].delivery.state === "delivered");
   await marta.api("/pickups/2/revoke", {});
-  await marta.post("/team/2", { do: "remove" });
+  await marta.post("/team/2", { do: "remove", sure: "yes" });
   await guild.ask("hub", "workspace", "close", closed.id, "--yes");
   await nurses[1].ask("withdraw", "--all");
   await eventually(async () => !(await marta.get("/inbox")).text.includes("Erased Sample"));

@@ -41,6 +41,8 @@ impl Workspace<'_> {
 
     pub async fn request_school_listing(&self) -> Result<(), Error> {
         let Some(tenancy) = &self.client.tenancy else { return Ok(()) };
-        tenancy.hub().call(SetSchoolRequest { id: tenancy.workspace_id().to_owned(), asks: true }).await
+        tenancy.hub().call(SetSchoolRequest { id: tenancy.workspace_id().to_owned(), asks: true }).await?;
+        self.record("school-requested", None, Vec::new()).await;
+        Ok(())
     }
 }

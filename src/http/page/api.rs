@@ -258,7 +258,7 @@ operations! {
     POST "/block", Publish, Local => inquiring::block, "Block a sender, as `knack inquiry block`";
     GET "/inquiries/{number}/cv", Read, Recruiter [Logs("cv")] => inquiring::cv, "The CV that came with an answer, as `knack inquiry cv N`";
     GET "/organisation", Read, Staff => inquiring::organisation, "The organisation's profile, as `knack inquiry organisation`";
-    POST "/organisation", Publish, Owner => inquiring::set_organisation, "Replace the organisation's profile";
+    POST "/organisation", Publish, Staff => inquiring::set_organisation, "Replace the organisation's profile";
     POST "/organisation/verification", Publish, Staff [Logs("verification")] => inquiring::verification_file,
         "Sign the file that verifies the organisation's website";
     POST "/check-website", Publish, Recruiter [Independent, Fetches] => inquiring::check_website, "Check a website, as `knack inquiry check-website`";

@@ -8,17 +8,20 @@ use knackmesh_protocol::{
 use maud::{Markup, html};
 
 use super::{
+    access::Access,
     dates,
     form::Form,
     profile::card,
+    question::Question,
     sent::Sent,
+    shown::Shown,
     site::{Answer, Outcome, Screen, Site},
     words::{Language, Translate},
 };
 use crate::{
     api::{Error, hub::ListAssociations, inquiry::BlockSearcher, jobs::ListHoldings, wallet::ListHeldBadges},
     client::{
-        association::{Association, CheckState, Choice, Complaint},
+        association::{Association, CheckState, Choice, Complaint, OwnCheck},
         console::decision_text,
         partial::Partial,
     },
@@ -28,9 +31,9 @@ const PLACE: &str = "/association";
 
 screens! { v:
     get "/association" Staff => show(&v.site, v.language).await,
-    post "/association" Staff [Ending] => change(&v.site, &v.sent).await,
+    post "/association" Staff [Ending] => change(&v.site, v.language, &v.sent).await,
     get "/report" Staff => begin_report(&v.site, Form::of(v.language, v.sent)).await,
-    post "/report" Staff [Ending] => report(&v.site, Form::of(v.language, v.sent)).await,
+    post "/report" Staff [Ending, Independent] => report(&v.site, Form::of(v.language, v.sent)).await,
     get "/licence" Local => licence(&v.site, Form::of(v.language, v.sent)).await,
     post "/licence" Local => ask_for_check(&v.site, Form::of(v.language, v.sent)).await,
 }
@@ -39,9 +42,22 @@ fn sentences(language: Language, known: &Association, decision: &Decision) -> Ma
     html! { @for line in decision_text(language, decision, (&known.name, &known.contact)) { p { (line) } } }
 }
 
-fn button(action: &str, hub: &str, back: &str, text: &str, is_main: bool) -> Markup {
+fn shown_choice(language: Language, known: &Association) -> Shown {
+    let now =
+        if known.choice == Choice::Follows { "association-now-followed" } else { "association-now-stopped" };
+    Shown::new().fact("choice", &known.choice, language.with(now, [("hub", known.name.as_str().into())]))
+}
+
+fn shown_hearing(language: Language, hears_anybody: bool) -> Shown {
+    let now =
+        language.say(if hears_anybody { "association-hears-anybody" } else { "association-hears-confirmed" });
+    Shown::new().fact("hearing", &hears_anybody, format!("{}: {now}", language.say("association-others")))
+}
+
+fn button((action, hub): (&str, &str), shown: Shown, back: &str, text: &str, is_main: bool) -> Markup {
     html! {
         form method="post" action=(PLACE) {
+            (shown)
             input type="hidden" name="hub" value=(hub);
             input type="hidden" name="back" value=(back);
             button.slim.main-action[is_main] name="do" value=(action) { (text) }
@@ -80,23 +96,23 @@ pub(super) async fn banner(site: &Site, language: Language, here: &str) -> Marku
             section.note.care aria-label=(language.say("association-employer-only")) {
                 p { (language.say("association-employer-only")) }
                 @if has_asked { p { (language.say("association-school-asked")) } }
-                @else { (button("school", "", here, &language.say("association-school-ask"), false)) }
+                @else { (button(("school", ""), Shown::new(), here, &language.say("association-school-ask"), false)) }
             }
         }
-        @for (hub, known) in all.iter().filter(|_| site.allows(super::access::Access::Staff)) {
+        @for (hub, known) in all.iter().filter(|_| site.allows(Access::Staff)) {
             @let unread: Vec<&Decision> = known.unread().collect();
             @if let Some(last) = unread.last() {
                 section.note.care[last.outcome.is_adverse()] aria-label=(language.with("association-news", [("hub", known.name.as_str().into())])) {
                     (sentences(language, known, last))
                     @if unread.len() > 1 { p { a href=(PLACE) { (language.with("association-more", [("n", (unread.len() - 1).into())])) } } }
-                    (button("read", &last.at.unix_ms().to_string(), here, &language.say("association-read"), false))
+                    (button(("read", &last.at.unix_ms().to_string()), Shown::new(), here, &language.say("association-read"), false))
                 }
-            } @else if known.choice == Choice::Unasked && known.confirmed > 0 {
+            } @else if known.choice == Choice::Unasked && known.confirmed > 0 && site.allows(Access::Recruiter) {
                 section.note aria-label=(known.name) {
                     p { (language.with("association-ask", [("hub", known.name.as_str().into())])) }
                     div.actions {
-                        (button("follow", &hub.to_string(), here, &language.say("association-follow"), true))
-                        (button("stop", &hub.to_string(), here, &language.say("association-not-now"), false))
+                        (button(("follow", &hub.to_string()), shown_choice(language, known), here, &language.say("association-follow"), true))
+                        (button(("stop", &hub.to_string()), shown_choice(language, known), here, &language.say("association-not-now"), false))
                     }
                 }
             }
@@ -108,7 +124,7 @@ async fn show(site: &Site, language: Language) -> Outcome {
     site.client().associations().refresh().await;
     let ((all, hears_anybody), title) =
         (site.client().call(ListAssociations {}).await?, language.say("association"));
-    let is_member = site.client().hub().is_member().await?;
+    let (is_member, may_choose) = (site.client().hub().is_member().await?, site.allows(Access::Recruiter));
     let body = html! {
         div.head { h1 { (title) } @if all.is_empty() { p { (language.say("error-association-none")) } } }
         @for (hub, known) in &all {
@@ -117,10 +133,12 @@ async fn show(site: &Site, language: Language) -> Outcome {
                 h2 { (known.name) }
                 @if known.choice == Choice::Follows {
                     p { (language.with("association-follows", name())) }
-                    (button("stop", &hub, PLACE, &language.say("association-stop"), false))
+                    @if may_choose { (button(("stop", &hub), shown_choice(language, known), PLACE, &language.say("association-stop"), false)) }
+                } @else if !may_choose {
+                    p { (language.with("association-now-stopped", name())) }
                 } @else {
                     p { (language.with("association-ask", name())) }
-                    (button("follow", &hub, PLACE, &language.say("association-follow"), true))
+                    (button(("follow", &hub), shown_choice(language, known), PLACE, &language.say("association-follow"), true))
                 }
                 @for decision in known.decisions.iter().rev() {
                     div.note { p.small.soft { (dates::day(language, decision.at)) } (sentences(language, known, decision)) }
@@ -132,26 +150,39 @@ async fn show(site: &Site, language: Language) -> Outcome {
                 h2 { (language.say("association-others")) }
                 @let (action, now) = if hears_anybody { ("confirmed", "anybody") } else { ("anybody", "confirmed") };
                 p { (language.say(&format!("association-hears-{now}"))) }
-                (button(action, "", PLACE, &language.say(&format!("association-hear-{action}")), false))
+                (button((action, ""), shown_hearing(language, hears_anybody), PLACE, &language.say(&format!("association-hear-{action}")), false))
             }
         }
     };
     Screen::of(title, "/settings", body)
 }
 
-async fn change(site: &Site, sent: &Sent) -> Outcome {
-    let associations = site.client().associations();
-    match (sent.get("do"), sent.get("hub")) {
-        ("read", until) => {
-            associations
-                .mark_read(knackmesh_protocol::time::Timestamp::from_unix_ms(until.parse().unwrap_or(0)))
-                .await?
+async fn change(site: &Site, language: Language, sent: &Sent) -> Outcome {
+    let (associations, (all, hears_anybody)) =
+        (site.client().associations(), site.client().call(ListAssociations {}).await?);
+    match sent.get("do") {
+        "read" => {
+            Shown::new().check(sent, language)?;
+            let until =
+                knackmesh_protocol::time::Timestamp::from_unix_ms(sent.get("hub").parse().unwrap_or(0));
+            associations.mark_read(until).await?
         }
-        ("school", _) => site.client().workspace().request_school_listing().await?,
-        (action @ ("anybody" | "confirmed"), _) => associations.hear_anybody(action == "anybody").await?,
-        (action @ ("follow" | "stop"), _) => {
-            let Some(hub) = sent.parsed("hub")? else { return Ok(Answer::Nothing) };
-            associations.follow(&hub, action == "follow").await?;
+        "school" => {
+            Shown::new().check(sent, language)?;
+            site.require(Access::Issuer)?;
+            site.client().workspace().request_school_listing().await?
+        }
+        action @ ("anybody" | "confirmed") => {
+            shown_hearing(language, hears_anybody).check(sent, language)?;
+            associations.hear_anybody(action == "anybody").await?
+        }
+        action @ ("follow" | "stop") => {
+            let hub = sent.parsed("hub")?;
+            let Some((hub, known)) = all.iter().find(|(one, _)| Some(one) == hub.as_ref()) else {
+                return Ok(Answer::Nothing);
+            };
+            shown_choice(language, known).check(sent, language)?;
+            associations.follow(hub, action == "follow").await?;
         }
         _ => return Ok(Answer::Nothing),
     }
@@ -202,7 +233,7 @@ async fn begin_report(site: &Site, form: Form) -> Outcome {
             section.shown { h2 { (language.with("report-sees", hub())) } div.flow { p { (language.say(&format!("report-sees-{kind}"))) } (form.field("note", "report-note").lines(3)) } }
             label.option { input type="checkbox" name="pass_on" value="yes" checked[!form.sent.get("pass_on").is_empty()]; span { b { (language.say("report-pass-on")) } small { (language.say("report-pass-on-hint")) } } }
             @if kind == "request" {
-                label.option { input type="checkbox" name="block" value="yes" checked; span { b { (language.say("report-block")) } small { (language.say("report-block-hint")) } } }
+                label.option { input type="checkbox" name="block" value="yes" checked[!form.has_faults() || !form.sent.get("block").is_empty()]; span { b { (language.say("report-block")) } small { (language.say("report-block-hint")) } } }
             }
             button.main-action { (language.say("report-send")) }
         }
@@ -264,6 +295,14 @@ pub(super) fn licence_name(site: &Site, language: Language, id: &SkillId) -> Str
     card::name(site, language, id, licence::credential_name(id).unwrap_or_else(|| id.to_string()))
 }
 
+fn shown_checks(site: &Site, language: Language, checks: &[(OwnCheck, CheckState)]) -> Shown {
+    checks.iter().fold(Shown::new(), |shown, (check, state)| {
+        let now = if *state == CheckState::Waiting { "licence-now-waiting" } else { "licence-now-closed" };
+        let name = licence_name(site, language, &check.licence);
+        shown.fact(check.id, state, language.with(now, [("licence", name.into())]))
+    })
+}
+
 async fn licence(site: &Site, mut form: Form) -> Outcome {
     let (language, associations) = (form.language, site.client().associations());
     let Some(name) = associations.office().await? else { return Ok(Answer::Go("/profile".to_owned())) };
@@ -291,8 +330,10 @@ async fn licence(site: &Site, mut form: Form) -> Outcome {
         .filter(|(id, _)| licence::is_named_credential(id));
     let own: std::collections::BTreeMap<_, _> =
         asked.chain(held).map(|(id, title)| (id.to_string(), title)).collect();
+    let shown = shown_checks(site, language, &checks);
     let asking = html! {
         form.flow.narrow method="post" action="/licence" enctype="multipart/form-data" {
+            (shown)
             (choice_of_licences(&form, own.into_iter().collect()))
             section.shown {
                 h2 { (language.with("report-sees", hub())) }
@@ -315,7 +356,7 @@ async fn licence(site: &Site, mut form: Form) -> Outcome {
                 @match state {
                     CheckState::Waiting => {
                         p { (language.with("licence-waiting", hub())) }
-                        form method="post" action="/licence" { button.slim name="withdraw" value=(check.id) { (language.say("licence-withdraw")) } }
+                        form method="post" action="/licence" { (shown) button.slim name="withdraw" value=(check.id) { (language.say("licence-withdraw")) } }
                     }
                     CheckState::Confirmed => { p { (language.with("decision-licence_confirmed", hub())) " " a href="/others-see" { (language.say("licence-publish")) } } }
                     CheckState::Declined(reason) => { p { (language.with("decision-licence_declined", hub())) } p { (language.with("decision-reason", [("reason", reason.into())])) } }
@@ -329,12 +370,26 @@ async fn licence(site: &Site, mut form: Form) -> Outcome {
 }
 
 async fn ask_for_check(site: &Site, mut form: Form) -> Outcome {
-    let associations = site.client().associations();
+    let (associations, language) = (site.client().associations(), form.language);
+    form.check(&shown_checks(site, language, &associations.checks().await?));
+    if form.has_faults() {
+        return licence(site, form).await;
+    }
     let done = match (
         form.sent.parsed("withdraw")?,
         form.sent.get("withdraw").is_empty().then(|| read_licence(&mut form)).flatten(),
     ) {
-        (Some(id), _) => associations.withdraw_check(id).await,
+        (Some(id), _) => {
+            let [title, result, button] =
+                ["licence-withdraw-ask", "licence-withdraw-why", "licence-withdraw"]
+                    .map(|id| language.say(id));
+            if let Some(asked) =
+                Question::new(title, result, button).back("/licence").ask(language, &form.sent, "/profile")
+            {
+                return asked;
+            }
+            associations.withdraw_check(id).await
+        }
         (None, Some(which)) => {
             let file = form.sent.files.first().map_or(&[][..], |file| &file.bytes);
             associations

@@ -64,6 +64,14 @@ impl Roles {
         self.recruits() || (self.reviewer && job.is_some_and(|job| self.jobs.contains(&job)))
     }
 
+    /// Whether these allow all that `other` does.
+    pub fn include(&self, other: &Roles) -> bool {
+        (self.owner || !other.owner)
+            && (self.recruits() || !other.recruiter)
+            && (self.issues() || !other.issuer)
+            && other.jobs.iter().all(|job| self.sees(Some(*job)))
+    }
+
     /// Without jobs.
     pub(crate) fn of_bits(bits: u8) -> Roles {
         let [owner, recruiter, issuer, reviewer] = [8, 4, 2, 1].map(|bit| bits & bit != 0);

@@ -219,7 +219,8 @@ fn removing_an_owner_with_a_backup_leads_to_a_new_key_and_hiring_goes_on() {
     guild.run_at(HOSPITAL, &["inquiry", "organisation", "--contact", LEAVER]).ok();
     guild.hub.json(&["hub", "organisation", HOSPITAL, "--warn", "--reason", "State the pay."]);
     guild.mail.read(RECRUITER, "A decision");
-    desk.follow("Team").follow("Lee Sample").sees("Knack asks for a new key").press("Remove from team");
+    desk.follow("Team").follow("Lee Sample").press("Remove from team");
+    desk.sees("Remove Lee Sample from the team?").sees("Knack asks for a new key").press("Remove from team");
     desk.sees("a former owner can still sign").follow("A new key has been requested").sees("has to approve");
     assert!(guild.mail.read(RECRUITER, "is being replaced").text.contains("Lee Sample"));
     assert!(guild.mail.read(OFFICE, "waits for you").text.contains("new key"));

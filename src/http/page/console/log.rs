@@ -17,7 +17,7 @@ fn words(page: &Page, entry: &Entry) -> Markup {
 
 fn undo_button(page: &Page, entry: &Entry, back: &str) -> Markup {
     html! {
-        @if entry.can_be_undone {
+        @if entry.can_be_undone && page.site.allows(crate::page::access::Access::Owner) {
             form method="post" action="/console/undo" {
                 input type="hidden" name="back" value=(back);
                 button.slim name="entry" value=(entry.number) { (page.say("console-undo")) span.quiet { " " (entry.number) } }

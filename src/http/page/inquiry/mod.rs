@@ -34,5 +34,5 @@ screens! { v:
     post "/our-organisation" Staff => organisation::save(&v.site, v.language, v.sent).await,
     get "/our-organisation/logo" Staff => organisation::logo(&v.site).await,
     get "/our-organisation/verification" Staff [Logs("verification")] => organisation::verification_file(&v.site).await,
-    post "/our-organisation/check" Staff [Fetches] => organisation::check(&v.site).await,
+    post "/our-organisation/check" Staff [Fetches, Independent] => organisation::check(&v.site).await,
 }

@@ -13,11 +13,11 @@ use super::{
 };
 use crate::{
     api::{
-        Error,
+        Code, Error,
         inquiry::details::{Attachment, OrganisationProfile, domain_of, origin_of},
     },
     client::workspace::Topic,
-    page::revision,
+    page::{access::Access, revision, shown::Shown},
 };
 
 const HERE: &str = "/our-organisation";
@@ -32,6 +32,16 @@ fn values(saved: Option<&OrganisationProfile>) -> Sent {
         sent.set("contact", saved.contact.as_str());
     }
     sent
+}
+
+/// The fields are merged one by one. A logo is replaced or removed as a whole.
+fn shown(language: Language, saved: Option<&OrganisationProfile>) -> Shown {
+    let logo = saved.and_then(|saved| saved.logo.as_ref());
+    Shown::new().fact(
+        "logo",
+        &logo,
+        language.say(if logo.is_some() { "our-logo-new" } else { "our-logo-removed" }),
+    )
 }
 
 pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outcome {
@@ -50,23 +60,33 @@ async fn screen(site: &Site, form: &Form, saved: Option<&OrganisationProfile>) -
         Some(saved) => appearance(site, language, saved).await?,
         None => Markup::default(),
     };
+    let fixed = saved.filter(|_| !site.allows(Access::Owner));
     let body = html! {
-        div.head { h1 { (title) } p { (language.say("our-how")) } }
+        div.head { h1 { (title) } p { (language.say(if fixed.is_some() { "our-by-owner" } else { "our-how" })) } }
         (form.summary())
         @if !form.sent.get("saved").is_empty() { p.done role="status" { (language.say("our-saved")) } }
         div.split {
-            form.panel.flow method="post" action=(HERE) enctype="multipart/form-data" {
-                @if let Some(next) = form.sent.local_path("next") { input type="hidden" name="next" value=(next); }
-                (revision::hidden(form))
-                (form.field("name", "our-name").required())
-                (form.field("website", "our-website").hint("our-website-hint"))
-                (form.field("contact", "our-contact").hint("our-contact-hint").required())
-                (form.field("logo", "our-logo").kind("file").hint("our-logo-hint"))
-                @if saved.is_some_and(|saved| saved.logo.is_some()) {
-                    img.our-logo src={ (HERE) "/logo" } alt=(language.say("our-logo-current"));
-                    label.pick { input type="checkbox" name="remove-logo" value="1"; (language.say("our-logo-remove")) }
+            @if let Some(saved) = fixed {
+                section.panel.flow {
+                    @for (label, value) in [("our-name", &saved.name), ("our-website", &saved.website), ("our-contact", &saved.contact)] {
+                        @if !value.is_empty() { p { b { (language.say(label)) } br; bdi { (value) } } }
+                    }
+                    @if saved.logo.is_some() { img.our-logo src={ (HERE) "/logo" } alt=(language.say("our-logo-current")); }
                 }
-                p.actions { button.main-action { (language.say("our-save")) } }
+            } @else {
+                form.panel.flow method="post" action=(HERE) enctype="multipart/form-data" {
+                    @if let Some(next) = form.sent.local_path("next") { input type="hidden" name="next" value=(next); }
+                    (revision::hidden(form)) (shown(language, saved))
+                    (form.field("name", "our-name").required())
+                    (form.field("website", "our-website").hint("our-website-hint"))
+                    (form.field("contact", "our-contact").hint("our-contact-hint").required())
+                    (form.field("logo", "our-logo").kind("file").hint("our-logo-hint"))
+                    @if saved.is_some_and(|saved| saved.logo.is_some()) {
+                        img.our-logo src={ (HERE) "/logo" } alt=(language.say("our-logo-current"));
+                        label.pick { input type="checkbox" name="remove-logo" value="1" checked[!form.sent.get("remove-logo").is_empty()]; (language.say("our-logo-remove")) }
+                    }
+                    p.actions { button.main-action { (language.say("our-save")) } }
+                }
             }
             div.flow { (appearance) }
         }
@@ -118,6 +138,9 @@ pub(super) async fn save(site: &Site, language: Language, sent: Sent) -> Outcome
     if !website.is_empty() && origin_of(&website).is_err() {
         form.fault("website", language.say("error-website-invalid"));
     }
+    if !form.sent.files.is_empty() || !form.sent.get("remove-logo").is_empty() {
+        form.check(&shown(language, saved.as_ref()));
+    }
     let uploaded = form.sent.files.iter().find(|file| file.field == "logo");
     let kept = saved
         .as_ref()
@@ -134,6 +157,7 @@ pub(super) async fn save(site: &Site, language: Language, sent: Sent) -> Outcome
                     form.sent.local_path("next").map_or_else(|| format!("{HERE}?saved=1"), str::to_owned),
                 ));
             }
+            Err(error) if error.code == Code::NOT_ALLOWED => return Err(error),
             Err(error) => form.error("", &error),
         }
     }

@@ -6,13 +6,14 @@ use super::team::PLACE;
 use crate::{
     api::{Error, key_replacement::ListDownloads},
     client::{
-        key_replacement::{Counts, KEY_PATH, Stage},
+        key_replacement::{Counts, KEY_PATH, KeyReport, Stage},
         workspace::Account,
     },
     page::{
         dates,
         form::Form,
         seat::Seat,
+        shown::Shown,
         site::{Answer, Outcome, Screen},
     },
     words::{Language, Translate},
@@ -32,11 +33,19 @@ pub(super) async fn proposal(seat: &Seat, language: Language) -> Result<Markup, 
     })
 }
 
+/// Whether an owner has a backup with the current key.
+pub(super) async fn is_held_by(seat: &Seat, account: &Account) -> Result<bool, Error> {
+    Ok(account.roles.owner && seat.client.key_replacement().holders().await?.contains(&account.number))
+}
+
 /// Says what follows if this owner loses her role.
 pub(super) async fn warning(seat: &Seat, language: Language, account: &Account) -> Result<Markup, Error> {
-    let has_key =
-        account.roles.owner && seat.client.key_replacement().holders().await?.contains(&account.number);
-    Ok(html! { @if has_key { p.note.care { (language.say("key-held")) } } })
+    Ok(html! { @if is_held_by(seat, account).await? { p.note.care { (language.say("key-held")) } } })
+}
+
+fn shown(language: Language, report: &KeyReport) -> Shown {
+    let now = if report.stage == Stage::AwaitsApproval { "key-requested" } else { "key-now-replaced" };
+    Shown::new().fact("key", &(&report.did, report.stage), language.say(now))
 }
 
 pub(super) fn banner(seat: &Seat, language: Language) -> Markup {
@@ -62,6 +71,7 @@ pub(super) async fn show(seat: &Seat, form: Form) -> Outcome {
                 @if seat.place.workspace.is_association { p { a href="/console" { (language.say("key-approve-own")) } } } } }
             Stage::AwaitsReview => {
                 form.panel.flow.job-form method="post" action={ (KEY_PATH) "/reviewed" } {
+                    (shown(language, &report))
                     h2 { (language.say("key-review")) }
                     p { (language.say("key-review-how")) }
                     p { a href="/recipients" { (language.say("nav-recipients")) } " · " a href="/activity" { (language.say("activity")) } }
@@ -70,7 +80,7 @@ pub(super) async fn show(seat: &Seat, form: Form) -> Outcome {
             Stage::Signing => { p.note role="status" { (language.say("key-signing")) " " a href=(KEY_PATH) { (language.say("key-progress")) } } }
             Stage::Replaced => { (outcome(seat, language, report.certificates)) }
         }
-        @if report.stage != Stage::AwaitsApproval { (request_form(seat, &form)) }
+        @if report.stage != Stage::AwaitsApproval { (request_form(seat, &form, &shown(language, &report))) }
         section.panel.flow.job-form #downloads { h2 { (language.say("key-downloads")) }
             @if downloads.is_empty() { p.soft { (language.say("key-no-downloads")) } } @else {
                 ul.ruled-list { @for one in &downloads { li {
@@ -97,15 +107,16 @@ fn outcome(seat: &Seat, language: Language, counts: Counts) -> Markup {
     } } }
 }
 
-fn request_form(seat: &Seat, form: &Form) -> Markup {
+fn request_form(seat: &Seat, form: &Form, shown: &Shown) -> Markup {
     let language = form.language;
     html! { form.panel.flow.job-form #replace method="post" action=(KEY_PATH) {
+        (shown)
         h2 { (language.say("key-replace")) }
         p { (language.say("key-effects")) }
         @if seat.place.server.hub.is_some() {
             fieldset #cause { legend { (language.say("key-cause")) } (form.at("cause"))
                 @for cause in ["stolen", "lost"] {
-                    label.pick { input type="radio" name="cause" value=(cause) required; (language.say(&format!("key-{cause}"))) }
+                    label.pick { input type="radio" name="cause" value=(cause) required checked[form.sent.get("cause") == cause]; (language.say(&format!("key-{cause}"))) }
                 } }
             button { (language.say("key-ask")) }
         } @else { p { (language.say("key-on-server")) } pre.raw { "knack node replace-key --request" } }
@@ -113,6 +124,7 @@ fn request_form(seat: &Seat, form: &Form) -> Markup {
 }
 
 pub(super) async fn request(seat: &Seat, mut form: Form) -> Outcome {
+    form.check(&shown(form.language, &seat.client.key_replacement().report().await?));
     let cause = form.required("cause");
     if !form.has_faults() {
         match seat.client.key_replacement().request(cause == "lost").await {
@@ -124,9 +136,12 @@ pub(super) async fn request(seat: &Seat, mut form: Form) -> Outcome {
 }
 
 pub(super) async fn confirm_review(seat: &Seat, mut form: Form) -> Outcome {
-    if let Err(error) = seat.client.key_replacement().confirm_review().await {
-        form.error("", &error);
-        return show(seat, form).await;
+    form.check(&shown(form.language, &seat.client.key_replacement().report().await?));
+    if !form.has_faults() {
+        match seat.client.key_replacement().confirm_review().await {
+            Ok(()) => return Ok(Answer::Go(KEY_PATH.to_owned())),
+            Err(error) => form.error("", &error),
+        }
     }
-    Ok(Answer::Go(KEY_PATH.to_owned()))
+    show(seat, form).await
 }

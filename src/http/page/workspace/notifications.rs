@@ -101,7 +101,8 @@ async fn notify(
     {
         let Some(sender) = workspace.client().mail_sender().await? else { return Ok(true) };
         let mut outcomes = Vec::new();
-        for account in team.accounts.iter().filter(|one| one.is_active() && !one.is_quiet) {
+        for account in team.accounts.iter().filter(|one| team.admitted(one.number).is_some() && !one.is_quiet)
+        {
             let language = Language::of_tag(&account.language).unwrap_or_default();
             let Some(mailer) = sender.mailer(language) else { return Ok(true) };
             if let Some((subject, text)) = mail(&server.origin, &sender.name, account, &new) {

@@ -70,7 +70,8 @@ pub(crate) struct Server {
 pub(super) struct Workspace {
     pub id: String,
     pub site: Site,
-    drafts: Mutex<HashMap<u64, Arc<Drafts>>>,
+    /// Each with its account as it was at its last request.
+    drafts: Mutex<HashMap<u64, (Account, Arc<Drafts>)>>,
     /// Whether it is the association's own, whose owners are the hub's operators.
     pub is_association: bool,
     /// Whether it is paused, to be moved elsewhere.
@@ -246,7 +247,17 @@ impl Place {
     pub(super) fn seated(self, team: Team, account: Account) -> Site {
         let (known, client) =
             (self.workspace.site.0.clone(), self.workspace.client().acting_as(account.number));
-        let drafts = lock(&self.workspace.drafts).entry(account.number).or_default().clone();
+        let drafts = {
+            // What was begun or found with a role ends with it.
+            let mut all = lock(&self.workspace.drafts);
+            all.retain(|number, (then, _)| {
+                team.admitted(*number)
+                    .is_some_and(|now| now.state == then.state && now.roles.include(&then.roles))
+            });
+            let (then, drafts) = all.entry(account.number).or_default();
+            then.clone_from(&account);
+            drafts.clone()
+        };
         Site(known, Some(Arc::new(Seat { account, team, client, drafts, place: self })))
     }
 }

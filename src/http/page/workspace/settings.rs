@@ -11,19 +11,25 @@ use maud::{Markup, html};
 
 use super::{provider, team::PLACE};
 use crate::{
-    api::{Code, Error, Exit, hub::ChangeHosted, workspace::ConfirmRestore},
+    api::{
+        Code, Error, Exit,
+        hub::ChangeHosted,
+        workspace::{ConfirmRestore, GetTeam},
+    },
     client::workspace::{HostedChange, Provider, Team},
     page::{
         dates,
         form::Form,
         seat::{Seat, not_allowed},
+        shown::Shown,
         site::{Answer, Outcome, Screen},
     },
     system,
-    words::Translate,
+    words::{Language, Translate},
 };
 
 pub(super) const HERE: &str = "/workspace";
+const SIGN_IN: &str = "/workspace/sign-in";
 const CHUNK_BYTES: u64 = 256 * 1024;
 
 fn tick(form: &Form, name: &str, label: &str) -> Markup {
@@ -35,17 +41,58 @@ fn tick(form: &Form, name: &str, label: &str) -> Markup {
     }
 }
 
-fn sign_in(seat: &Seat, form: &mut Form) -> Markup {
-    let (language, provider) = (form.language, seat.team.provider.as_ref());
-    if !["issuer", "authenticator", "required"].iter().any(|field| form.is_faulty(field)) {
+fn shown_rules(language: Language, team: &Team) -> Shown {
+    let provider = team.provider.as_ref().map(|one| (&one.issuer, &one.client_id, one.is_required));
+    let now = match provider {
+        Some((issuer, _, true)) => {
+            language.with("workspace-now-provider-required", [("issuer", issuer.as_str().into())])
+        }
+        Some((issuer, _, false)) => {
+            language.with("workspace-now-provider", [("issuer", issuer.as_str().into())])
+        }
+        None => language.say("workspace-now-no-provider"),
+    };
+    let is_required = team.requires_authenticator;
+    let rule = if is_required { "workspace-now-authenticator" } else { "workspace-now-no-authenticator" };
+    Shown::new().fact("provider", &provider, now).fact("authenticator", &is_required, language.say(rule))
+}
+
+/// Whether the workspace is paused, and whether its own server has taken over.
+async fn state_of_move(seat: &Seat) -> Result<(bool, bool), Error> {
+    let (is_leaving, hosting) =
+        (*seat.place.workspace.is_leaving.borrow(), seat.place.server.client.hosting());
+    Ok((is_leaving, is_leaving && hosting.registered(&seat.place.workspace.id).await?.arrived.is_some()))
+}
+
+fn shown_move(language: Language, state: (bool, bool)) -> Shown {
+    let now = match state {
+        (false, _) => "workspace-now-running",
+        (true, false) => "workspace-now-paused",
+        (true, true) => "workspace-now-moved",
+    };
+    Shown::new().fact("move", &state, language.say(now))
+}
+
+fn shown_restore(language: Language, team: &Team) -> Shown {
+    let now = match team.in_doubt_since {
+        Some(since) => language.with("workspace-restored", [("when", dates::moment(language, since).into())]),
+        None => language.say("workspace-now-confirmed"),
+    };
+    Shown::new().fact("restore", &team.in_doubt_since, now)
+}
+
+fn sign_in(seat: &Seat, team: &Team, form: &mut Form) -> Markup {
+    let (language, provider) = (form.language, team.provider.as_ref());
+    if !form.sent.address.starts_with(SIGN_IN) {
         let yes = |is_set| if is_set { "yes" } else { "" };
         form.sent.set("issuer", provider.map_or("", |one| &one.issuer));
         form.sent.set("client", provider.map_or("", |one| &one.client_id));
         form.sent.set("required", yes(provider.is_some_and(|one| one.is_required)));
-        form.sent.set("authenticator", yes(seat.team.requires_authenticator));
+        form.sent.set("authenticator", yes(team.requires_authenticator));
     }
     html! {
-        form.panel.flow.job-form method="post" action={ (HERE) "/sign-in" } {
+        form.panel.flow.job-form method="post" action=(SIGN_IN) {
+            (shown_rules(language, team))
             h2 { (language.say("workspace-sign-in")) }
             (tick(form, "authenticator", "workspace-require-authenticator"))
             details open[provider.is_some() || form.is_faulty("issuer")] {
@@ -66,15 +113,15 @@ fn sign_in(seat: &Seat, form: &mut Form) -> Markup {
 pub(super) async fn show(seat: &Seat, mut form: Form) -> Outcome {
     let (language, is_hosted) =
         (form.language, seat.place.server.hub.is_some() && !seat.place.workspace.is_association);
-    let is_leaving = *seat.place.workspace.is_leaving.borrow();
-    let hosting = seat.place.server.client.hosting();
-    let has_moved = is_leaving && hosting.registered(&seat.place.workspace.id).await?.arrived.is_some();
+    let (team, (is_leaving, has_moved)) = (seat.place.workspace.team().await?, state_of_move(seat).await?);
+    let shown = shown_move(language, (is_leaving, has_moved));
     let title = language.say("workspace-settings");
     let body = html! {
         div.head { h1 { (title) } @if is_hosted { p { (language.say("workspace-totals")) } } }
         (form.summary())
-        @if let Some(since) = seat.team.in_doubt_since {
+        @if let Some(since) = team.in_doubt_since {
             form.panel.flow.job-form #restored method="post" action={ (HERE) "/restored" } {
+                (shown_restore(language, &team))
                 h2 { (language.say("workspace-restored-title")) }
                 p { (language.with("workspace-restored-how", [("when", dates::moment(language, since).into())])) }
                 button { (language.say("workspace-restored-confirm")) }
@@ -82,13 +129,14 @@ pub(super) async fn show(seat: &Seat, mut form: Form) -> Outcome {
         }
         @if is_leaving {
             form.note.care.flow method="post" action={ (HERE) "/stay" } {
+                (shown)
                 p { (language.say("workspace-leaving")) }
                 pre.raw { "knack node restore knack-backup.age\nknack workspace set-up DOMAIN --smtp URL --mail-from ADDRESS\nknack up" }
                 p { (language.say("workspace-leaving-then")) }
                 button { (language.say("workspace-stay")) }
             }
         } @else {
-            (sign_in(seat, &mut form))
+            (sign_in(seat, &team, &mut form))
         }
         form.panel.flow.job-form method="post" action={ (HERE) "/backup" } {
             h2 { (language.say("backup")) }
@@ -99,6 +147,7 @@ pub(super) async fn show(seat: &Seat, mut form: Form) -> Outcome {
         }
         @if is_hosted && !is_leaving {
             form.panel.flow.job-form method="post" action={ (HERE) "/move" } {
+                (shown)
                 h2 { (language.say("workspace-move")) }
                 p { (language.say("workspace-move-why")) }
                 button { (language.say("workspace-pause")) }
@@ -106,6 +155,7 @@ pub(super) async fn show(seat: &Seat, mut form: Form) -> Outcome {
         }
         @if is_hosted {
             form.panel.flow.job-form method="post" action={ (HERE) "/close" } {
+                (shown)
                 h2 { (language.say("workspace-close")) }
                 @if is_leaving && !has_moved { p.note.care { (language.say("workspace-close-unmoved")) } }
                 p { (language.say(if has_moved { "workspace-close-moved" } else { "workspace-close-why" })) }
@@ -118,7 +168,12 @@ pub(super) async fn show(seat: &Seat, mut form: Form) -> Outcome {
 }
 
 pub(super) async fn set_sign_in(seat: &Seat, mut form: Form) -> Outcome {
-    let (language, earlier) = (form.language, seat.team.provider.as_ref());
+    let team = seat.place.workspace.team().await?;
+    let (language, earlier) = (form.language, team.provider.as_ref());
+    form.check(&shown_rules(language, &team));
+    if form.has_faults() {
+        return show(seat, form).await;
+    }
     let [mut issuer, client_id, secret] =
         ["issuer", "client", "secret"].map(|field| form.sent.get(field).to_owned());
     let [requires_authenticator, is_required] =
@@ -169,9 +224,13 @@ pub(super) async fn set_sign_in(seat: &Seat, mut form: Form) -> Outcome {
 }
 
 /// Pauses the workspace for a move, so that the next backup has everything, or resumes it.
-pub(super) async fn set_leaving(seat: &Seat, is_leaving: bool) -> Outcome {
+pub(super) async fn set_leaving(seat: &Seat, is_leaving: bool, mut form: Form) -> Outcome {
     let (server, workspace) = (&seat.place.server, &seat.place.workspace);
     server.hosting().ok_or_else(not_allowed)?;
+    form.check(&shown_move(form.language, state_of_move(seat).await?));
+    if form.has_faults() {
+        return show(seat, form).await;
+    }
     server
         .client
         .call(ChangeHosted {
@@ -212,12 +271,17 @@ pub(super) async fn back_up(seat: &Seat, mut form: Form) -> Outcome {
     };
     seat.client.key_replacement().record_download(seat.account.number).await?;
     let chunks = futures::stream::try_unfold(
-        (std::fs::File::open(&path).map_err(no_room)?, folder),
-        async |(mut file, folder)| {
+        (std::fs::File::open(&path).map_err(no_room)?, folder, seat.client.clone()),
+        async |(mut file, folder, client)| {
+            // The download ends with the role.
+            let team = client.call(GetTeam {}).await.map_err(std::io::Error::other)?;
+            if !team.owners().any(|owner| Some(owner.number) == client.actor()) {
+                return Err(std::io::Error::other(not_allowed()));
+            }
             let read = move || {
                 let mut chunk = Vec::new();
                 (&mut file).take(CHUNK_BYTES).read_to_end(&mut chunk)?;
-                Ok((!chunk.is_empty()).then(|| (Bytes::from(chunk), (file, folder))))
+                Ok((!chunk.is_empty()).then(|| (Bytes::from(chunk), (file, folder, client))))
             };
             system::spawn_blocking(read).await.map_err(std::io::Error::other)?
         },
@@ -237,8 +301,11 @@ pub(super) async fn close(seat: &Seat, mut form: Form) -> Outcome {
     let (server, workspace, language) = (&seat.place.server, &seat.place.workspace, form.language);
     server.hosting().ok_or_else(not_allowed)?;
     let name = workspace.name().await?;
+    form.check(&shown_move(language, state_of_move(seat).await?));
     if form.sent.get("confirm").to_lowercase() != name.to_lowercase() {
         form.fault("confirm", language.with("workspace-close-name", [("name", name.into())]));
+    }
+    if form.has_faults() {
         return show(seat, form).await;
     }
     let is_deleted = server.client.hosting().close(&workspace.id).await?;
@@ -248,8 +315,13 @@ pub(super) async fn close(seat: &Seat, mut form: Form) -> Outcome {
     Ok(Answer::Document(Screen { title, place: Screen::NO_MENU, body }))
 }
 
-pub(super) async fn confirm_restore(seat: &Seat) -> Outcome {
-    if seat.team.in_doubt_since.is_some() {
+pub(super) async fn confirm_restore(seat: &Seat, mut form: Form) -> Outcome {
+    let team = seat.place.workspace.team().await?;
+    form.check(&shown_restore(form.language, &team));
+    if form.has_faults() {
+        return show(seat, form).await;
+    }
+    if team.in_doubt_since.is_some() {
         seat.client.call(ConfirmRestore {}).await?;
     }
     Ok(Answer::Go("/".to_owned()))

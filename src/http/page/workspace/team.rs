@@ -20,8 +20,10 @@ use crate::{
         dates,
         form::Form,
         parts::{copyable, tag},
+        question::Question,
         seat::Seat,
         sent::Sent,
+        shown::Shown,
         site::{Answer, Outcome, Screen},
     },
     words::{Language, Translate},
@@ -38,7 +40,8 @@ fn names(roles: &Roles) -> impl Iterator<Item = &'static str> {
 }
 
 pub(super) fn role_names(language: Language, roles: &Roles) -> String {
-    names(roles).map(|name| language.say(&format!("colleague-{name}"))).collect::<Vec<_>>().join(", ")
+    let names = Vec::from_iter(names(roles).map(|name| language.say(&format!("colleague-{name}"))));
+    if names.is_empty() { language.say("colleague-roleless") } else { names.join(", ") }
 }
 
 fn fill(sent: &mut Sent, roles: &Roles) {
@@ -46,16 +49,43 @@ fn fill(sent: &mut Sent, roles: &Roles) {
     roles.jobs.iter().for_each(|job| sent.push("job", job.to_string()));
 }
 
-/// A ticked job makes a reviewer. No role at all is marked.
-fn read_roles(form: &mut Form) -> Roles {
-    let [recruiter, issuer, reviewer, owner] =
-        ROLES.map(|name| form.sent.all("role").any(|role| role == name));
-    let jobs: Vec<u64> = form.sent.all("job").flat_map(str::parse).collect();
-    let roles = Roles { owner, recruiter, issuer, reviewer: reviewer || !jobs.is_empty(), jobs };
-    if roles == Roles::default() {
-        form.fault("roles", form.language.say("colleague-no-role"));
+/// A ticked job makes a reviewer, unless that role has just been unticked.
+fn read_roles(sent: &Sent, before: &Roles) -> Roles {
+    let [recruiter, issuer, reviewer, owner] = ROLES.map(|name| sent.all("role").any(|role| role == name));
+    let is_taken = before.reviewer && !reviewer;
+    let jobs: Vec<u64> = sent.all("job").flat_map(str::parse).filter(|_| !is_taken).collect();
+    Roles { owner, recruiter, issuer, reviewer: reviewer || !jobs.is_empty(), jobs }
+}
+
+/// A job's title, with its number and town if another job has the same.
+fn job_name(language: Language, jobs: &[SavedJob], job: &SavedJob) -> String {
+    if jobs.iter().all(|other| other.number == job.number || other.title != job.title) {
+        return job.title.clone();
     }
-    roles
+    let number = language.with("activity-job", [("n", job.number.into())]);
+    format!("{} ({})", job.title, Vec::from_iter([number].into_iter().chain(job.town.clone())).join(", "))
+}
+
+fn reviewed(language: Language, jobs: &[SavedJob], roles: &Roles) -> Vec<String> {
+    let own = jobs.iter().filter(|job| roles.jobs.contains(&job.number));
+    own.map(|job| job_name(language, jobs, job)).collect()
+}
+
+/// What a colleague's page relies on.
+fn shown(language: Language, jobs: &[SavedJob], account: &Account) -> Shown {
+    let name = || ("name", account.label().into());
+    let state = match account.state {
+        AccountState::Invited { .. } => "colleague-now-invited",
+        AccountState::Active { .. } => "colleague-now-active",
+        AccountState::Removed => "colleague-now-removed",
+    };
+    let roles =
+        [vec![role_names(language, &account.roles)], reviewed(language, jobs, &account.roles)].concat();
+    Shown::new().fact("state", &account.state, language.with(state, [name()])).fact(
+        "roles",
+        &account.roles,
+        language.with("colleague-now-roles", [name(), ("roles", roles.join(" · ").into())]),
+    )
 }
 
 fn role_fields(form: &Form, jobs: &[SavedJob]) -> Markup {
@@ -74,7 +104,12 @@ fn role_fields(form: &Form, jobs: &[SavedJob]) -> Markup {
         @if !jobs.is_empty() {
             fieldset {
                 legend { (language.say("colleague-jobs")) }
-                @for job in jobs { label.pick { (tick("job", &job.number.to_string())) (job.title) } }
+                @for job in jobs {
+                    div.row-head {
+                        label.pick { (tick("job", &job.number.to_string())) (job_name(language, jobs, job)) }
+                        a.small href={ "/hire/" (job.number) } { (language.with("activity-job", [("n", job.number.into())])) }
+                    }
+                }
             }
         }
     }
@@ -120,7 +155,7 @@ pub(super) async fn show(seat: &Seat, form: Form, notice: Option<Markup>) -> Out
                         li {
                             div.row-head { h2 { a href={ (PLACE) "/" (account.number) } { (account.label()) } } (standing(language, account)) }
                             p { (role_names(language, &account.roles)) @if !account.name.is_empty() { " · " span.soft { (account.email) } } }
-                            @let reviewed: Vec<&str> = jobs.iter().filter(|job| account.roles.jobs.contains(&job.number)).map(|job| job.title.as_str()).collect();
+                            @let reviewed = reviewed(language, &jobs, &account.roles);
                             @if !reviewed.is_empty() { p.soft { (reviewed.join(" · ")) } }
                         }
                     }
@@ -148,12 +183,18 @@ pub(super) async fn show(seat: &Seat, form: Form, notice: Option<Markup>) -> Out
 }
 
 pub(super) async fn invite(seat: &Seat, mut form: Form) -> Outcome {
-    let (roles, email) =
-        (read_roles(&mut form), workspace::address(form.sent.get("email")).unwrap_or_default());
+    let roles = read_roles(&form.sent, &Roles::default());
+    let email = workspace::address(form.sent.get("email")).unwrap_or_default();
+    let known = seat.team.accounts.iter().find(|one| one.email == email).map(|one| &one.state);
+    if roles == Roles::default() {
+        form.fault("roles", form.language.say("colleague-no-role"));
+    }
     if email.is_empty() {
         form.fault("email", form.language.say("signin-no-address"));
-    } else if seat.team.accounts.iter().any(|one| one.email == email && one.is_active()) {
+    } else if matches!(known, Some(AccountState::Active { .. })) {
         form.fault("email", form.language.say("colleague-already"));
+    } else if matches!(known, Some(AccountState::Invited { until, .. }) if now() < *until) {
+        form.fault("email", form.language.say("colleague-already-invited"));
     } else if seat.client.mail_sender().await?.is_some_and(|sender| sender.is_barred()) {
         form.fault("email", form.language.say("colleague-barred"));
     }
@@ -201,12 +242,14 @@ async fn send_invitation(
 }
 
 pub(super) async fn colleague(seat: &Seat, number: u64, mut form: Form) -> Outcome {
-    let Some(account) = seat.team.account(number).filter(|one| one.state != AccountState::Removed) else {
+    let (team, jobs) = (seat.client.call(GetTeam {}).await?, seat.client.hiring().list().await?);
+    let Some(account) = team.account(number).filter(|one| one.state != AccountState::Removed) else {
         return Ok(Answer::Nothing);
     };
-    if !form.has_faults() {
+    if form.sent.get("do") != "roles" {
         fill(&mut form.sent, &account.roles);
     }
+    let shown = shown(form.language, &jobs, account);
     let (language, here) = (form.language, format!("{PLACE}/{number}"));
     let [again, remove] = if account.is_active() {
         ["colleague-reset", "colleague-remove"]
@@ -218,12 +261,14 @@ pub(super) async fn colleague(seat: &Seat, number: u64, mut form: Form) -> Outco
         (form.summary())
         (super::key::warning(seat, language, account).await?)
         form.panel.flow.job-form method="post" action=(here) {
-            (role_fields(&form, &seat.client.hiring().list().await?))
+            (shown)
+            (role_fields(&form, &jobs))
             p.actions { button.main-action name="do" value="roles" { (language.say("colleague-save")) } a href=(PLACE) { (language.say("hire-cancel")) } }
         }
         @if number != seat.account.number {
             @for (action, name) in [("reset", again), ("remove", remove)] {
                 form.panel.flow.job-form method="post" action=(here) {
+                    (shown)
                     @if account.is_active() { p { (language.say(&format!("{name}-why"))) } }
                     button.grave[action == "remove"] name="do" value=(action) { (language.say(name)) }
                 }
@@ -233,36 +278,59 @@ pub(super) async fn colleague(seat: &Seat, number: u64, mut form: Form) -> Outco
     Screen::with_form(account.label().to_owned(), PLACE, &form, body)
 }
 
+/// For a change that signs a colleague out, or that its author cannot undo.
+async fn question(seat: &Seat, language: Language, account: &Account, name: &str) -> Result<Question, Error> {
+    let title = language.with(&format!("{name}-ask"), [("name", account.label().into())]);
+    let mut result = language.say(&format!("{name}-why"));
+    if name != "colleague-reset" && super::key::is_held_by(seat, account).await? {
+        result = format!("{result}\n{}", language.say("key-held"));
+    }
+    Ok(Question::new(title, result, language.say(name)).back(format!("{PLACE}/{}", account.number)))
+}
+
 pub(super) async fn change(seat: &Seat, number: u64, mut form: Form) -> Outcome {
-    let Some(account) = seat.team.account(number).filter(|one| one.state != AccountState::Removed) else {
-        return Ok(Answer::Nothing);
+    let (language, team) = (form.language, seat.client.call(GetTeam {}).await?);
+    let Some(account) = team.account(number) else { return Ok(Answer::Nothing) };
+    let shown = shown(language, &seat.client.hiring().list().await?, account);
+    if account.state == AccountState::Removed {
+        return shown.check(&form.sent, language).map(|()| Answer::Nothing);
+    }
+    form.check(&shown);
+    if form.has_faults() {
+        return colleague(seat, number, form).await;
+    }
+    let (roles, is_own) = (read_roles(&form.sent, &account.roles), number == seat.account.number);
+    let (action, grave) = match form.sent.get("do") {
+        "reset" if !is_own => ("invited", Some("colleague-reset")),
+        "remove" => ("removed", Some("colleague-remove")),
+        "roles" => ("roles", (is_own && !roles.owner).then_some("colleague-resign")),
+        _ => return Ok(Answer::Nothing),
     };
+    // The last owner is refused, and need not be asked first.
+    let is_last = account.roles.owner && team.owners().count() == 1;
+    if let Some(name) = grave.filter(|_| account.is_active() && !is_last)
+        && let Some(asked) = question(seat, language, account, name).await?.ask(language, &form.sent, PLACE)
+    {
+        return asked;
+    }
     let workspace = seat.client.workspace();
-    let (action, changed) = match form.sent.get("do") {
-        "reset" if number != seat.account.number => {
-            let notice = send_invitation(seat, form.language, &account.email, &account.roles).await?;
-            return show(seat, blank(seat, form.language), Some(notice)).await;
+    let remove = |team: &mut workspace::Team| {
+        team.remove(number);
+        Ok(())
+    };
+    let changed = match action {
+        "invited" => {
+            let notice = send_invitation(seat, language, &account.email, &account.roles).await?;
+            return show(seat, blank(seat, language), Some(notice)).await;
         }
-        "remove" => {
-            let remove = |team: &mut workspace::Team| {
-                team.remove(number);
-                Ok(())
-            };
-            ("removed", workspace.change(remove).await)
-        }
-        _ => {
-            let roles = read_roles(&mut form);
-            if form.has_faults() {
-                return colleague(seat, number, form).await;
-            }
-            ("roles", workspace.change(|team| team.set_roles(number, &roles)).await)
-        }
+        "removed" => workspace.change(remove).await,
+        _ => workspace.change(|team| team.set_roles(number, &roles)).await,
     };
     if let Err(error) = changed {
         form.error("", &error);
         return colleague(seat, number, form).await;
     }
-    workspace.replace_removed_contact().await?;
     workspace.record(action, Some(Subject::Account(number)), Vec::new()).await;
-    Ok(Answer::Go(if number == seat.account.number { "/" } else { PLACE }.to_owned()))
+    workspace.replace_removed_contact().await?;
+    Ok(Answer::Go(if is_own { "/" } else { PLACE }.to_owned()))
 }

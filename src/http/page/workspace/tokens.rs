@@ -7,22 +7,50 @@ use crate::{
     api::Error,
     client::workspace::AccountState,
     page::{
+        access::Access,
         dates,
         form::Form,
         inquiry::conversation::limit,
         parts::copyable,
+        question::Question,
+        sent::Sent,
+        shown::Shown,
         site::{Answer, Outcome, Screen, Site},
         tokens::{self, Permission, Token},
     },
-    words::Translate,
+    words::{Language, Translate},
 };
 
 const HERE: &str = "/account/tokens";
-/// The permissions of the operations that a workspace serves.
-const OFFERED: [Permission; 11] = {
+/// The permissions of the operations that a workspace serves, as far as the reader's roles have any.
+fn offered(site: &Site) -> Vec<Permission> {
+    use Access::{Issuer, Recruiter, Staff};
     use Permission::{Export, Inquire, Issue, Publish, Query, Read, Revoke, Team, Trust, Verify, Workforce};
-    [Read, Query, Inquire, Publish, Export, Issue, Revoke, Verify, Trust, Team, Workforce]
-};
+    let all = [
+        (Read, Staff),
+        (Query, Recruiter),
+        (Inquire, Recruiter),
+        (Publish, Staff),
+        (Export, Recruiter),
+        (Issue, Issuer),
+        (Revoke, Issuer),
+        (Verify, Staff),
+        (Trust, Recruiter),
+        (Team, Recruiter),
+        (Workforce, Recruiter),
+    ];
+    all.into_iter().filter(|(_, access)| site.allows(*access)).map(|(may, _)| may).collect()
+}
+
+fn shown<'t>(language: Language, tokens: impl IntoIterator<Item = &'t Token>) -> Shown {
+    tokens.into_iter().fold(Shown::new(), |shown, token| {
+        shown.fact(
+            &token.name,
+            &token.since,
+            language.with("tokens-now", [("name", token.name.as_str().into())]),
+        )
+    })
+}
 
 fn own(site: &Site) -> Result<Vec<Token>, Error> {
     let account = &super::seat(site)?.account;
@@ -47,6 +75,7 @@ pub(super) fn show(site: &Site, form: &Form, made: Option<&str>) -> Outcome {
                 @for token in &own {
                     li {
                         form.row-head method="post" action=(HERE) {
+                            (shown(language, &own))
                             h2 { (token.name) }
                             button.slim.grave name="remove" value=(token.name) { (language.say("remove")) span.quiet { ": " (token.name) } }
                         }
@@ -59,12 +88,14 @@ pub(super) fn show(site: &Site, form: &Form, made: Option<&str>) -> Outcome {
             }
         }
         form.panel.flow.job-form method="post" action=(HERE) {
+            (shown(language, &own))
             (form.field("name", "tokens-name").required())
             fieldset #may {
                 legend { (language.say("tokens-may")) }
                 (form.at("may"))
-                @for may in OFFERED {
-                    label.pick { input type="checkbox" name="may" value=(may.name()) checked[may == Permission::Read]; (language.say(&format!("tokens-may-{}", may.name()))) }
+                @for may in offered(site) {
+                    @let is_ticked = if form.has_faults() { form.sent.all("may").any(|name| name == may.name()) } else { may == Permission::Read };
+                    label.pick { input type="checkbox" name="may" value=(may.name()) checked[is_ticked]; (language.say(&format!("tokens-may-{}", may.name()))) }
                 }
             }
             button.main-action { (language.say("tokens-make")) }
@@ -75,22 +106,39 @@ pub(super) fn show(site: &Site, form: &Form, made: Option<&str>) -> Outcome {
 
 pub(super) fn change(site: &Site, mut form: Form) -> Outcome {
     let seat = super::seat(site)?;
-    let maker = Some(seat.account.number);
+    let (maker, own, language) = (Some(seat.account.number), own(site)?, form.language);
+    form.check(&shown(language, &own));
+    // Removing a token ends it, and so does a new one of the same name.
+    let question = |sent: &Sent, field: &str, button: &str| {
+        let token = own.iter().find(|token| token.name == sent.get(field))?;
+        let title = language.with("tokens-end-ask", [("name", token.name.as_str().into())]);
+        let question = Question::new(title, language.say("tokens-end-why"), language.say(button));
+        question.back(HERE).ask(language, sent, "/account")
+    };
     if !form.sent.get("remove").is_empty() {
+        if form.has_faults() {
+            return show(site, &form, None);
+        }
+        if let Some(asked) = question(&form.sent, "remove", "remove") {
+            return asked;
+        }
         tokens::remove_of(site.home(), maker, form.sent.get("remove"))?;
         return Ok(Answer::Go(HERE.to_owned()));
     }
     let name = form.required("name");
     limit(&mut form, "name", HEADER_VALUE_BYTES_MAX);
     let may: Vec<Permission> =
-        OFFERED.into_iter().filter(|may| form.sent.all("may").any(|name| name == may.name())).collect();
+        offered(site).into_iter().filter(|may| form.sent.all("may").any(|name| name == may.name())).collect();
     if may.is_empty() {
         form.fault("may", form.language.say("tokens-no-permission"));
-    } else if own(site)?.len() >= WORKSPACE_TOKENS_MAX {
+    } else if own.len() >= WORKSPACE_TOKENS_MAX {
         form.fault("name", form.language.say("tokens-too-many"));
     }
     if form.has_faults() {
         return show(site, &form, None);
+    }
+    if let Some(asked) = question(&form.sent, "name", "tokens-replace") {
+        return asked;
     }
     let text = tokens::make_as(site.home(), maker.zip(Some(seat.place.workspace.id.as_str())), &name, &may)?;
     show(site, &Form::new(form.language), Some(&text))

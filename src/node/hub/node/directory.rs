@@ -70,8 +70,11 @@ impl Node {
         if self.operated_hub()?.0.hub.set_outside_hubs(hubs.0) { self.ring_workspaces() } else { Ok(()) }
     }
 
-    #[operation(name = GetReported)]
+    #[operation(name = GetReported, role = Staff)]
     pub(crate) fn reported(&self, about: &Complaint) -> Result<Option<Cbor<Reported>>, Error> {
+        if !matches!(about, Complaint::Posting(_)) {
+            self.own.require(crate::api::workspace::Access::Recruiter)?;
+        }
         let item = match about {
             Complaint::Posting(key) => match self.notices.newest(key) {
                 Some(NoticeItem::Notice(lease)) => Some(Reported::Posting(Box::new(lease))),

@@ -213,6 +213,7 @@ rules-hidden = Blockierte Websites
 
 our-title = Ihre Organisation
 our-how = Einmal eintragen: Die Angaben erscheinen auf Ihren Anfragen, Stellen und Nachweisen.
+our-by-owner = Das steht auf Ihren Anfragen, Stellen und Zertifikaten. Ein Inhaber kann es ändern.
 our-name = Name der Organisation
 our-website = Website
 our-website-hint = Optional. Zum Beispiel: example.org
@@ -223,6 +224,8 @@ our-logo = Logo
 our-logo-hint = Optional, für gedruckte Nachweise. PNG oder JPEG, bis 2 MB.
 our-logo-current = Ihr aktuelles Logo
 our-logo-remove = Dieses Bild entfernen
+our-logo-new = Es gibt ein neues Logo.
+our-logo-removed = Das Logo wurde entfernt.
 our-logo-invalid = Wählen Sie ein PNG- oder JPEG-Bild mit höchstens { $most } MB.
 our-save = Speichern
 our-saved = Gespeichert.

@@ -213,6 +213,7 @@ rules-hidden = Blocked websites
 
 our-title = Your organisation
 our-how = Enter this once. It appears on your requests, jobs and certificates.
+our-by-owner = This appears on your requests, jobs and certificates. An owner can change it.
 our-name = Organisation name
 our-website = Website
 our-website-hint = Optional. For example: example.org
@@ -223,6 +224,8 @@ our-logo = Logo
 our-logo-hint = Optional, for printed certificates. PNG or JPEG, up to 2 MB.
 our-logo-current = Your current logo
 our-logo-remove = Remove this picture
+our-logo-new = There is a new logo.
+our-logo-removed = The logo has been removed.
 our-logo-invalid = Choose a PNG or JPEG picture of at most { $most } MB.
 our-save = Save
 our-saved = Saved.
