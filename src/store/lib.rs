@@ -421,7 +421,7 @@ impl Store {
 
     /// Whether nothing can be changed.
     pub fn is_read_only(&self) -> bool {
-        self.database.read_only
+        self.database.read_only || self.database.is_frozen.load(std::sync::atomic::Ordering::Relaxed)
     }
 
     /// Bytes on disk.
