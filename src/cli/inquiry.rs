@@ -289,7 +289,7 @@ fn print_one(
             );
         }
         presented.failures.iter().for_each(|failure| data!("  {failure}"));
-        data!("kept until {}, then deleted", instant(presented.kept_until));
+        data!("kept until {}, then deleted", knackmesh_protocol::retention::day(presented.kept_until));
     }
 }
 

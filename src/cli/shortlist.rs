@@ -6,6 +6,7 @@ use std::{
 };
 
 use clap::{Subcommand, ValueEnum};
+use knackmesh_protocol::retention;
 
 use super::{
     Outcome, Screen, client,
@@ -181,7 +182,7 @@ async fn write(home: &Home, screen: &Screen, export: Export, out: Option<PathBuf
     screen.say(&match exported.record {
         Some(record) => format!(
             "this file does not expire: delete it by {}, or earlier if `knack shortlist exports` says so",
-            instant(record.delete_by)
+            retention::day(record.delete_by)
         ),
         None => "the shortlist is empty".to_owned(),
     });
@@ -217,7 +218,7 @@ fn due(record: &ExportRecord) -> String {
     match (record.erasure_requested, record.is_due) {
         (true, _) => "now: a candidate asked for erasure".to_owned(),
         (false, true) => "now: the retention period has ended".to_owned(),
-        (false, false) => format!("by {}", instant(record.delete_by)),
+        (false, false) => format!("by {}", retention::day(record.delete_by)),
     }
 }
 
@@ -248,7 +249,7 @@ fn print(rows: &[ListedRow]) {
             row.contact.clone().unwrap_or_default(),
             row.note.clone(),
             consent(row),
-            instant(row.kept_until),
+            retention::day(row.kept_until).to_string(),
         ]);
     }
     data!("{lines}");

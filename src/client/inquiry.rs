@@ -29,8 +29,8 @@ use crate::{
     api::{
         Error, InquiryReport, InquiryRow, RulesReport,
         inquiry::{
-            ChangeRules, CloseInquiries, DeclineInquiry, EndInquiry, GetPresented, GetPublishedBeside,
-            InviteToProject, ListInquiries, SendReply, SendRequests, ShowInquiry, WriteMessage,
+            ChangeRules, DeclineInquiry, EndInquiry, GetPresented, GetPublishedBeside, InviteToProject,
+            ListInquiries, SendReply, SendRequests, ShowInquiry, WriteMessage,
         },
     },
     verify::{Asker, Question, recheck},
@@ -120,20 +120,7 @@ impl Inquiries<'_> {
     /// Ends one conversation, with a last message if there is one.
     #[doc(hidden)]
     pub async fn end_with(&self, number: u64, last_message: Option<&str>) -> Result<InquiryReport, Error> {
-        let Some(last_message) = last_message else { return self.end(number).await };
-        if !self
-            .client
-            .call(CloseInquiries { numbers: vec![number], last_message: last_message.to_owned() })
-            .await?
-            .is_empty()
-        {
-            let report = self.show(number, false).await?;
-            let subject = Some(crate::workspace::Subject::Conversation(number));
-            self.client.workspace().record("wrote", subject, Vec::from_iter(report.last_written())).await;
-            return Ok(report);
-        }
-        self.write(number, last_message).await?;
-        self.end(number).await
+        self.client.call(EndInquiry { number, message: last_message.map(str::to_owned), project: None }).await
     }
 
     /// Accepts a received inquiry with a name and a CV. The CV follows the acceptance through the outbox.
@@ -220,7 +207,7 @@ impl Inquiries<'_> {
     /// # Errors
     /// When there is no such inquiry, or it cannot be ended.
     pub async fn end(&self, number: u64) -> Result<InquiryReport, Error> {
-        self.client.call(EndInquiry { number }).await
+        self.end_with(number, None).await
     }
 
     /// Changes who may send inquiries, and returns the rules.

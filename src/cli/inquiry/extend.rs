@@ -8,7 +8,6 @@ use crate::{
     api::inquiry::{AgreeToExtension, ListExpiring, ListUnreached, RequestExtension, retention::Retention},
     client,
     home::Home,
-    screen::instant,
 };
 
 /// Ask a candidate to let you keep an application longer, or agree to that
@@ -44,7 +43,7 @@ impl Args {
 }
 
 pub(super) fn print(number: u64, is_employer: bool, retention: &Retention) {
-    data!("erased by  {}", instant(retention.until));
+    data!("erased by  {}", retention.day());
     match retention.requested {
         Some(day) if is_employer => data!("extension  until {day}: they have not agreed yet"),
         Some(day) => data!("extension  to agree: `knack inquiry extend {number} --agree --until {day}`"),
@@ -56,9 +55,9 @@ pub(super) fn print(number: u64, is_employer: bool, retention: &Retention) {
 pub(crate) async fn remind(home: &Home, screen: &Screen) {
     let client = client(home);
     for one in screen.part("what is erased soon", client.call(ListExpiring {}).await).unwrap_or_default() {
-        let (number, until) = (one.inquiry, instant(one.until));
+        let (number, until) = (one.inquiry, knackmesh_protocol::retention::day(one.until));
         screen.say(&format!(
-            "inquiry {number} is erased {until}; to ask for longer: `knack inquiry extend {number}`"
+            "inquiry {number} is erased by {until}; to ask for longer: `knack inquiry extend {number}`"
         ));
     }
     for one in screen.part("who was not reached", client.call(ListUnreached {}).await).unwrap_or_default() {

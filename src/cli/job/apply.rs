@@ -2,7 +2,7 @@
 
 use std::{path::PathBuf, process::ExitCode};
 
-use knackmesh_protocol::{key::PublicKey, text::shown};
+use knackmesh_protocol::{key::PublicKey, retention, text::shown};
 use serde::Serialize;
 
 use super::applications;
@@ -14,6 +14,7 @@ use crate::{
     },
     client,
     client::jobs::ApplicationState,
+    clock::now,
     having::Having,
     home::Home,
     inquiry::names::Names,
@@ -110,11 +111,12 @@ impl Args {
             let message = format!("no posted job is called `{}`", shown(&self.role));
             return Err(Error::new(Exit::Usage, message, "list the posted jobs: `knack job matches`"));
         };
-        if let Some((_, terms)) = board.details(job.notice).application_terms() {
+        if let Some((_, terms)) = board.details(job.notice).application_terms_at(now()) {
             let (days, contact) = (terms.retention_days, shown(&terms.contact));
             screen.say(&format!(
-                "the employer keeps an application made with --send for at most {}; contact: {contact}",
-                counted(days, "day")
+                "the employer keeps an application made with --send for at most {}, and deletes it by {}; contact: {contact}",
+                counted(days, "day"),
+                retention::day(retention::end(now(), days))
             ));
             if let Some(host) = &terms.host {
                 screen.say(&crate::inquiry::hosted(host));

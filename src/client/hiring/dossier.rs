@@ -69,7 +69,7 @@ fn level_name(language: Language, level: Level) -> String {
 }
 
 fn day(at: Timestamp) -> String {
-    crate::clock::zone().day_at(at).to_string()
+    knackmesh_protocol::retention::day(at).to_string()
 }
 
 pub(super) struct Dossier {

@@ -11,6 +11,7 @@ use super::{
     frame,
     parts::Names,
     profiles::called,
+    shown::Shown,
     site::{Answer, Outcome, Screen, Site},
     words::{Language, Translate},
 };
@@ -20,7 +21,7 @@ use crate::{
         hiring::RecordCopy,
         privacy::{Custody, ListCustodians},
     },
-    client::privacy::{DataExport, Erase, EraseReport, Recipient, Step, Unconfirmed},
+    client::privacy::{DataExport, Erase, ErasePlan, EraseReport, Recipient, Step, Unconfirmed},
 };
 
 screens! { v:
@@ -59,11 +60,18 @@ pub(super) fn section(language: Language) -> Markup {
     }
 }
 
-/// Which conversations of other profiles an erasure request ends too.
-pub(super) fn along(language: Language, along: &[Recipient], names: &Names) -> Markup {
+/// The sentence on a conversation of another profile that an erasure request ends too.
+pub(super) fn ends_too(language: Language, one: &Recipient, names: &Names) -> String {
+    language.with(
+        "erase-along",
+        [("who", who(language, one, names).into()), ("name", called(language, &one.profile).into())],
+    )
+}
+
+fn along(language: Language, along: &[Recipient], names: &Names) -> Markup {
     html! {
         @for one in along {
-            p.note.care { (language.with("erase-along", [("who", who(language, one, names).into()), ("name", called(language, &one.profile).into())])) }
+            p.note.care { (ends_too(language, one, names)) }
         }
     }
 }
@@ -132,6 +140,22 @@ pub(super) async fn schools(site: &Site, language: Language, names: &Names) -> R
     })
 }
 
+/// Who is asked to delete, or has to be asked. Somebody who is no longer among them changes nothing.
+fn asked<'r>(language: Language, all: impl IntoIterator<Item = &'r Recipient>, names: &Names) -> Shown {
+    all.into_iter().fold(Shown::new().part(), |shown, one| {
+        let now = language.with("erase-now-holder", [("who", who(language, one, names).into())]);
+        shown.fact(format!("{} {}", one.profile, one.to), &(), now)
+    })
+}
+
+fn planned(language: Language, plan: &ErasePlan, names: &Names) -> Shown {
+    let counted = |message, n: usize| language.with(message, [("n", n.into())]);
+    asked(language, &plan.recipients, names)
+        .fact("profiles", &plan.profiles, counted("erase-what", plan.profiles.len()))
+        .fact("credentials", &plan.credentials, counted("erase-credentials", plan.credentials))
+        .fact("issued", &plan.issued, language.with("erase-issuer", [("n", plan.issued.into())]))
+}
+
 async fn ask_to_erase(site: &Site, form: &Form) -> Outcome {
     let (language, plan) = (form.language, site.client().privacy().erase_plan().await?);
     let names = Names::read(site).await?;
@@ -140,6 +164,7 @@ async fn ask_to_erase(site: &Site, form: &Form) -> Outcome {
         div.head { h1 { (title) } p { (language.with("erase-what", [("n", plan.profiles.len().into())])) } }
         (form.summary())
         form.panel.flow method="post" action="/erase" {
+            (planned(language, &plan, &names))
             (recipients(language, &plan.recipients, &names))
             (remains(language, &plan.issuers, &plan.incomplete_hubs, &names))
             div.note.care {
@@ -160,11 +185,21 @@ async fn ask_to_erase(site: &Site, form: &Form) -> Outcome {
 }
 
 async fn erase(site: &Site, mut form: Form) -> Outcome {
-    if form.required("sure").is_empty() {
+    let privacy = site.client().privacy();
+    form.required("sure");
+    if !is_repeated(&form) {
+        form.check(&planned(form.language, &privacy.erase_plan().await?, &Names::read(site).await?));
+    }
+    if form.has_faults() {
         return ask_to_erase(site, &form).await;
     }
-    let privacy = site.client().privacy();
     carry_out(site, &form, "/erase", privacy.erase(order(&form))).await
+}
+
+/// Who has a profile's data, and the conversations of other profiles that end with it.
+async fn concerned(site: &Site, name: &str) -> Result<(Vec<Recipient>, Vec<Recipient>), Error> {
+    let profile = site.client().profiles().open(name)?;
+    Ok((profile.privacy().holders().await?, profile.privacy().affected_by_erasure(None).await?))
 }
 
 pub(super) async fn ask_to_remove(site: &Site, form: &Form) -> Outcome {
@@ -172,16 +207,14 @@ pub(super) async fn ask_to_remove(site: &Site, form: &Form) -> Outcome {
     if name.is_empty() {
         return Ok(Answer::Go("/profiles".to_owned()));
     }
-    let profile = site.client().profiles().open(name)?;
-    let (holders, affected) =
-        (profile.privacy().holders().await?, profile.privacy().affected_by_erasure(None).await?);
-    let names = Names::read(site).await?;
+    let ((holders, affected), names) = (concerned(site, name).await?, Names::read(site).await?);
     let title = language.with("profiles-remove", [("name", called(language, name).into())]);
     let body = html! {
         div.head { h1 { (title) } p { (language.say("remove-what")) } }
         (form.summary())
         form.panel.flow method="post" action="/profiles/remove" {
             input type="hidden" name="name" value=(name);
+            (asked(language, holders.iter().chain(&affected), &names))
             (recipients(language, &holders, &names))
             (along(language, &affected, &names))
             (tick(form, "sure", "erase-sure"))
@@ -192,11 +225,21 @@ pub(super) async fn ask_to_remove(site: &Site, form: &Form) -> Outcome {
 }
 
 pub(super) async fn remove(site: &Site, mut form: Form) -> Outcome {
-    if form.required("sure").is_empty() {
+    form.required("sure");
+    if !form.has_faults() && !is_repeated(&form) {
+        let (holders, affected) = concerned(site, form.sent.get("name")).await?;
+        form.check(&asked(form.language, holders.iter().chain(&affected), &Names::read(site).await?));
+    }
+    if form.has_faults() {
         return ask_to_remove(site, &form).await;
     }
     let profiles = site.client().profiles();
     carry_out(site, &form, "/profiles/remove", profiles.remove(form.sent.get("name"), order(&form))).await
+}
+
+/// Whether the form goes on with an erasure that has begun, and so is decided.
+fn is_repeated(form: &Form) -> bool {
+    !form.sent.get("begun").is_empty()
 }
 
 fn order(form: &Form) -> Erase {
@@ -261,6 +304,7 @@ async fn carry_out(
         form.panel.flow method="post" action=(action) {
             input type="hidden" name="name" value=(form.sent.get("name"));
             input type="hidden" name="sure" value="yes";
+            input type="hidden" name="begun" value="yes";
             (rest)
             p.actions { button.main-action { (language.say("erase-again")) } }
             p { (language.say("erase-force-why")) }

@@ -216,15 +216,6 @@ pub struct InquiryReport {
     pub presented: Option<PresentedReport>,
 }
 
-impl InquiryReport {
-    /// The home's last message, as something that has an author in a workspace.
-    #[doc(hidden)]
-    pub fn last_written(&self) -> Option<crate::api::workspace::Topic> {
-        let index = self.letters.iter().rposition(|one| one.own && one.kind == "wrote")?;
-        Some(crate::api::workspace::Topic::Letter { inquiry: self.row.number, index })
-    }
-}
-
 /// A skill that a holder can prove to a seeker.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "Showable")]

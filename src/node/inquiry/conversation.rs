@@ -20,11 +20,11 @@ use knackmesh_protocol::{
 use crate::{
     api::{
         Code, Error, Exit, InquiryReport, InquiryRow, InquiryState, LetterRow, Promises, RulesReport,
-        inquiry::delivery::Delivery, publication::certified::title_among,
+        inquiry::delivery::Delivery, publication::certified::title_among, workspace::Topic,
     },
     clock::now,
     open_home::OpenHome,
-    store::{Askers, Parcel, Progress, StoreError, Thread, records},
+    store::{Askers, Milestone, Parcel, Progress, StoreError, Thread, records},
 };
 
 #[knackmesh_macros::operations]
@@ -276,8 +276,7 @@ impl OpenHome {
     ) -> Result<InquiryReport, Error> {
         let matter = Matter::Project(self.project_invitation(project)?);
         let text = crate::api::inquiry::details::normalised(text.trim());
-        let report = self.write(number, Tidings::stating(matter, text))?;
-        self.note_writer(report)
+        self.write(number, Tidings::stating(matter, text))
     }
 
     /// Sends a letter, and stores the conversation.
@@ -299,6 +298,11 @@ impl OpenHome {
         self.queue(thread, request(letter.clone()))?;
         self.note_unreached(thread)?;
         self.store.inquiries.record_letter_event(thread, letter.body().tidings(), true)?;
+        if self.activity.is_some()
+            && let Some((inquiry, _)) = self.store.inquiries.of_inquiry(thread.inquiry.id())?
+        {
+            self.note_author(&Topic::Letter { inquiry, index: thread.letters.len() })?;
+        }
         thread.letters.push(letter.clone());
         Ok(letter)
     }
@@ -373,19 +377,41 @@ impl OpenHome {
 
     #[operation(role = Recruiter, logs = "wrote", conversation = number)]
     fn write_message(&mut self, number: u64, text: String) -> Result<InquiryReport, Error> {
-        let report = self.write(number, knackmesh_protocol::letter::Tidings::message(text))?;
-        self.note_writer(report)
+        self.write(number, Tidings::message(text))
     }
 
-    /// In a workspace, notes who wrote the last message of a conversation.
-    pub(crate) fn note_writer(&self, report: InquiryReport) -> Result<InquiryReport, Error> {
-        report.last_written().iter().try_for_each(|topic| self.note_author(topic))?;
-        Ok(report)
-    }
-
+    /// The last `message` may invite to a `project`. An employer's ending turns down a candidate who is not hired.
     #[operation(role = Recruiter, logs = "ended", conversation = number)]
-    fn end_inquiry(&mut self, number: u64) -> Result<InquiryReport, Error> {
-        self.write(number, knackmesh_protocol::letter::Tidings::Ended)
+    fn end_inquiry(
+        &mut self,
+        number: u64,
+        message: Option<String>,
+        project: Option<String>,
+    ) -> Result<InquiryReport, Error> {
+        let thread = self.thread(number)?;
+        if thread.sent
+            && thread.state == Progress::Accepted
+            && let Some(job) = self.store.saved_jobs().job_of(number)?
+        {
+            self.store.saved_jobs().change_application(job, &thread.other().to_string(), |one| {
+                if one.milestone != Some(Milestone::Hired) {
+                    (one.milestone, one.at) = (Some(Milestone::Rejected), now());
+                }
+            })?;
+        }
+        match (message, project) {
+            (message, Some(project)) => {
+                self.invite_to_project(number, &project, &message.unwrap_or_default())?;
+            }
+            (Some(message), None) => {
+                if !self.close_inquiries(&[number], &message)?.is_empty() {
+                    return self.keep_inquiry(number, self.thread(number)?);
+                }
+                self.write(number, Tidings::message(message))?;
+            }
+            (None, None) => {}
+        }
+        self.write(number, Tidings::Ended)
     }
 }
 

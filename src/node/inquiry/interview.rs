@@ -161,7 +161,7 @@ impl OpenHome {
         };
         if let Some(end) = self.store.inquiries.retention_end(number, &thread)?.filter(|_| thread.sent) {
             self.note_export(|_| name.clone(), vec![report.row.with], 1, end)?;
-            contact = format!("{contact}\n{retention} {:.10}", end.to_rfc3339_seconds());
+            contact = format!("{contact}\n{retention} {}", knackmesh_protocol::retention::day(end));
         }
         let (status, version) = match interview.state {
             Step::Proposed => (Status::Tentative, 0),

@@ -62,8 +62,7 @@ impl OpenHome {
                 Error::new(Exit::Usage, message, "nothing was sent").with_code(Code::RETENTION_INVALID)
             );
         }
-        self.write(number, Tidings::stating(Matter::ExtensionRequested(until), ""))?;
-        self.note_writer(self.inquiry(number)?.0)
+        self.write(number, Tidings::stating(Matter::ExtensionRequested(until), ""))
     }
 
     /// An employer asks for an extension with an interview whose day the conversation would not outlast.

@@ -22,6 +22,7 @@ use crate::{
         partial::Partial,
         workspace::Subject,
     },
+    page::inquiry::retention,
 };
 
 const FORMATS: [(&str, ExportFormat); 4] = [
@@ -83,7 +84,7 @@ fn entry(language: Language, row: &ListedRow) -> Shown {
 }
 
 fn line(language: Language, labels: Labels<'_>, row: &ListedRow, who: &str) -> Markup {
-    let until = dates::day(language, row.kept_until);
+    let until = retention::date(language, row.kept_until);
     html! {
         div.row-head {
             h2 { (who) }
@@ -130,7 +131,7 @@ pub(super) fn exports(language: Language, job: Option<u64>) -> Markup {
 }
 
 fn export_line(language: Language, file: &ExportRecord) -> Markup {
-    let (made, until) = (dates::moment(language, file.at), dates::day(language, file.delete_by));
+    let (made, until) = (dates::moment(language, file.at), retention::date(language, file.delete_by));
     let state = match (file.erasure_requested, file.is_due) {
         (true, _) => tag("bad", &language.say("exports-erasure")),
         (false, true) => tag("bad", &language.say("exports-overdue")),

@@ -5,27 +5,17 @@ use maud::{Markup, html};
 pub(crate) use super::rules::rules;
 use super::{
     super::labels::Labels,
-    conversation::Conversation,
-    dates,
+    acting::Action,
+    conversation::{Conversation, Records, unsent},
     form::Form,
-    inbox,
-    names::Names,
-    reply,
+    inbox, reply,
     site::{Answer, Outcome, Screen, Site},
     words::{Language, Translate},
 };
 use crate::{
-    api::{
-        InquiryReport, InquiryState,
-        inquiry::{Track, delivery::Delivery},
-        party::PartyStanding,
-        wallet::ListOwnNames,
-    },
+    api::{InquiryState, inquiry::delivery::Delivery, party::PartyStanding, wallet::ListOwnNames},
     client::inquiry::ApplicationStatus,
-    clock::now,
 };
-
-const DAY_MS: u64 = 24 * 60 * 60 * 1000;
 
 /// A request, and the ways to answer it.
 pub(super) fn asked(site: &Site, conversation: &Conversation<'_>) -> Markup {
@@ -73,7 +63,7 @@ pub(super) fn asked(site: &Site, conversation: &Conversation<'_>) -> Markup {
                 @if tracking.details.unsealed {
                     p.note.care { strong { (language.say("unsealed-mark")) } " " (language.say("unsealed-why")) }
                 }
-                @if row.state == InquiryState::Waiting { (choices(form, row.number, is_suspect, party.standing)) }
+                @if row.state == InquiryState::Waiting { (choices(conversation, is_suspect, party.standing)) }
                 @if row.state == InquiryState::Declined && report.letters.is_empty() { p.note { (language.say("said-no")) } }
                 (conversation.messages(&Markup::default()))
                 @if tracking.details.erasure_requested { p.note { (language.say("answer-erasure-requested")) } }
@@ -89,11 +79,12 @@ pub(super) fn asked(site: &Site, conversation: &Conversation<'_>) -> Markup {
     }
 }
 
-fn choices(form: &Form, number: u64, is_suspect: bool, standing: PartyStanding) -> Markup {
+fn choices(conversation: &Conversation<'_>, is_suspect: bool, standing: PartyStanding) -> Markup {
+    let (form, number) = (conversation.form, conversation.report.row.number);
     let language = form.language;
     html! {
         form.flow method="post" action="/inbox" {
-            input type="hidden" name="number" value=(number);
+            (conversation.hidden(Action::Decline))
             p.actions {
                 @if standing != PartyStanding::Barred {
                     a.button.main-action[!is_suspect] href={ "/inbox/" (number) "/reply" } { (language.say("request-yes")) }
@@ -103,10 +94,10 @@ fn choices(form: &Form, number: u64, is_suspect: bool, standing: PartyStanding) 
             }
             p.hint { (language.say("request-no-hint")) }
         }
-        details open[form.is_faulty("reason")] {
+        details open[!form.sent.get("reason").is_empty()] {
             summary { (language.say("request-reason")) }
             form.line.two method="post" action="/inbox" {
-                input type="hidden" name="number" value=(number);
+                (conversation.hidden(Action::Decline))
                 (form.field("reason", "request-reason-text").required())
                 button name="do" value="decline" { (language.say("request-reason-send")) }
             }
@@ -120,8 +111,7 @@ pub(super) async fn begin_reply(site: &Site, language: Language, number: u64) ->
         return Ok(Answer::Go(format!("/inbox/{number}")));
     }
     let caution = site.client().privacy().caution(&report.row.with).await?;
-    reply_screen(site, report.clone(), &reply::prefilled(site, language, &report.showable, &caution).await?)
-        .await
+    reply_screen(site, number, &reply::prefilled(site, language, &report.showable, &caution).await?).await
 }
 
 pub(super) async fn send_reply(site: &Site, number: u64, mut form: Form) -> Outcome {
@@ -143,42 +133,45 @@ pub(super) async fn send_reply(site: &Site, number: u64, mut form: Form) -> Outc
             Err(error) => form.error("", &error),
         }
     }
-    reply_screen(site, inquiries.show(number, true).await?, &form).await
+    reply_screen(site, number, &form).await
 }
 
-async fn reply_screen(site: &Site, mut report: InquiryReport, form: &Form) -> Outcome {
-    let (language, names, labels) =
-        (form.language, Names::read(site).await?, Labels::new(site, form.language));
-    report.showable.iter_mut().for_each(|row| row.label = labels.named(&row.label));
-    let tracked = site.client().call(Track(vec![report.row.number])).await?;
-    let details = &tracked.of(report.row.number).details;
-    let other =
-        inbox::who(language, &report.row, &names, Some(&details.job.clone().unwrap_or_default().employer));
-    let until = dates::day(language, now().plus_ms(u64::from(report.retention_days) * DAY_MS));
+async fn reply_screen(site: &Site, number: u64, form: &Form) -> Outcome {
+    let Some(mut records) = Records::read(site, number, true).await? else { return Ok(Answer::Nothing) };
+    let (language, labels) = (form.language, Labels::new(site, form.language));
+    records.report.showable.iter_mut().for_each(|row| row.label = labels.named(&row.label));
+    let conversation = records.conversation(site, form);
+    let Conversation { report, tracking, names, other, .. } = &conversation;
+    let title = language.with("reply-title", [("job", report.row.role.as_str().into())]);
+    let back = html! { a href={ "/inbox/" (number) } { (language.say("reply-back")) } };
+    if report.row.state != InquiryState::Waiting {
+        let body =
+            html! { div.head { h1 { (title) } } (form.summary()) (unsent(form, &["text"])) p { (back) } };
+        return Screen::with_form(title, "/inbox", form, body);
+    }
     let caution = site.client().privacy().caution(&report.row.with).await?;
     let checked = site.client().call(ListOwnNames {}).await?;
-    let hosted = reply::hosted(site, form, &other, details.hosted_by.as_deref(), &caution).await?;
-    let title = language.with("reply-title", [("job", report.row.role.as_str().into())]);
+    let hosted = reply::hosted(site, form, other, tracking.details.hosted_by.as_deref(), &caution).await?;
     let body = html! {
         div.head { h1 { (title) } p { (language.say("reply-how")) } }
         (form.summary())
         form.split method="post" action="/inbox" enctype="multipart/form-data" data-draft {
-            input type="hidden" name="number" value=(report.row.number);
+            (conversation.hidden(Action::Accept))
             div.flow {
                 section.shown aria-labelledby="shown" {
-                    h2 #shown { (language.with("reply-to", [("who", other.into())])) }
-                    (reply::fields(form, &report.showable, &checked, &names, &caution))
+                    h2 #shown { (language.with("reply-to", [("who", other.as_str().into())])) }
+                    (reply::fields(form, &report.showable, &checked, names, &caution))
                 }
                 (hosted)
                 p.actions {
                     button.main-action name="do" value="accept" { (language.say("reply-send")) }
-                    a href={ "/inbox/" (report.row.number) } { (language.say("reply-back")) }
+                    (back)
                 }
             }
             section.stays {
                 h2 { (language.say("reply-then")) }
                 ul {
-                    li { (language.with("reply-until", [("day", until.into())])) }
+                    li { (conversation.promise()) }
                     li { (language.say("reply-sooner")) }
                     li { (language.say("reply-copies")) }
                 }

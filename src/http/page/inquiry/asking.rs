@@ -15,6 +15,7 @@ use super::{
         hiring::marks::{self, Proof},
         labels::Labels,
         places,
+        shown::Shown,
         tools::projects::invitations,
     },
     conversation::{self, Conversation},
@@ -31,7 +32,7 @@ use super::{
 };
 use crate::{
     api::{
-        Error, Exit, InquiryState, InviteOrder, PresentedReport,
+        Error, Exit, InquiryRow, InquiryState, InviteOrder, PresentedReport,
         inquiry::GetIssuerNames,
         wallet::{ListCredentialTexts, ListCredentials},
     },
@@ -95,7 +96,7 @@ fn back(sent: &Sent) -> String {
 async fn screen(site: &Site, form: &Form) -> Outcome {
     let (language, acting) = (form.language, acting(site).await?);
     let people: Vec<&str> = form.sent.all("person").collect();
-    let projects = invitations::projects(site).await?;
+    let (projects, open) = (invitations::projects(site).await?, open_requests(site).await?);
     let title = language.with("ask-title", [("people", people.len().into())]);
     let reply = REPLY_DAYS.map(|days| (days.to_string(), dates::day(language, now().plus_ms(days * DAY_MS))));
     let keep = KEEP_DAYS.map(|days| (days.to_string(), language.with("days", [("days", days.into())])));
@@ -105,6 +106,7 @@ async fn screen(site: &Site, form: &Form) -> Outcome {
         (form.summary())
         form.split method="post" action="/ask" {
             input type="hidden" name="search" value=(form.sent.get("search"));
+            (contacted(form, &open))
             div.flow {
                 section.shown aria-labelledby="read" {
                     h2 #read { (language.say("ask-read")) }
@@ -152,6 +154,25 @@ async fn screen(site: &Site, form: &Form) -> Outcome {
     Screen::with_form(title, "/find", form, body)
 }
 
+async fn open_requests(site: &Site) -> Result<Vec<InquiryRow>, Error> {
+    let mut sent = site.client().inquiry().list(true).await?;
+    sent.retain(|row| {
+        matches!(row.state, InquiryState::Underway | InquiryState::Waiting | InquiryState::Accepted)
+    });
+    Ok(sent)
+}
+
+/// The open requests to the form's recipients.
+fn contacted(form: &Form, open: &[InquiryRow]) -> Shown {
+    let theirs = open.iter().filter(|row| form.sent.all("person").any(|view| view == row.with));
+    theirs.fold(Shown::new().part(), |shown, row| {
+        let who = parts::candidate(form.language, &row.with, None);
+        let now =
+            form.language.with("ask-contacted", [("who", who.into()), ("job", row.role.as_str().into())]);
+        shown.fact(row.number, &row.with, now)
+    })
+}
+
 /// Credentials by which the owner may act for somebody: their ids and names.
 async fn acting(site: &Site) -> Result<Vec<(String, String)>, Error> {
     let rows =
@@ -197,13 +218,13 @@ pub(super) async fn send(site: &Site, language: Language, sent: Sent) -> Outcome
         form.error("acting", &error);
         None
     });
+    let open = open_requests(site).await?;
+    form.check(&contacted(&form, &open));
     if site.seat().is_some() && !form.has_faults() {
-        let sent = site.client().inquiry().list(true).await?;
-        let is_open =
-            |state| matches!(state, InquiryState::Underway | InquiryState::Waiting | InquiryState::Accepted);
-        for row in sent.iter().filter(|row| {
-            is_open(row.state) && row.role.to_lowercase() == role.to_lowercase() && people.contains(&row.with)
-        }) {
+        for row in open
+            .iter()
+            .filter(|row| row.role.to_lowercase() == role.to_lowercase() && people.contains(&row.with))
+        {
             form.fault(
                 "",
                 language
@@ -277,7 +298,15 @@ pub(super) async fn answered(
     let note =
         listed.and_then(|one| one.note.clone()).or(candidate.as_ref().and_then(|one| one.note.clone()));
     let profile = candidate.as_ref().and_then(|one| one.profile.as_ref());
-    let here = format!("/inbox/{}", row.number);
+    let filtered = format!("/inbox/{}{}", row.number, desk::query(&form.sent, &[]));
+    // Saving a note leads back to the message that is being written.
+    let here = match form.sent.get("template") {
+        "" => filtered.trim_end_matches(['?', '&']).to_owned(),
+        name => format!(
+            "{filtered}template={}",
+            form_urlencoded::byte_serialize(name.as_bytes()).collect::<String>()
+        ),
+    };
     Ok(html! {
         header.flow #answer data-live="news" {
             div.identity {
@@ -333,13 +362,13 @@ pub(super) async fn answered(
                 }
             }
         }
-        (conversation.messages(&templates::menu(language, &own, true, &format!("{here}{}", desk::query(&form.sent, &[])))))
+        (conversation.messages(&templates::menu(language, &own, true, &filtered)))
         div.flow #proof data-live="news" {
             @if !form.sent.get("unreached").is_empty() { p.note.care role="status" { (language.say("recheck-unreached")) } }
             @if let Some(presented) = &report.presented { (shown(language, labels, Some(row.number).filter(|_| conversation.may_write), presented, names, &issuers)) }
             @else if is_retained && profile.is_none_or(|profile| !profile.claims.is_empty()) { p.note { (language.say("answer-bare")) } }
             @if let Some(presented) = report.presented.as_ref().filter(|_| tracking.details.retention.is_none()) {
-                p.hint { (language.with("answer-until", [("day", dates::day(language, presented.kept_until).into())])) }
+                p.hint { (language.with("answer-until", [("day", super::retention::date(language, presented.kept_until).into())])) }
             }
         }
         details open[report.letters.is_empty() && tracking.erased.is_none()] {

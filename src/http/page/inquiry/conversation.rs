@@ -1,27 +1,27 @@
 //! One conversation: the parts that both sides see, and what they can do in it.
 
-use knackmesh_protocol::{inquiry::Purpose, letter::lines, limits::LETTER_TEXT_BYTES_MAX};
+use knackmesh_protocol::{inquiry::Purpose, letter::lines, time::Day};
 use maud::{Markup, html};
 
 use super::{
     super::{access::Access, jobs::facts, labels::Labels, tools::projects::invitations},
+    acting::Action,
     answering, asking, dates, desk,
     form::Form,
     frame, inbox, interview,
     names::Names,
     parts::tag,
     retention,
-    sent::Sent,
     site::{Answer, Outcome, Screen, Site},
     templates,
-    words::{Language, Translate},
+    words::Translate,
 };
 use crate::{
     api::{
-        Error, Exit, InquiryReport, InquiryState, LetterRow, MatterRow,
+        Error, InquiryReport, InquiryState, LetterRow, MatterRow,
         hiring::RecordCopy,
         inquiry::{
-            BlockSearcher, GetConversation, GetCv, GetStandings, Track,
+            GetConversation, GetCv, Track,
             delivery::{Delivery, Tracking},
         },
     },
@@ -42,48 +42,69 @@ pub(super) struct Conversation<'c> {
     /// What the other party is called.
     pub other: String,
     /// The projects to which an employer can invite.
-    pub projects: Vec<(String, String)>,
+    pub projects: &'c [(String, String)],
     /// In a workspace, who wrote each letter.
-    pub authors: Vec<Option<String>>,
+    pub authors: &'c [Option<String>],
+    /// The message that names the writer of an own letter without an author.
+    own_side: &'static str,
     /// False for a reviewer.
     pub may_write: bool,
 }
 
+/// What the home has of a conversation.
+pub(super) struct Records {
+    pub report: InquiryReport,
+    tracking: Tracking,
+    names: Names,
+    projects: Vec<(String, String)>,
+    authors: Vec<Option<String>>,
+}
+
+impl Records {
+    /// `None` for a received request in a workspace. Unless read `quietly`, the conversation is no longer news.
+    pub(super) async fn read(site: &Site, number: u64, quietly: bool) -> Result<Option<Records>, Error> {
+        let report = site.client().inquiry().show(number, quietly).await?;
+        if site.seat().is_some() && !report.row.sent {
+            return Ok(None);
+        }
+        let letters = (0..report.letters.len()).map(|index| Topic::Letter { inquiry: number, index });
+        let authors = site.authors(letters.collect()).await?;
+        let tracking = site.client().call(Track(vec![number])).await?.of(number).clone();
+        let projects = if report.row.sent { invitations::projects(site).await? } else { Vec::new() };
+        Ok(Some(Records { report, tracking, names: Names::read(site).await?, projects, authors }))
+    }
+
+    pub(super) fn conversation<'c>(&'c self, site: &Site, form: &'c Form) -> Conversation<'c> {
+        let Records { report, tracking, names, projects, authors } = self;
+        let other = inbox::who(form.language, &report.row, names, tracking.details.name.as_deref());
+        let (own_side, may_write) = (inbox::own_side(site), site.allows(Access::Recruiter));
+        Conversation { report, tracking, names, form, other, projects, authors, own_side, may_write }
+    }
+}
+
 /// A conversation with the message of the template that the address names.
 pub(super) async fn open(site: &Site, number: u64, mut form: Form) -> Outcome {
-    form.sent.remove("text");
+    for field in ["text", "reason", "where", "do"] {
+        form.sent.remove(field);
+    }
     if !is_browser()
+        && site.allows(Access::Recruiter)
         && let Some(template) = templates::named(site, form.language, form.sent.get("template")).await?
+        && let Some(Records { report, tracking, .. }) = Records::read(site, number, true).await?
     {
-        let inquiries = site.client().inquiry();
-        let (role, standing) = (
-            inquiries.show(number, true).await?.row.role,
-            site.client().call(GetStandings { numbers: vec![number] }).await?.pop(),
-        );
-        form.sent.set("text", template.filled(standing.and_then(|one| one.name).as_deref(), &role));
+        form.sent.set("text", template.filled(tracking.details.name.as_deref(), &report.row.role));
     }
     show(site, number, &form).await
 }
 
 /// Shows a conversation, and marks it as read.
 pub(super) async fn show(site: &Site, number: u64, form: &Form) -> Outcome {
-    let (inquiries, language) = (site.client().inquiry(), form.language);
     site.client().hub().start_fetching().await;
     // What a reviewer reads stays new for those who answer it.
-    let may_write = site.allows(Access::Recruiter);
-    let report = inquiries.show(number, !may_write).await?;
-    if site.seat().is_some() && !report.row.sent {
+    let Some(records) = Records::read(site, number, !site.allows(Access::Recruiter)).await? else {
         return Ok(Answer::Nothing);
-    }
-    let authors = site
-        .authors((0..report.letters.len()).map(|index| Topic::Letter { inquiry: number, index }).collect())
-        .await?;
-    let (tracked, names) = (site.client().call(Track(vec![number])).await?, Names::read(site).await?);
-    let tracking = tracked.of(number);
-    let other = inbox::who(language, &report.row, &names, tracking.details.name.as_deref());
-    let projects = if report.row.sent { invitations::projects(site).await? } else { Vec::new() };
-    let conversation =
-        Conversation { report: &report, tracking, names: &names, form, other, projects, authors, may_write };
+    };
+    let (language, report, conversation) = (form.language, &records.report, records.conversation(site, form));
     if report.row.sent && !is_browser() {
         let listed = site.client().call(GetConversation { number }).await?;
         let pane = html! { (form.summary()) (asking::answered(site, &conversation, Some(&listed)).await?) };
@@ -133,10 +154,14 @@ impl Conversation<'_> {
     pub(super) fn terms(&self, labels: Labels<'_>) -> Markup {
         let (language, report) = (self.form.language, self.report);
         let skills: Vec<String> = report.row.skills.iter().map(|skill| labels.named(skill)).collect();
+        let kept = match self.tracking.details.retention {
+            Some(retention) => ("retention-date", facts::day_text(retention.day(), language)),
+            None => ("ask-keep", language.with("days", [("days", report.retention_days.into())])),
+        };
         let facts = [
             ("asks-purpose", facts::purpose(report.row.purpose_kind, &report.row.purpose, language)),
             ("asks-skills", skills.join(", ")),
-            ("ask-keep", language.with("days", [("days", report.retention_days.into())])),
+            kept,
             ("ask-contact", report.contact_address.clone()),
             ("asks-ranking", language.say("asks-ranking-used")),
         ];
@@ -144,9 +169,27 @@ impl Conversation<'_> {
         html! { dl.facts.stacked { @for (name, value) in facts { div { dt { (language.say(name)) } dd { (value) } } } } }
     }
 
-    fn is_open(&self) -> bool {
-        self.may_write
-            && self.report.row.state == InquiryState::Accepted
+    /// The deletion date of a reply that is sent now.
+    pub(super) fn deletion_day(&self) -> Day {
+        retention::day_from_now(self.report.retention_days)
+    }
+
+    /// The sentence that names it.
+    pub(super) fn promise(&self) -> String {
+        retention::with_day(self.form.language, "reply-until", self.deletion_day())
+    }
+
+    /// The hidden fields of a form that acts on the conversation.
+    pub(super) fn hidden(&self, action: Action) -> Markup {
+        html! { input type="hidden" name="number" value=(self.report.row.number); (self.shown(action)) }
+    }
+
+    pub(super) fn is_open(&self) -> bool {
+        self.may_write && self.takes_messages()
+    }
+
+    pub(super) fn takes_messages(&self) -> bool {
+        self.report.row.state == InquiryState::Accepted
             && self.tracking.erased.is_none()
             && !self.tracking.details.erasure_requested
             && self.tracking.details.retention.is_none_or(|one| crate::clock::now() < one.until)
@@ -154,7 +197,7 @@ impl Conversation<'_> {
 
     /// What both wrote, the interview, and the box for the next message with its `tools`. All appear without a reload.
     pub(super) fn messages(&self, tools: &Markup) -> Markup {
-        let (number, proposed) = (self.report.row.number, self.tracking.details.interview.as_ref());
+        let proposed = self.tracking.details.interview.as_ref();
         let (language, letters) = (self.form.language, &self.report.letters);
         let acceptance = letters.iter().rposition(|letter| letter.kind == "accepted");
         html! {
@@ -168,27 +211,30 @@ impl Conversation<'_> {
                     }
                 }
             }
-            @if !self.report.row.sent { (retention::card(self, self.is_open())) }
-            (interview::card(language, number, proposed, self.is_open()))
+            @if !self.report.row.sent { (retention::card(self)) }
+            (interview::card(self))
+            @if self.form.has_faults() && !self.is_open() && self.report.row.state != InquiryState::Waiting { (unsent(self.form, &["text", "reason", "where"])) }
             // A draft must survive an incoming message, so the box is live only while it is absent.
             div #write data-live=[(!self.is_open()).then_some("news")] {
-                @if self.is_open() || self.form.is_faulty("text") {
+                @if self.is_open() {
                     form.flow method="post" action="/inbox" data-draft[!self.report.row.sent] {
-                        input type="hidden" name="number" value=(self.report.row.number);
-                        input type="hidden" name="written" value=(letters.iter().filter(|letter| letter.own).count());
+                        (self.hidden(Action::WriteLast))
                         (self.form.field("text", "letter-text").lines(3).required())
-                        (invitations::field(self.form, &self.projects))
+                        (invitations::field(self.form, self.projects))
                         div.actions {
-                            @let is_last = self.form.sent.get("template") == language.say("template-decline");
-                            @if is_last { button.main-action name="do" value="write-last" { (language.say("letter-send-last")) } }
-                            button.main-action[!is_last && !proposed.is_some_and(|one| one.can_be_accepted)] name="do" value="write" { (language.say("letter-send")) }
+                            @if templates::turns_down(self.form) {
+                                button.main-action name="do" value="write-last" { (language.say("letter-send-last")) }
+                                a href={ "/inbox/" (self.report.row.number) } { (language.say("letter-other")) }
+                            } @else {
+                                button.main-action[!proposed.is_some_and(|one| one.can_be_accepted)] name="do" value="write" { (language.say("letter-send")) }
+                            }
                             (tools)
                         }
                     }
-                    (interview::proposing(self.form, number, proposed))
+                    (interview::proposing(self))
                 }
             }
-            @if self.report.row.sent { (retention::card(self, self.is_open())) }
+            @if self.report.row.sent { (retention::card(self)) }
         }
     }
 
@@ -207,7 +253,7 @@ impl Conversation<'_> {
         let kind = if is_application { "applied" } else { &letter.kind };
         html! {
             div.row-head {
-                h3 { @if letter.own { (self.authors[index].clone().unwrap_or_else(|| language.say("letter-you"))) } @else { (self.other) } }
+                h3 { @if letter.own { (self.authors[index].clone().unwrap_or_else(|| language.say(self.own_side))) } @else { (self.other) } }
                 span.small.soft { (dates::moment(language, letter.at)) }
             }
             @if letter.kind != "wrote" { p.soft { (language.say(&format!("letter-{kind}"))) } }
@@ -264,13 +310,27 @@ impl Conversation<'_> {
         html! {
             div #ending data-live="news" { @if self.is_open() || is_waiting {
                 form method="post" action="/inbox" {
-                    input type="hidden" name="number" value=(row.number);
+                    (self.hidden(Action::End))
                     p.actions {
                         button.slim name="do" value="end" { (language.say("letter-end")) }
-                        span.hint { (language.say("letter-end-why")) }
+                        span.hint { (self.consequence()) }
                     }
                 }
             } }
+        }
+    }
+}
+
+/// What was typed into these fields of a refused form, for a screen that no longer has them.
+pub(crate) fn unsent(form: &Form, fields: &[&str]) -> Markup {
+    let typed =
+        Vec::from_iter(fields.iter().map(|field| form.sent.get(field)).filter(|text| !text.is_empty()));
+    html! {
+        @if !typed.is_empty() {
+            section.panel #unsent {
+                h2 { (form.language.say("letter-unsent")) }
+                @for text in typed { div.written { @for line in text.lines() { p { (line) } } } }
+            }
         }
     }
 }
@@ -300,78 +360,4 @@ pub(super) async fn cv(site: &Site, number: u64) -> Outcome {
         cv.name = named(&cv.name);
     }
     Ok(Answer::File("application/octet-stream", cv.name, cv.bytes))
-}
-
-/// Answers a request, or goes on with a conversation.
-pub(super) async fn act(site: &Site, language: Language, sent: Sent) -> Outcome {
-    let incomplete = || Error::new(Exit::Usage, "the form is incomplete", "go back, and choose what to do");
-    let number: u64 = sent.get("number").parse().map_err(|_| incomplete())?;
-    let (inquiries, action) = (site.client().inquiry(), sent.get("do").to_owned());
-    if site.seat().is_some() && !inquiries.show(number, true).await?.row.sent {
-        return Ok(Answer::Nothing);
-    }
-    let (mut form, mut to) = (Form::of(language, sent), format!("/inbox/{number}"));
-    let (field, result) = match action.as_str() {
-        "accept" => return answering::send_reply(site, number, form).await,
-        "decline" => {
-            let reason = Some(form.sent.get("reason")).filter(|reason| !reason.is_empty());
-            (reason.map_or("", |_| "reason"), inquiries.decline(number, reason).await.map(drop))
-        }
-        "block" => {
-            // Their requests are deleted.
-            to = "/inbox".to_owned();
-            ("", site.client().call(BlockSearcher { who: number.to_string(), blocked: true }).await.map(drop))
-        }
-        "write" | "write-last" => {
-            form.required("text");
-            limit(&mut form, "text", LETTER_TEXT_BYTES_MAX);
-            hold_back(site, number, &mut form).await?;
-            if form.has_faults() {
-                return show(site, number, &form).await;
-            }
-            to.push_str("#letters");
-            let (text, project) = (form.sent.get("text"), invitations::chosen(&form));
-            let sent = match (action == "write", project) {
-                (true, _) => inquiries.write_inviting(number, text, project).await,
-                (false, None) => inquiries.end_with(number, Some(text)).await,
-                (false, Some(_)) => match inquiries.write_inviting(number, text, project).await {
-                    Ok(_) => inquiries.end(number).await,
-                    failed => failed,
-                },
-            };
-            ("text", sent.map(drop))
-        }
-        "propose" | "accept-time" | "cancel-time" => {
-            if !interview::fits(&mut form) {
-                return show(site, number, &form).await;
-            }
-            to.push_str("#interview");
-            (if action == "propose" { "day" } else { "" }, interview::act(site, number, &action, &form).await)
-        }
-        "extend" | "agree" => {
-            to.push_str("#retention");
-            let agrees = action == "agree";
-            (if agrees { "" } else { "until" }, retention::act(site, number, agrees, &form).await)
-        }
-        "end" => ("", inquiries.end(number).await.map(drop)),
-        _ => return Err(incomplete()),
-    };
-    let Err(error) = result else {
-        return Ok(Answer::Go(to));
-    };
-    form.error(field, &error);
-    show(site, number, &form).await
-}
-
-/// Marks a message whose form was shown before a colleague wrote. The form then shows hers, and sends the next time.
-async fn hold_back(site: &Site, inquiry: u64, form: &mut Form) -> Result<(), Error> {
-    let Some(written) = form.sent.parsed::<usize>("written")?.filter(|_| site.seat().is_some()) else {
-        return Ok(());
-    };
-    let letters = site.client().inquiry().show(inquiry, true).await?.letters;
-    if let Some((index, _)) = letters.iter().enumerate().filter(|(_, letter)| letter.own).nth(written) {
-        let who = site.author(form.language, Topic::Letter { inquiry, index }).await?;
-        form.fault("text", form.language.with("colleague-wrote", [("who", who.into())]));
-    }
-    Ok(())
 }

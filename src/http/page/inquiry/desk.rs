@@ -91,7 +91,7 @@ pub(super) async fn render(
                 @if rows.is_empty() { p.nothing { (language.say("inbox-none-found")) } }
                 ul.talks {
                     @for one in &rows {
-                        li { (row(language, one, here, opened == Some(one.inquiry.number))) }
+                        li { (row(site, language, one, here, opened == Some(one.inquiry.number))) }
                     }
                 }
                 (inbox::pager(language, &format!("/inbox{}", query(sent, &["page"])), page.min(pages), pages))
@@ -106,7 +106,7 @@ pub(super) async fn render(
     })
 }
 
-fn row(language: Language, one: &Conversation, query: &str, is_open: bool) -> Markup {
+fn row(site: &Site, language: Language, one: &Conversation, query: &str, is_open: bool) -> Markup {
     let (class, symbol, message) = match one.delivery {
         _ if one.inquiry.news => ("due", "dot", "desk-unread"),
         Some(DeliveryState::Failed) => ("bad", "clock", "delivery-failed"),
@@ -124,7 +124,7 @@ fn row(language: Language, one: &Conversation, query: &str, is_open: bool) -> Ma
             time datetime=(one.at.to_rfc3339_seconds()) { (dates::ago(language, one.at)) }
             span.job { (one.inquiry.role) }
             @if let Some(state) = one.stage { (marks::stage(language, state, one.milestone)) }
-            span.last { (inbox::last_words(language, one)) }
+            span.last { (inbox::last_words(language, one, inbox::own_side(site))) }
             span class={ "state " (class) } data-queued[one.delivery == Some(DeliveryState::Queued)] {
                 @if !message.is_empty() { (stroke(symbol)) (language.say(message)) }
             }

@@ -135,8 +135,13 @@ pub(super) fn pager(language: Language, here: &str, page: usize, pages: usize) -
     }
 }
 
+/// The message that names the reader's side of a conversation.
+pub(super) fn own_side(site: &Site) -> &'static str {
+    if site.seat().is_some() { "letter-team" } else { "letter-you" }
+}
+
 /// The last message in a line: its text, or else what it does.
-pub(super) fn last_words(language: Language, one: &Conversation) -> String {
+pub(super) fn last_words(language: Language, one: &Conversation, own_side: &str) -> String {
     let Some(last) = &one.last else { return String::new() };
     let text = match (last.kind, &one.interview) {
         (MessageKind::Interview, Some(interview)) => {
@@ -163,7 +168,7 @@ pub(super) fn last_words(language: Language, one: &Conversation) -> String {
         (MessageKind::Ended, _) => language.say("letter-ended"),
         _ => language.say("letter-request"),
     };
-    if last.is_own { format!("{}: {text}", language.say("letter-you")) } else { text }
+    if last.is_own { format!("{}: {text}", language.say(own_side)) } else { text }
 }
 
 fn line(language: Language, one: &Conversation, tracking: &Tracking, names: &Names) -> Markup {
@@ -198,7 +203,7 @@ fn line(language: Language, one: &Conversation, tracking: &Tracking, names: &Nam
             }
             @for fact in facts.filter(|fact| !fact.is_empty()) { " · " (fact) }
         }
-        @if one.last.is_some() { p.last-words { span { (last_words(language, one)) } time datetime=(one.at.to_rfc3339_seconds()) { (dates::ago(language, one.at)) } } }
+        @if one.last.is_some() { p.last-words { span { (last_words(language, one, "letter-you")) } time datetime=(one.at.to_rfc3339_seconds()) { (dates::ago(language, one.at)) } } }
         (delivery_in(language, tracking, if tracking.is_queued() { Some(&Delivery::Queued) } else { tracking.latest.as_ref() }))
         @if details.unsealed { p { (tag("care", &language.say("unsealed-mark"))) } }
         @if has_lost_cv { p { (tag("bad", &language.say("letter-cv-failed"))) } }

@@ -4,7 +4,8 @@ use knackmesh_protocol::{interview::Step, limits::INTERVIEW_PLACE_BYTES_MAX, tim
 use maud::{Markup, html};
 
 use super::{
-    conversation::limit,
+    acting::Action,
+    conversation::{Conversation, limit},
     dates,
     form::Form,
     parts::tag,
@@ -42,8 +43,27 @@ pub(super) fn step(language: Language, step: Step, when: &str, place: &str) -> M
     }
 }
 
-pub(super) fn card(language: Language, number: u64, interview: Option<&Interview>, is_open: bool) -> Markup {
-    let Some(one) = interview else { return html! { div #interview data-live="news" {} } };
+/// An interview's state and time.
+pub(super) fn line(language: Language, one: &Interview) -> String {
+    let state = language.say(&format!("interview-{}", one.state.as_str()));
+    format!("{state}: {}", when(language, one.start, one.minutes, one.offset_minutes))
+}
+
+/// The sentence that calls off an interview, if it is still to come.
+pub(crate) fn called_off(language: Language, one: &Interview) -> Option<String> {
+    let message =
+        if one.state == Step::Accepted { "interview-ends-confirmed" } else { "interview-ends-proposed" };
+    let time = when(language, one.start, one.minutes, one.offset_minutes);
+    (one.state != Step::Cancelled && now() < one.start)
+        .then(|| language.with(message, [("when", time.into())]))
+}
+
+pub(super) fn card(conversation: &Conversation<'_>) -> Markup {
+    let (language, number, is_open) =
+        (conversation.form.language, conversation.report.row.number, conversation.is_open());
+    let Some(one) = &conversation.tracking.details.interview else {
+        return html! { div #interview data-live="news" {} };
+    };
     let is_to_come = now() < one.start;
     // A calendar may still have that time as confirmed.
     let replaced = one.replaced_start.filter(|at| one.state != Step::Accepted && (is_to_come || now() < *at));
@@ -56,7 +76,7 @@ pub(super) fn card(language: Language, number: u64, interview: Option<&Interview
     html! {
         div #interview data-live="news" {
             form.slot method="post" action="/inbox" {
-                input type="hidden" name="number" value=(number);
+                (conversation.hidden(Action::CancelTime))
                 input type="hidden" name="round" value=(one.round);
                 p { @if kind == "none" { b { (language.say(message)) } } @else { (tag(kind, &language.say(message))) } }
                 h2 { (when(language, one.start, one.minutes, one.offset_minutes)) }
@@ -64,7 +84,7 @@ pub(super) fn card(language: Language, number: u64, interview: Option<&Interview
                 @if let Some(at) = replaced { p.soft { (language.with("interview-replaced", [("at", dates::moment(language, at).into())])) } }
                 div.actions {
                     @if is_open && one.can_be_accepted { button.main-action name="do" value="accept-time" { (language.say("interview-accept")) } }
-                    @if replaced.is_some() || (is_to_come && one.state != Step::Proposed) {
+                    @if conversation.may_write && (replaced.is_some() || (is_to_come && one.state != Step::Proposed)) {
                         a.button href={ "/inbox/" (number) "/interview.ics" } download {
                             (language.say(if one.state == Step::Accepted { "interview-calendar" } else { "interview-calendar-cancel" }))
                         }
@@ -78,8 +98,9 @@ pub(super) fn card(language: Language, number: u64, interview: Option<&Interview
     }
 }
 
-pub(super) fn proposing(form: &Form, number: u64, interview: Option<&Interview>) -> Markup {
-    let (language, is_refused) = (form.language, form.is_faulty("day") || form.is_faulty("where"));
+pub(super) fn proposing(conversation: &Conversation<'_>) -> Markup {
+    let (form, interview) = (conversation.form, conversation.tracking.details.interview.as_ref());
+    let (language, is_refused) = (form.language, Action::of(form) == Some(Action::Propose));
     let mut first = Form::new(language);
     first.sent.set("minutes", interview.map_or(Proposal::MINUTES, |one| one.minutes).to_string());
     first.sent.set("where", interview.map(|one| one.place.clone()).unwrap_or_default());
@@ -89,7 +110,7 @@ pub(super) fn proposing(form: &Form, number: u64, interview: Option<&Interview>)
         details.proposing open[is_refused] {
             summary { (language.say(if interview.is_some() { "interview-propose-other" } else { "interview-propose" })) }
             form.flow method="post" action="/inbox" {
-                input type="hidden" name="number" value=(number);
+                (conversation.hidden(Action::Propose))
                 div.line {
                     (form.field("day", "interview-day").kind("date").required())
                     (form.field("time", "interview-time").kind("time").required())
@@ -103,24 +124,27 @@ pub(super) fn proposing(form: &Form, number: u64, interview: Option<&Interview>)
     }
 }
 
-/// Marks a place that is too long, and says whether the proposal can be sent.
-pub(super) fn fits(form: &mut Form) -> bool {
+/// Marks what is wrong with a proposal.
+pub(super) fn check(form: &mut Form) {
     limit(form, "where", INTERVIEW_PLACE_BYTES_MAX);
-    !form.has_faults()
+    if let Err(error) = proposal(form) {
+        form.error("day", &error);
+    }
 }
 
-pub(super) async fn act(site: &Site, number: u64, action: &str, form: &Form) -> Result<(), Error> {
-    let (inquiries, sent) = (site.client().inquiry(), &form.sent);
-    let round = sent.parsed("round")?.unwrap_or_default();
+fn proposal(form: &Form) -> Result<Proposal, Error> {
+    let sent = &form.sent;
+    let at = Proposal::at(&dates::typed(sent.get("day"), sent.get("time")))?;
+    let (minutes, place) = (sent.parsed("minutes")?.unwrap_or(at.minutes), sent.get("where").to_owned());
+    Ok(Proposal { minutes, place, ..at })
+}
+
+pub(super) async fn act(site: &Site, number: u64, action: Action, form: &Form) -> Result<(), Error> {
+    let (inquiries, round) = (site.client().inquiry(), form.sent.parsed("round")?.unwrap_or_default());
     let done = match action {
-        "accept-time" => inquiries.accept_interview(number, round, "").await,
-        "cancel-time" => inquiries.cancel_interview(number, round, "").await,
-        _ => {
-            let at = Proposal::at(&dates::typed(sent.get("day"), sent.get("time")))?;
-            let (minutes, place) =
-                (sent.parsed("minutes")?.unwrap_or(at.minutes), sent.get("where").to_owned());
-            inquiries.propose_interview(number, Proposal { minutes, place, ..at }).await
-        }
+        Action::AcceptTime => inquiries.accept_interview(number, round, "").await,
+        Action::CancelTime => inquiries.cancel_interview(number, round, "").await,
+        _ => inquiries.propose_interview(number, proposal(form)?).await,
     };
     done.map(drop)
 }

@@ -81,8 +81,6 @@ pub(crate) fn fields(
     caution: &Caution,
 ) -> Markup {
     let language = form.language;
-    // A browser does not fill in a file again.
-    let cv_hint = if form.has_faults() { "reply-cv-again" } else { "reply-cv-hint" };
     let rows = offered(showable);
     let has_several = rows.iter().any(|a| rows.iter().any(|b| is_same_certificate(a, b)));
     html! {
@@ -100,7 +98,7 @@ pub(crate) fn fields(
                     (language.with("reply-kept-cv", [("name", kept.into())]))
                 }
             }
-            (form.field("cv", "reply-cv").kind("file").hint(if kept.is_empty() { cv_hint } else { "reply-other-cv" }))
+            (form.field("cv", "reply-cv").kind("file").hint(if kept.is_empty() { "reply-cv-hint" } else { "reply-other-cv" }))
             @if !showable.is_empty() {
                 fieldset.certificates #share {
                     legend { (language.say("reply-certificates")) }
@@ -176,6 +174,10 @@ pub(crate) async fn read(site: &Site, form: &mut Form) -> Result<Acceptance, Err
     let [name, contact, text] = ["name", "contact", "text"].map(|field| form.sent.get(field).to_owned());
     let share: Vec<String> = form.sent.claims("share");
     let cv = form.sent.files.drain(..).find(|file| file.field == "cv");
+    if cv.is_some() {
+        // If this form comes back, the earlier CV must not take the place of a file that is lost or refused.
+        form.sent.remove("attach");
+    }
     let mut cv = cv.map(|file| Attachment::new(file.name, file.bytes));
     let kept = form.sent.get("kept-cv");
     if cv.is_none() && !kept.is_empty() && !form.sent.get("attach").is_empty() {

@@ -1,12 +1,16 @@
 //! An application's status and retention on both sides, and a recruiter's reminders.
 
-use knackmesh_protocol::{decision::Decision, interview, time::Day};
+use knackmesh_protocol::{
+    decision::Decision,
+    interview, retention,
+    time::{Day, Timestamp},
+};
 use maud::{Markup, html};
 
 use super::{
     super::{access::Access, jobs::facts::day_text},
+    acting::Action,
     conversation::Conversation,
-    dates,
     form::Form,
     parts::tag,
     site::Site,
@@ -43,7 +47,23 @@ pub(super) fn sentence(language: Language, matter: &MatterRow) -> Option<String>
     }
 }
 
-fn with_day(language: Language, name: &str, day: Day) -> String {
+/// The deletion date of data that is erased at `end`. It is the same in every time zone.
+pub(crate) fn date(language: Language, end: Timestamp) -> String {
+    day_text(retention::day(end), language)
+}
+
+/// The deletion date of what is given now for so many days.
+pub(crate) fn day_from_now(days: u32) -> Day {
+    retention::day(retention::end(now(), days))
+}
+
+/// The deletion date, and the later one that is asked for.
+pub(super) fn line(language: Language, retention: &Retention) -> String {
+    let asked = retention.requested.map(|day| format!(" {}", with_day(language, "retention-now-asked", day)));
+    with_day(language, "retention-now", retention.day()) + &asked.unwrap_or_default()
+}
+
+pub(super) fn with_day(language: Language, name: &str, day: Day) -> String {
     language.with(name, [("day", day_text(day, language).into())])
 }
 
@@ -56,13 +76,13 @@ pub(crate) fn period_field(form: &Form) -> Markup {
 }
 
 /// When the conversation is erased, with the request or the agreement to keep it longer.
-pub(super) fn card(conversation: &Conversation<'_>, is_open: bool) -> Markup {
+pub(super) fn card(conversation: &Conversation<'_>) -> Markup {
     let Conversation { report, tracking, form, .. } = conversation;
-    let (row, language) = (&report.row, form.language);
+    let (row, language, is_open) = (&report.row, form.language, conversation.is_open());
     let Some(retention) = tracking.details.retention else {
         return html! { div #retention data-live="news" {} };
     };
-    let day = [("day", dates::day(language, retention.until).into())];
+    let day = [("day", date(language, retention.until).into())];
     let interview = tracking.details.interview.as_ref();
     let is_too_short =
         interview.is_some_and(|one| one.state != interview::Step::Cancelled && retention.until <= one.start);
@@ -81,7 +101,7 @@ pub(super) fn card(conversation: &Conversation<'_>, is_open: bool) -> Markup {
             }
             @if let Some(day) = retention.requested.filter(|_| is_open && !row.sent) {
                 form.slot method="post" action="/inbox" {
-                    input type="hidden" name="number" value=(row.number);
+                    (conversation.hidden(Action::Agree))
                     input type="hidden" name="until" value=(day);
                     h2 { (with_day(language, "retention-request", day)) }
                     p { (language.say("retention-choice")) }
@@ -89,20 +109,21 @@ pub(super) fn card(conversation: &Conversation<'_>, is_open: bool) -> Markup {
                 }
             }
         }
-        @if is_open && row.sent { (requesting(form, row.number, &retention, is_urgent)) }
+        @if is_open && row.sent { (requesting(conversation, &retention, is_urgent)) }
     }
 }
 
-fn requesting(sent: &Form, number: u64, retention: &Retention, is_urgent: bool) -> Markup {
+fn requesting(conversation: &Conversation<'_>, retention: &Retention, is_urgent: bool) -> Markup {
+    let sent = conversation.form;
     let (language, is_refused, mut first) =
-        (sent.language, sent.is_faulty("until"), Form::new(sent.language));
+        (sent.language, Action::of(sent) == Some(Action::Extend), Form::new(sent.language));
     first.sent.set("until", retention.usual_extension().to_string());
     let form = if is_refused { sent } else { &first };
     html! {
         details open[is_refused || (is_urgent && retention.requested.is_none())] {
             summary { (language.say("retention-longer")) }
             form.line.two method="post" action="/inbox" {
-                input type="hidden" name="number" value=(number);
+                (conversation.hidden(Action::Extend))
                 (form.field("until", "retention-until").kind("date").required())
                 button name="do" value="extend" { (language.say("retention-ask")) }
             }
@@ -139,7 +160,7 @@ pub(crate) async fn reminders(site: &Site, language: Language, open: Option<u64>
             details.note.care #expiring {
                 summary { (language.with("retention-expiring", [("n", expiring.len().into())])) }
                 p { (language.say("retention-expiring-how")) }
-                ul { @for one in &expiring { li { (link(one.inquiry, &one.name, &one.role)) ": " (dates::day(language, one.until)) } } }
+                ul { @for one in &expiring { li { (link(one.inquiry, &one.name, &one.role)) ": " (date(language, one.until)) } } }
             }
         }
         @if !unreached.is_empty() {

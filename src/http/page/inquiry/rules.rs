@@ -3,6 +3,7 @@
 use maud::{Markup, html};
 
 use super::{
+    super::shown::Shown,
     names::Names,
     sent::Sent,
     site::{Answer, Outcome, Site},
@@ -16,10 +17,25 @@ use crate::{
 /// The daily limits that are offered; 0 is no limit.
 const A_DAY: [u32; 5] = [0, 1, 3, 10, 30];
 
+const ASKERS: [(Askers, &str, &str); 3] = [
+    (Askers::Anyone, "anyone", "rules-anyone"),
+    (Askers::Organisations, "organisations", "rules-organisations"),
+    (Askers::Nobody, "nobody", "rules-nobody"),
+];
+
+fn shown(language: Language, rules: &RulesReport) -> Shown {
+    let who = ASKERS.into_iter().find(|(who, ..)| *who == rules.from).map(|(.., name)| language.say(name));
+    let most = rules.a_day.map_or_else(|| language.say("rules-all"), |most| most.to_string());
+    Shown::new()
+        .fact("from", &rules.from, format!("{}: {}", language.say("rules"), who.unwrap_or_default()))
+        .fact("a-day", &rules.a_day, format!("{}: {most}", language.say("rules-a-day")))
+}
+
 /// Who may ask the owner, and how often.
 pub(crate) async fn rules(site: &Site, language: Language) -> Result<Markup, Error> {
-    let RulesReport { from, a_day, blocked, hidden_from } =
-        site.client().inquiry().rules(Rules::default()).await?;
+    let report = site.client().inquiry().rules(Rules::default()).await?;
+    let shown = shown(language, &report);
+    let RulesReport { from, a_day, blocked, hidden_from } = report;
     let a_day = a_day.unwrap_or(0);
     let mut choices = A_DAY.to_vec();
     // What was chosen elsewhere stays.
@@ -27,20 +43,16 @@ pub(crate) async fn rules(site: &Site, language: Language) -> Result<Markup, Err
         choices.push(a_day);
     }
     let names = Names::read(site).await?;
-    let askers = [
-        (Askers::Anyone, "anyone", "rules-anyone"),
-        (Askers::Organisations, "organisations", "rules-organisations"),
-        (Askers::Nobody, "nobody", "rules-nobody"),
-    ];
     Ok(html! {
         section #rules {
             h2 { (language.say("rules")) }
             div.panel {
                 form.flow method="post" action="/rules" {
+                    (shown)
                     fieldset {
                         legend.quiet { (language.say("rules")) }
                         div.choices {
-                            @for (who, value, name) in askers {
+                            @for (who, value, name) in ASKERS {
                                 label.choice {
                                     input type="radio" name="from" value=(value) checked[who == from];
                                     span { b { (language.say(name)) } (language.say(&format!("{name}-why"))) }
@@ -68,6 +80,7 @@ pub(crate) async fn rules(site: &Site, language: Language) -> Result<Markup, Err
                 @if !hidden_from.is_empty() {
                     h3 { (language.say("rules-hidden")) }
                     form method="post" action="/rules" {
+                        (shown)
                         ul.ruled-list {
                             @for domain in &hidden_from {
                                 li.row-head {
@@ -81,6 +94,7 @@ pub(crate) async fn rules(site: &Site, language: Language) -> Result<Markup, Err
                 @if !blocked.is_empty() {
                     h3 { (language.say("rules-blocked")) }
                     form method="post" action="/rules" {
+                        (shown)
                         ul.ruled-list {
                             @for did in &blocked {
                                 li.row-head {
@@ -98,8 +112,9 @@ pub(crate) async fn rules(site: &Site, language: Language) -> Result<Markup, Err
     })
 }
 
-pub(super) async fn change(site: &Site, sent: &Sent) -> Outcome {
+pub(super) async fn change(site: &Site, language: Language, sent: &Sent) -> Outcome {
     let inquiries = site.client().inquiry();
+    shown(language, &inquiries.rules(Rules::default()).await?).check(sent, language)?;
     match sent.get("unblock") {
         "" => inquiries.rules(rules_of(sent)?).await?,
         who => site.client().call(BlockSearcher { who: who.to_owned(), blocked: false }).await?,

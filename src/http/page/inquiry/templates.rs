@@ -3,6 +3,7 @@
 use maud::{Markup, html};
 
 use super::{
+    super::{question::Question, shown::Shown},
     form::Form,
     site::{Answer, Outcome, Screen, Site},
     words::{Language, Translate},
@@ -45,9 +46,41 @@ pub(crate) fn menu(language: Language, own: &[Template], with_built_in: bool, he
     }
 }
 
+/// Whether the form is that of a rejection, which is sent only with the end of its conversation.
+pub(super) fn turns_down(form: &Form) -> bool {
+    form.sent.get("do") == "write-last"
+        || Language::ALL
+            .into_iter()
+            .any(|language| language.say("template-decline") == form.sent.get("template"))
+}
+
+/// Whether a message holds the whole rejection, as a draft does that has outlasted its form.
+pub(super) async fn has_rejection(
+    site: &Site,
+    form: &Form,
+    name: Option<&str>,
+    job: &str,
+) -> Result<bool, Error> {
+    let Some(template) = named(site, form.language, &form.language.say("template-decline")).await? else {
+        return Ok(false);
+    };
+    // A browser changes line ends.
+    let letters = |text: &str| text.split_whitespace().collect::<String>();
+    Ok(letters(form.sent.get("text")).contains(&letters(&template.filled(name, job))))
+}
+
+fn shown<'t>(language: Language, templates: impl IntoIterator<Item = &'t Template>) -> Shown {
+    templates.into_iter().fold(Shown::new().part(), |shown, Template { name, text }| {
+        let now =
+            language.with("templates-now", [("name", name.as_str().into()), ("text", text.as_str().into())]);
+        shown.fact(name, text, now)
+    })
+}
+
 pub(super) async fn show(site: &Site, mut form: Form) -> Outcome {
     let (language, own) = (form.language, site.client().inquiry().templates().await?);
     if let Some(edited) = named(site, language, form.sent.get("edit")).await? {
+        form.sent.set("edited", edited.name.as_str());
         form.sent.set("name", edited.name);
         form.sent.set("text", edited.text);
     }
@@ -58,6 +91,8 @@ pub(super) async fn show(site: &Site, mut form: Form) -> Outcome {
         div.head { h1 { (title) } p { (language.say("templates-how")) } }
         (form.summary())
         form.panel.flow.job-form method="post" action="/templates" {
+            (shown(language, &own))
+            input type="hidden" name="edited" value=(form.sent.get("edited"));
             (form.field("name", "templates-name").hint("templates-name-hint").required())
             (form.field("text", "letter-text").hint("templates-text-hint").lines(5).required())
             button.main-action { (language.say("templates-save")) }
@@ -68,6 +103,7 @@ pub(super) async fn show(site: &Site, mut form: Form) -> Outcome {
                     h2 { (one.name) }
                     div.written { @for line in one.text.lines() { p { (line) } } }
                     form.actions method="post" action="/templates" {
+                        (shown(language, [&one]))
                         button.slim formmethod="get" name="edit" value=(one.name) { (language.say("hire-edit")) span.quiet { ": " (one.name) } }
                         @if own.contains(&one) { button.slim.as-link name="remove" value=(one.name) { (language.say("templates-remove")) span.quiet { ": " (one.name) } } }
                     }
@@ -79,12 +115,34 @@ pub(super) async fn show(site: &Site, mut form: Form) -> Outcome {
 }
 
 pub(super) async fn change(site: &Site, mut form: Form) -> Outcome {
-    let (inquiries, sent) = (site.client().inquiry(), &form.sent);
-    let changed = match sent.get("remove") {
-        "" => inquiries.set_template(Template::new(sent.get("name"), sent.get("text"))).await,
-        name => inquiries.remove_template(name).await,
+    let (language, removes) = (form.language, !form.sent.get("remove").is_empty());
+    let name = knackmesh_protocol::text::shown(form.sent.get(if removes { "remove" } else { "name" }));
+    let former = own(site, &name).await?;
+    form.check(&shown(language, &former));
+    if form.has_faults() {
+        return show(site, form).await;
+    }
+    if let Some(former) = former.filter(|_| removes || form.sent.get("edited") != name) {
+        let (title, button) = match removes {
+            true => ("templates-remove-title", "templates-remove"),
+            false => ("templates-replace-title", "templates-save"),
+        };
+        let result = format!("{}\n{}", language.say("templates-lost"), former.text);
+        let question = Question::new(
+            language.with(title, [("name", name.as_str().into())]),
+            result,
+            language.say(button),
+        );
+        if let Some(asked) = question.back("/templates").ask(language, &form.sent, "/inbox") {
+            return asked;
+        }
+    }
+    let inquiries = site.client().inquiry();
+    let changed = match removes {
+        true => inquiries.remove_template(&name).await,
+        false => inquiries.set_template(Template::new(name, form.sent.get("text"))).await,
     };
     let Err(error) = changed else { return Ok(Answer::Go("/templates".to_owned())) };
-    form.error("text", &error);
+    form.error(if removes { "" } else { "text" }, &error);
     show(site, form).await
 }

@@ -4,10 +4,10 @@ use knackmesh_protocol::{key::PublicKey, text::shown};
 use maud::{Markup, html};
 
 use super::{
+    super::{question::Question, shown::Shown},
     cards,
     form::Form,
-    inquiry::{reply, retention},
-    job,
+    inquiry::{conversation::unsent as unsent_text, reply, retention},
     list::PLACE,
     parts::{Names, tag},
     profile::{card::Card, notifying},
@@ -17,7 +17,7 @@ use super::{
 };
 use crate::{
     api::{Code, Error, Exit, wallet::ListOwnNames},
-    client::jobs::{ApplicationRow, ApplicationState},
+    client::jobs::{ApplicationPreview, ApplicationRow, ApplicationState},
 };
 
 pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outcome {
@@ -26,20 +26,30 @@ pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outco
 }
 
 pub(super) async fn send(site: &Site, language: Language, sent: Sent) -> Outcome {
-    let (Ok(key), Ok(seen)) = (sent.get("key").parse(), sent.get("seen").parse()) else {
-        return Ok(Answer::Nothing);
-    };
+    let Ok(key) = sent.get("key").parse() else { return Ok(Answer::Nothing) };
     let mut form = Form::of(language, sent);
     let reply = reply::read(site, &mut form).await?;
     if !form.sent.get("needs-name").is_empty() {
         form.required("name");
     }
+    let jobs = site.client().jobs();
+    let preview = match jobs.preview_application(key, site.vocabulary()).await {
+        Ok(preview) => preview,
+        Err(error) => {
+            form.error("", &error);
+            return screen(site, language, key, Some(form)).await;
+        }
+    };
+    form.check(&offered(language, &preview));
     if !form.has_faults() {
-        let (reply, jobs) = (reply::keep(site, reply).await, site.client().jobs());
         let sent = match jobs.require_address(key, !reply.contact.trim().is_empty()).await {
-            Ok(()) => jobs.send_application(key, reply, Some(seen)).await,
+            Ok(()) => jobs.send_application(key, reply.clone(), Some(preview.seen)).await,
             Err(error) => Err(error),
         };
+        // She leaves the form to confirm an address, and finds her details again.
+        if sent.as_ref().err().is_none_or(|error| error.code == Code::APPLICATION_NEEDS_ADDRESS) {
+            reply::keep(site, reply).await;
+        }
         match sent {
             Ok(row) => {
                 let is_sent = row.state == ApplicationState::Sent || (row.at_hub && row.complete);
@@ -51,8 +61,42 @@ pub(super) async fn send(site: &Site, language: Language, sent: Sent) -> Outcome
     screen(site, language, key, Some(form)).await
 }
 
+/// The job, its terms and the profile that would be sent.
+fn offered(language: Language, preview: &ApplicationPreview) -> Shown {
+    Shown::new().fact(
+        "application",
+        &preview.seen,
+        language.with("apply-now", [("day", deletion(language, preview).into())]),
+    )
+}
+
+fn deletion(language: Language, preview: &ApplicationPreview) -> String {
+    super::facts::day_text(retention::day_from_now(preview.terms.retention_days), language)
+}
+
+/// Whether an application still waits.
+fn progress(language: Language, row: &ApplicationRow) -> Shown {
+    let now = match row.state {
+        ApplicationState::Sent => "apply-now-sent",
+        ApplicationState::Waiting => "apply-now-waiting",
+        _ => "apply-now-failed",
+    };
+    Shown::new().fact("state", &(now, row.at), language.with(now, [("job", shown(&row.title).into())]))
+}
+
 pub(super) async fn cancel(site: &Site, language: Language, sent: &Sent) -> Outcome {
     let Ok(key) = sent.get("key").parse() else { return Ok(Answer::Nothing) };
+    if let Some(row) = site.client().jobs().applications().await?.iter().find(|row| row.posting == key) {
+        progress(language, row).check(sent, language)?;
+        let result = language.with("apply-cancel-result", [("job", shown(&row.title).into())]);
+        let question =
+            Question::new(language.say("apply-cancel-title"), result, language.say("apply-cancel"));
+        if row.state == ApplicationState::Waiting
+            && let Some(asked) = question.back(address(row)).ask(language, sent, PLACE)
+        {
+            return asked;
+        }
+    }
     let row = match site.client().jobs().cancel_application(key).await {
         Err(error) if error.code == Code::APPLICATION_NOT_WAITING => {
             return Ok(Answer::Go("/inbox".to_owned()));
@@ -95,26 +139,47 @@ async fn address_step(
     }))
 }
 
+/// Why there is no form, with the message of one that was sent.
+fn refusal(language: Language, form: Option<&Form>, title: &str, why: &Markup) -> Outcome {
+    let body = html! {
+        div.head { h1 { (language.say(title)) } (why) }
+        @if let Some(form) = form { p.note.care role="alert" { (language.say("apply-refused")) } (unsent_text(form, &["text"])) }
+        p { a.button href=(PLACE) { (language.say("job-all")) } }
+    };
+    let screen = Screen { title: language.say(title), place: PLACE, body };
+    Ok(if form.is_some() { Answer::Refused(screen) } else { Answer::Screen(screen) })
+}
+
 async fn screen(site: &Site, language: Language, key: PublicKey, form: Option<Form>) -> Outcome {
     let jobs = site.client().jobs();
     let market = jobs.market_of(jobs.board_of_key(key).await?).await?;
     let (rows, names) = (market.rows(None, site.vocabulary()), Names::read(site).await?);
-    let Some(row) = rows.iter().find(|row| row.key == key) else {
-        return job::gone(language, &Markup::default());
-    };
+    let gone =
+        || refusal(language, form.as_ref(), "job-gone", &html! { p { (language.say("job-gone-why")) } });
+    let Some(row) = rows.iter().find(|row| row.key == key) else { return gone() };
     if matches!(row.application, Some(ApplicationState::Waiting | ApplicationState::Sent)) {
-        return Ok(Answer::Go(format!("/job?key={key}")));
+        let job = format!("/job?key={key}");
+        return match &form {
+            Some(form) => refusal(
+                language,
+                Some(form),
+                "apply-twice",
+                &html! { p { a href=(job) { (language.say("apply-back")) } } },
+            ),
+            None => Ok(Answer::Go(job)),
+        };
     }
     let title = language.with("apply-title", [("job", shown(&row.title).into())]);
     let employer = cards::employer_badge(language, row, &names);
     let head = html! { div.head { h1 { (title) } p { (employer) } p { (cards::line(language, row)) } } };
     let preview = match jobs.preview_application(key, site.vocabulary()).await {
         Ok(preview) => preview,
-        Err(error) if error.code == Code::POSTING_CLOSED => return job::gone(language, &Markup::default()),
+        Err(error) if error.code == Code::POSTING_CLOSED => return gone(),
         Err(error) if error.exit == Exit::NoConsent => {
             let body = html! {
                 (head)
                 p { (language.say("apply-no-profile")) }
+                @if let Some(form) = &form { (unsent_text(form, &["text"])) }
                 p { a.button.main-action href="/start/cv" { (language.say("apply-create-profile")) } }
             };
             return Screen::of(title, PLACE, body);
@@ -139,7 +204,7 @@ async fn screen(site: &Site, language: Language, key: PublicKey, form: Option<Fo
     };
     let has_profile = !preview.content.claims().is_empty();
     let titles = site.client().publication().titles_in(&[Some(&preview.content)]).await?;
-    let (days, contact) = (preview.terms.retention_days, shown(&preview.terms.contact));
+    let (day, contact) = (deletion(language, &preview), shown(&preview.terms.contact));
     let name = names.stated(language, row.by.as_str(), row.organisation.as_deref());
     let checked = site.client().call(ListOwnNames {}).await?;
     let hosted = reply::hosted(site, &form, &name, preview.terms.host.as_deref(), &caution).await?;
@@ -151,14 +216,14 @@ async fn screen(site: &Site, language: Language, key: PublicKey, form: Option<Fo
             h2 { (language.say("apply-shown")) }
             div.flow {
                 input type="hidden" name="key" value=(key);
-                input type="hidden" name="seen" value=(preview.seen);
+                (offered(language, &preview))
                 (reply::fields(&form, &preview.showable, &checked, &names, &caution))
                 @if has_profile {
                     h3 { (language.say("apply-profile")) }
                     (Card::of(site, language, String::new(), &preview.content).with_titles(&titles).render(language))
                 }
                 @if !has_profile || !caution.applies() { input type="hidden" name="needs-name" value="yes"; }
-                p.note { (language.with("apply-terms", [("days", days.into()), ("contact", contact.into())])) }
+                p.note { (language.with("apply-terms", [("day", day.into()), ("contact", contact.into())])) }
                 (hosted)
                 (crate::page::profile::renewal::retention(language))
                 div.actions {
@@ -210,6 +275,7 @@ pub(super) fn standing(language: Language, row: &ApplicationRow) -> Markup {
         p { @if row.at_hub && row.complete { (state(language, ApplicationState::Sent)) } @else if row.at_hub { (tag("care", &language.say("apply-at-hub"))) } @else { (state(language, row.state)) } }
         p { (language.say(why)) }
         form.actions method="post" action="/job/cancel" {
+            (progress(language, row))
             @if matches!(row.state, ApplicationState::Changed | ApplicationState::Undeliverable) {
                 a.button.slim href={ "/job/apply?key=" (row.posting) } { (language.say("apply-again")) }
             }

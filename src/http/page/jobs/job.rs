@@ -390,7 +390,7 @@ fn as_file(language: Language, job: &Computed, application: &Application, creden
     }
 }
 
-pub(super) fn gone(language: Language, application: &Markup) -> Outcome {
+fn gone(language: Language, application: &Markup) -> Outcome {
     let title = language.say("job-gone");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("job-gone-why")) } }

@@ -13,15 +13,18 @@ use super::{
 };
 use crate::{
     api::{
-        ConsentRow, ConsentState, DeletionsReport,
-        inquiry::ListErasuresAtHub,
+        ConsentRow, ConsentState, DeletionsReport, Error, InquiryState,
+        inquiry::{ListConversations, ListErasuresAtHub, inbox::Conversation},
         publication::{GetPublication, GetRecordGap, ListDeletions},
     },
     clock::now,
     page::{
-        inquiry::{inbox::delivery, names::shared},
+        inquiry::{inbox::delivery, interview, names::shared, retention},
         jobs::applying,
-        privacy, profiles, staff,
+        privacy, profiles,
+        question::Question,
+        shown::Shown,
+        staff,
     },
 };
 
@@ -46,6 +49,7 @@ async fn draw(site: &Site, language: Language, skip: usize, not_reached: &[Conse
     let (given, past): (Vec<_>, Vec<_>) = rows.iter().copied().partition(is_held);
     let applications = applying::pending(site, language, &names).await?;
     let at_hub = site.client().call(ListErasuresAtHub {}).await?;
+    let open = open_conversations(site).await?;
     let gap = site.client().call(GetRecordGap).await?;
     let elsewhere = profiles::other_recipients(site, language, &names).await?;
     let staff_maps = staff::consent::section(site, language).await?;
@@ -63,6 +67,7 @@ async fn draw(site: &Site, language: Language, skip: usize, not_reached: &[Conse
         }
         @if let Some(since) = gap {
             form.note.care method="post" action="/seen-by" {
+                (shown(language, &open, None))
                 p { (language.with("seen-restored", [("day", dates::day(language, since).into())])) }
                 p.actions { button.slim name="recall" value="" { (language.say("seen-restored-ask")) } }
             }
@@ -82,7 +87,7 @@ async fn draw(site: &Site, language: Language, skip: usize, not_reached: &[Conse
         }
         @for (name, rows) in [("seen-now", given), ("seen-past", past)] {
             @if !rows.is_empty() {
-                section { h2 { (language.say(name)) } ul.panel.ruled-list { @for row in rows { li { (line(site, language, row, &names, &deletions, &at_hub)) } } } }
+                section { h2 { (language.say(name)) } ul.panel.ruled-list { @for row in rows { li { (line(site, language, row, &names, &deletions, &at_hub, &open)) } } } }
             }
         }
         @if all.len() > skip + rows.len() { p { a.button href={ "/seen-by?from=" (skip + AT_ONCE) } { (language.say("seen-older")) } } }
@@ -106,6 +111,7 @@ fn line(
     names: &Names,
     deletions: &DeletionsReport,
     at_hub: &crate::api::inquiry::delivery::ErasuresAtHub,
+    open: &[Conversation],
 ) -> Markup {
     let is_pending = row.state == ConsentState::Ended && row.deleted.is_none();
     let request =
@@ -119,7 +125,7 @@ fn line(
                 (_, Some(at), _) => { (tag("good", &language.with("seen-deleted", [("day", day(at).into())]))) }
                 (ConsentState::Ended, None, _) => { (tag("care", &language.say("seen-asked"))) }
                 (ConsentState::Over, None, _) => { (tag("none", &language.say("seen-over"))) }
-                (ConsentState::Given, None, Some(until)) => { span.small.soft { (language.with("seen-until", [("day", day(until).into())])) } }
+                (ConsentState::Given, None, Some(until)) => { span.small.soft { (language.with("seen-until", [("day", retention::date(language, until).into())])) } }
                 (ConsentState::Given, None, None) => {}
             }
         }
@@ -134,6 +140,7 @@ fn line(
         @if let Some(host) = row.hosted_by.as_deref() { p.hint { (language.with("hosted-processor", [("host", host.into())])) } }
         form.actions method="post" action="/seen-by" {
             @if row.state == ConsentState::Given || request.is_some_and(|request| request.trouble.is_some()) {
+                (shown(language, open, Some(&row.to)))
                 button.slim name="recall" value=(row.number) { (language.with("seen-back", [("who", who.clone().into())])) }
             }
             a href={ "/seen-by/" (row.number) "/receipt.json" } download="receipt.json" {
@@ -187,21 +194,56 @@ pub(crate) async fn receipt(site: &Site, number: u64) -> Outcome {
     Ok(Answer::File("application/json", "receipt.json".to_owned(), text))
 }
 
+/// The conversations that an erasure request would close.
+async fn open_conversations(site: &Site) -> Result<Vec<Conversation>, Error> {
+    let mut all = site.client().call(ListConversations { sent: false }).await?;
+    all.retain(|one| {
+        one.inquiry.state == InquiryState::Accepted && one.status.is_none_or(|status| !status.is_over())
+    });
+    Ok(all)
+}
+
+/// Those with one recipient, or else all.
+fn with<'c>(open: &'c [Conversation], to: Option<&'c str>) -> impl Iterator<Item = &'c Conversation> {
+    open.iter().filter(move |one| to.is_none_or(|to| one.inquiry.with == to))
+}
+
+/// What an erasure request does to a conversation.
+fn result(language: Language, one: &Conversation) -> String {
+    let closes = language.with("seen-back-closes", [("job", one.inquiry.role.as_str().into())]);
+    let called_off = one.interview.as_ref().and_then(|one| interview::called_off(language, one));
+    called_off.into_iter().fold(closes, |text, more| format!("{text} {more}"))
+}
+
+fn shown(language: Language, open: &[Conversation], to: Option<&str>) -> Shown {
+    with(open, to).fold(Shown::new().part(), |shown, one| {
+        let interview = one.interview.as_ref().map(|one| (one.round, one.state.as_str()));
+        shown.fact(one.inquiry.number, &(one.status, interview), result(language, one))
+    })
+}
+
 /// Has one recipient delete what was shown.
 pub(crate) async fn recall(site: &Site, language: Language, sent: &Sent) -> Outcome {
     let from = Some(sent.get("recall").to_owned()).filter(|number| !number.is_empty());
-    let along = site.client().privacy().affected_by_erasure(from.as_deref()).await?;
-    if !along.is_empty() && sent.get("sure").is_empty() {
-        let (title, names) = (language.say("erase-along-title"), Names::read(site).await?);
-        let body = html! {
-            div.head { h1 { (title) } }
-            form.flow method="post" action="/seen-by" {
-                input type="hidden" name="recall" value=(sent.get("recall"));
-                (privacy::along(language, &along, &names))
-                p.actions { button.grave name="sure" value="yes" { (language.say("erase-along-both")) } a href="/seen-by" { (language.say("not-now")) } }
-            }
-        };
-        return Screen::of(title, "/seen-by", body);
+    let row = match sent.parsed("recall")? {
+        Some(number) => Some(site.client().publication().consent(number).await?),
+        None => None,
+    };
+    let (to, open) = (row.as_ref().map(|row| row.to.as_str()), open_conversations(site).await?);
+    shown(language, &open, to).check(sent, language)?;
+    let (along, names) =
+        (site.client().privacy().affected_by_erasure(from.as_deref()).await?, Names::read(site).await?);
+    let button = match &row {
+        Some(row) => language.with("seen-back", [("who", called(language, row, &names).into())]),
+        None => language.say("seen-restored-ask"),
+    };
+    let lines = [language.say("seen-back-result")]
+        .into_iter()
+        .chain(with(&open, to).map(|one| result(language, one)))
+        .chain(along.iter().map(|one| privacy::ends_too(language, one, &names)));
+    let question = Question::new(language.say("seen-back-title"), Vec::from_iter(lines).join("\n"), button);
+    if let Some(asked) = question.ask(language, sent, "/seen-by") {
+        return asked;
     }
     let not_reached = site.client().publication().request_erasure(from).await?.not_reached;
     match not_reached.is_empty() {

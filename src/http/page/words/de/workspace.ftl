@@ -98,7 +98,6 @@ colleague-changed = { $who } hat das inzwischen geändert. Die andere Fassung st
 colleague-version = Die andere Fassung
 colleague-note-changed = { $who } hat diese Notiz inzwischen geändert
 colleague-note-how = Hier stehen beide Texte, Ihrer zuletzt. Bearbeiten Sie sie bei Bedarf, und speichern Sie.
-colleague-wrote = { $who } hat dieser Person inzwischen geschrieben. Lesen Sie es oben, und senden Sie erneut, wenn Ihre Nachricht noch passt.
 colleague-asked = { $who } wurde zu dieser Stelle schon kontaktiert.
 colleague-by = Zuletzt geändert von { $who }
 colleague-rated = Bewertet von { $who }

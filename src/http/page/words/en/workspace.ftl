@@ -98,7 +98,6 @@ colleague-changed = { $who } has changed this while you were editing. Their vers
 colleague-version = Their version
 colleague-note-changed = { $who } has changed this note meanwhile
 colleague-note-how = Here are both texts, theirs first. Edit them if you like, and save.
-colleague-wrote = { $who } has written to this candidate meanwhile. Read it above, and send again if your message still fits.
 colleague-asked = { $who } has been contacted about this job already.
 colleague-by = Last changed by { $who }
 colleague-rated = Rated by { $who }
