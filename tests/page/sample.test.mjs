@@ -155,6 +155,8 @@ test("a visitor contacts sample people, gets replies, and switches to the nurse,
   await page.getByRole("checkbox", { name: "Maren Okafor" }).check();
   await look(page, "results");
   await page.getByRole("button", { name: "Passed: issue certificates" }).click();
+  await page.getByRole("heading", { name: "Issue certificates to these people?" }).waitFor();
+  await page.getByRole("button", { name: "Passed: issue certificates" }).click();
   await page.getByText("1 certificate was issued.").waitFor();
   await menu(page, "Certificates");
   await page.getByRole("main").getByRole("link", { name: "Issue certificates" }).click();

@@ -102,7 +102,8 @@ pub struct RollPlan {
     pub mails: usize,
     pub sends_mail: bool,
     pub grace_days: u16,
-    revision: u64,
+    /// That of the roll which it was compared with.
+    pub revision: u64,
 }
 
 /// What a member list changes.

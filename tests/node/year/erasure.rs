@@ -407,7 +407,10 @@ impl Scene {
                 .to_owned()
         };
         let mut school = self.guild.sign_in_at_work(&asked(TEACHER), TEACHER);
-        school.follow(&format!("{} , Safe Wiring", GRADUATE[0])).press("Delete the entry");
+        school
+            .follow(&format!("{} , Safe Wiring", GRADUATE[0]))
+            .press("Delete the entry")
+            .press("Delete permanently");
         let mut console = self.guild.console_at(&asked(OFFICE));
         assert!(!console.text().contains("Nothing waits for you"), "her request counts");
         console.sees("ask you to delete").follow(&format!("{LISTED} , ")).press("Keep the entry");

@@ -181,7 +181,7 @@ fn a_doubt_waits_for_its_answer_and_an_outdated_preview_applies_nothing() {
     let (guild, mut console) = Association::found();
     preview(&mut console, "Name,Email\nAda Sample,typo@example.org\n").sees("1 new");
     guild.apply("Name,Email\nAda Sample,typo@example.org\n", &["--membership"]);
-    console.proceed().sees("A list was applied in the meantime").sees("This list changes nothing");
+    console.expect_refusal().proceed().sees("changed in the meantime").sees("This list changes nothing");
     guild.mail.read("typo@example.org", "Member of Sample Guild");
 
     let corrected = "Name,Email\nAda Sample,ada@example.org\n";

@@ -110,6 +110,8 @@ test("she enrols from a job and passes, and the employer's list says verified; w
   await desk.getByRole("button", { name: "Not passed" }).click();
   await desk.getByText("1 person was recorded as not passed.").waitFor();
   await mark("Maren Sample", "Passed: issue certificates");
+  await desk.getByRole("heading", { name: "Issue certificates to these people?" }).waitFor();
+  await desk.getByRole("button", { name: "Passed: issue certificates" }).click();
   await desk.getByText("1 certificate was issued.").waitFor();
   await desk.getByRole("heading", { name: "Nobody is waiting for a result" }).waitFor();
   const link = found(await setting.mail("maren@example.org"), /Palliative Care.*?(https:\S+\/app\/collect#\S+)/s);

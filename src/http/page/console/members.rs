@@ -6,10 +6,11 @@ use maud::{Markup, html};
 use super::{Answer, Form, Outcome, Page, Translate, concluded, roll};
 use crate::{
     api::{Code, hub::GetDesk},
-    page::{dates, parts, profile::card::Card},
+    page::{dates, parts, profile::card::Card, shown::Shown},
 };
 
 const PLACE: &str = "/console/members";
+const DECISION: &str = "/console/members/decision";
 
 pub(super) async fn show(page: Page, form: Form) -> Outcome {
     draw(&page, &form, Markup::default()).await
@@ -45,7 +46,10 @@ async fn other_profile(page: &Page, mut form: Form, fields: Markup) -> Outcome {
         }
     };
     let actions: &[&str] = if profile.hub.is_some() { &["hide", "hide_and_tell"] } else { &["hide"] };
-    if actions.contains(&action.as_str()) {
+    let now = page.say(if profile.is_hidden { "console-profile-hidden" } else { "console-other-profile" });
+    let shown = Shown::new().fact("profile", &(profile.summary.body().view(), profile.is_hidden), now);
+    form.check(&shown);
+    if !form.has_faults() && actions.contains(&action.as_str()) {
         let decided = console.hide_profile(&query, action != "hide", form.sent.get("reason")).await;
         if let Some(answer) = concluded(decided, PLACE, &mut form) {
             return Ok(answer);
@@ -62,20 +66,27 @@ async fn other_profile(page: &Page, mut form: Form, fields: Markup) -> Outcome {
                     @if profile.is_hidden { p { (page.say("console-profile-hidden")) } }
                 }
             }
-            @if !profile.is_hidden { (page.decision(&form, PLACE, actions, fields)) }
+            @if !profile.is_hidden { (page.decision(&form, DECISION, actions, html! { (fields) (shown) })) }
         }
     };
     draw(page, &form, found).await
 }
 
-pub(super) async fn act(page: Page, mut form: Form) -> Outcome {
+/// Shows a member, or exports her data.
+pub(super) async fn find(page: Page, mut form: Form) -> Outcome {
+    if form.sent.get("do") == "export" {
+        let data = format!("{:#}\n", page.console().export_member(form.sent.get("q")).await?);
+        return Ok(Answer::File("application/json", "member.json".to_owned(), data.into_bytes()));
+    }
+    form.sent.remove("do");
+    decide(page, form).await
+}
+
+/// Without an action it only shows her.
+pub(super) async fn decide(page: Page, mut form: Form) -> Outcome {
     let (console, query) = (page.console(), form.sent.get("q").to_owned());
     let (confirmations, hidden) =
         (console.confirmations_of(&query).await?, html! { input type="hidden" name="q" value=(query); });
-    if form.sent.get("do") == "export" {
-        let data = format!("{:#}\n", console.export_member(&query).await?);
-        return Ok(Answer::File("application/json", "member.json".to_owned(), data.into_bytes()));
-    }
     let export = html! { (hidden) button name="do" value="export" { (page.say("console-export")) } };
     let issued = |is_alone: bool| {
         html! {
@@ -97,6 +108,7 @@ pub(super) async fn act(page: Page, mut form: Form) -> Outcome {
             if !confirmations.is_empty()
                 && [Code::MODERATION_UNKNOWN, Code::MEMBER_AMBIGUOUS].contains(&error.code) =>
         {
+            form.check(&Shown::new());
             return draw(&page, &form, issued(true)).await;
         }
         Err(error) if error.code == Code::MODERATION_UNKNOWN => {
@@ -107,7 +119,14 @@ pub(super) async fn act(page: Page, mut form: Form) -> Outcome {
             return show(page, form).await;
         }
     };
-    let measure = match form.sent.get("do") {
+    let held = Vec::from_iter(console.confirmations_held_by(member.view).await?.iter().map(|row| row.number));
+    let shown = Shown::new()
+        .fact("member", &member.view, page.say("console-member-now-other"))
+        .fact("decisions", &member.decisions.len(), page.say("console-member-now-decided"))
+        .fact("held", &held, page.language.with("console-member-now-held", [("n", held.len().into())]));
+    form.check(&shown);
+    let action = if form.has_faults() { "" } else { form.sent.get("do") };
+    let measure = match action {
         "warn" => Some(Measure::Warn(Target::Member(member.view))),
         "remove" => Some(Measure::Remove(member.view)),
         "erase" => Some(Measure::Erase(member.view)),
@@ -116,7 +135,7 @@ pub(super) async fn act(page: Page, mut form: Form) -> Outcome {
     let reason = form.sent.get("reason");
     let decided = match measure {
         Some(measure) => Some(console.decide(measure, reason, &subject, None).await),
-        None if form.sent.get("do") == "remove_and_revoke" => {
+        None if action == "remove_and_revoke" => {
             Some(console.remove_and_revoke(member.view, reason, &subject, None).await)
         }
         None => None,
@@ -125,7 +144,7 @@ pub(super) async fn act(page: Page, mut form: Form) -> Outcome {
         return Ok(answer);
     }
     let mut actions = vec!["warn", "remove", "erase"];
-    if !console.confirmations_held_by(member.view).await?.is_empty() {
+    if !held.is_empty() {
         actions.insert(2, "remove_and_revoke");
     }
     let language = page.language;
@@ -141,7 +160,7 @@ pub(super) async fn act(page: Page, mut form: Form) -> Outcome {
                     (export)
                 }
             }
-            (page.decision(&form, PLACE, &actions, hidden.clone()))
+            (page.decision(&form, DECISION, &actions, html! { (hidden) (shown) }))
         }
         (issued(false))
     };

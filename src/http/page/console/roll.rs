@@ -14,7 +14,7 @@ use crate::{
         lifetimes::last_day,
     },
     clock::now,
-    page::{columns, parts},
+    page::{columns, parts, shown::Shown},
 };
 
 const PLACE: &str = "/console/members";
@@ -110,7 +110,7 @@ pub(super) async fn upload(page: Page, mut form: Form) -> Outcome {
         ..RollOptions::default()
     };
     match preview(&page, file, options).await {
-        Ok(address) => Ok(Answer::Go(address)),
+        Ok(number) => Ok(Answer::Go(format!("{PLACE}/list/{number}"))),
         Err(error) => {
             form.error("list", &error);
             members::show(page, form).await
@@ -119,7 +119,7 @@ pub(super) async fn upload(page: Page, mut form: Form) -> Outcome {
 }
 
 /// Each preview has its own address, so that a button applies exactly what its page showed.
-async fn preview(page: &Page, file: Arc<[u8]>, options: RollOptions) -> Result<String, Error> {
+async fn preview(page: &Page, file: Arc<[u8]>, options: RollOptions) -> Result<u64, Error> {
     let _turn = match page.site.seat() {
         Some(seat) => Some(seat.place.heavy_turn().await),
         None => None,
@@ -131,7 +131,11 @@ async fn preview(page: &Page, file: Arc<[u8]>, options: RollOptions) -> Result<S
         number += 1;
     }
     kept.put(number, plan);
-    Ok(format!("{PLACE}/list/{number}"))
+    Ok(number)
+}
+
+fn shown(page: &Page, revision: u64) -> Shown {
+    Shown::new().fact("roll", &revision, page.say("error-roll-changed"))
 }
 
 /// Previews are kept in memory, and for a day: their dates are compared with the time when they were made.
@@ -148,10 +152,10 @@ pub(super) async fn show(page: Page, number: u64, form: Form) -> Outcome {
     let (language, here) = (page.language, format!("{PLACE}/list/{number}"));
     let intro = html! {
         p { b { (subject_label(plan.options.subject(), language)) } ". " (page.say("roll-not-yet")) }
-        @if !form.sent.get("stale").is_empty() { p.note.care { (page.say("error-roll-changed")) } }
     };
     let questions = html! {
         form.class-list method="post" action=(here) {
+            (shown(&page, plan.revision))
             (columns::panel(language, "", &plan.reading, &plan.options.choices))
             @if plan.question.is_some() { p.actions { button.main-action { (page.say("roll-continue")) } } }
         }
@@ -176,6 +180,7 @@ pub(super) async fn show(page: Page, number: u64, form: Form) -> Outcome {
         (intro)
         details { summary { (page.say("roll-answers")) } (questions) (parts::notes(&page.say("award-notes"), &plan.notes)) }
         form.class-list method="post" action=(here) {
+            (shown(&page, plan.revision))
             (decision(&page, &plan, &here))
             p.actions #counts {
                 @for change in plan.counts.keys() {
@@ -281,17 +286,19 @@ fn person(page: &Page, one: &RollRow) -> Markup {
 /// Applies a preview, or makes another with new answers.
 pub(super) async fn save(page: Page, number: u64, mut form: Form) -> Outcome {
     let Some(plan) = find(&page, number) else { return lost() };
-    let (mut options, mut query) = (plan.options.clone(), "");
+    let (mut options, roll) = (plan.options.clone(), page.site.client().roll().await?);
+    form.check(&shown(&page, roll.summary().await?.revision));
     // Answers change the preview, which is then shown before it is applied.
     match if form.sent.prefixed("row-").next().is_some() { "answer" } else { form.sent.get("do") } {
+        "apply" if form.has_faults() => {}
         "apply" if plan.count(RollChange::Missing) > 0 && form.sent.get("complete").is_empty() => {
             form.fault("complete", page.say("roll-complete-open"));
             return show(page, number, form).await;
         }
         "apply" => {
             let is_complete = form.sent.get("complete") == "yes";
-            match page.site.client().roll().await?.apply(&plan, is_complete, page.language).await {
-                Err(error) if error.code == Code::ROLL_CHANGED => query = "?stale=1",
+            match roll.apply(&plan, is_complete, page.language).await {
+                Err(error) if error.code == Code::ROLL_CHANGED => form.error("", &error),
                 applied => return applied.map(|()| Answer::Go(format!("{PLACE}?applied=1"))),
             }
         }
@@ -308,7 +315,8 @@ pub(super) async fn save(page: Page, number: u64, mut form: Form) -> Outcome {
         }
     }
     match preview(&page, plan.file.clone(), options).await {
-        Ok(address) => Ok(Answer::Go(address + query)),
+        Ok(number) if form.has_faults() => show(page, number, form).await,
+        Ok(number) => Ok(Answer::Go(format!("{PLACE}/list/{number}"))),
         Err(error) => {
             form.error("", &error);
             show(page, number, form).await

@@ -8,14 +8,20 @@ use super::{
     dates,
     parts::tag,
     publishing,
+    recipient::allows,
     recipients::{PLACE, address},
     revocation,
     sent::Sent,
+    shown::Shown,
     site::{Answer, Outcome, Site},
     words::{Language, Translate},
 };
 use crate::{
-    api::{Code, Error, Exit, IssuedRow, Standing, issuer::ListIssuedDirectly, tlog::GetLogState},
+    api::{
+        Code, Error, Exit, IssuedRow, Standing,
+        issuer::{ListIssuedDirectly, roll::RollAction},
+        tlog::GetLogState,
+    },
     client::{issuer::status_lists::Health, partial::Partial},
 };
 
@@ -35,7 +41,7 @@ pub(super) async fn issued(site: &Site, language: Language, asked: &Sent) -> Res
         html! {
             section aria-labelledby="direct" {
                 h2 #direct { (language.say("awarded-direct")) }
-                div.panel { (table(language, &page.rows)) }
+                div.panel { (table(site, language, &page.rows)) }
                 @if let Some(next) = page.next { p { a href={ (address(asked, "before", next)) "#direct" } { (language.say("certs-older")) } } }
             }
         }
@@ -105,7 +111,7 @@ pub(super) async fn lists(
     })
 }
 
-fn table(language: Language, rows: &[IssuedRow]) -> Markup {
+fn table(site: &Site, language: Language, rows: &[IssuedRow]) -> Markup {
     let heads = ["award-person", "award-name", "awarded-on", "award-state", "awarded-do"];
     html! {
         table.table role="table" {
@@ -123,7 +129,7 @@ fn table(language: Language, rows: &[IssuedRow]) -> Markup {
                         td role="cell" data-name=(language.say("award-name")) { (row.name.as_deref().unwrap_or_default()) }
                         td role="cell" data-name=(language.say("awarded-on")) { (dates::day(language, row.issued)) }
                         td role="cell" data-name=(language.say("award-state")) { (standing(language, row.standing)) }
-                        td role="cell" { (actions(language, row, &person)) }
+                        td role="cell" { (actions(site, language, row, &person)) }
                     }
                 }
             }
@@ -132,16 +138,29 @@ fn table(language: Language, rows: &[IssuedRow]) -> Markup {
 }
 
 fn standing(language: Language, standing: Standing) -> Markup {
-    let (kind, name) = match standing {
+    let (kind, name) = tone_and_message(standing);
+    tag(kind, &language.say(name))
+}
+
+fn tone_and_message(standing: Standing) -> (&'static str, &'static str) {
+    match standing {
         Standing::Good => ("good", "standing-good"),
         Standing::Suspended => ("care", "check-on-hold"),
         Standing::Revoked => ("bad", "standing-cancelled"),
         Standing::NoStatus => ("none", "standing-fixed"),
-    };
-    tag(kind, &language.say(name))
+    }
 }
 
-fn actions(language: Language, row: &IssuedRow, person: &str) -> Markup {
+fn shown(language: Language, row: &IssuedRow) -> Shown {
+    let state = language.say(tone_and_message(row.standing).1);
+    Shown::new().fact(&row.id, &row.standing, format!("{}: {state}", row.name.as_deref().unwrap_or_default()))
+}
+
+fn actions(site: &Site, language: Language, row: &IssuedRow, person: &str) -> Markup {
+    let action = if row.standing == Standing::Good { RollAction::Revoke } else { RollAction::Reinstate };
+    if !allows(site, row.oversight, action) {
+        return Markup::default();
+    }
     html! {
         @match row.standing {
             Standing::Good => {
@@ -149,6 +168,8 @@ fn actions(language: Language, row: &IssuedRow, person: &str) -> Markup {
                     summary { (language.say("award-revoke")) span.quiet { ": " (person) } }
                     form.flow method="post" action="/awarded" {
                         input type="hidden" name="id" value=(row.id);
+                        (shown(language, row))
+                        p { (language.say("cancel-what")) }
                         div.field {
                             label { (language.say("cancel-why")) " " input name="why"; }
                             span.hint { (language.say("cancel-hint")) }
@@ -161,6 +182,7 @@ fn actions(language: Language, row: &IssuedRow, person: &str) -> Markup {
             Standing::Suspended => {
                 form method="post" action="/awarded" {
                     input type="hidden" name="id" value=(row.id);
+                    (shown(language, row))
                     button.as-link.slim name="do" value="reinstate" { (language.say("hold-end")) span.quiet { ": " (person) } }
                 }
             }
@@ -170,8 +192,14 @@ fn actions(language: Language, row: &IssuedRow, person: &str) -> Markup {
 }
 
 /// Revokes, suspends or reinstates a badge.
-pub(super) async fn change(site: &Site, sent: &Sent) -> Outcome {
+pub(super) async fn change(site: &Site, language: Language, sent: &Sent) -> Outcome {
     let (issuer, id) = (site.client().issuer(), sent.get("id"));
+    let found = site
+        .client()
+        .call(ListIssuedDirectly { text: id.to_owned(), before: None, most: ROWS_A_PAGE })
+        .await?;
+    let row = found.rows.iter().find(|row| row.id == id);
+    row.map(|row| shown(language, row)).unwrap_or_default().check(sent, language)?;
     let reason = Some(sent.get("why")).filter(|why| !why.is_empty());
     match sent.get("do") {
         "revoke" => issuer.revoke(id, reason).await?,

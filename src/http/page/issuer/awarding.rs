@@ -255,8 +255,6 @@ pub(crate) async fn check(site: &Site, language: Language, mut sent: Sent) -> Ou
     } else if !faults.is_empty() {
         let count = language.with("award-faults", [("faults", faults.len().into())]);
         form.fault("table", format!("{count}. {}", language.say("award-faults-why")));
-    } else if !form.is_faulty("table") && read.is_none() {
-        form.fault("table", language.say("certs-list-again"));
     }
     draw(site, &form, &faults, &read).await
 }

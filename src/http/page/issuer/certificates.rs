@@ -86,6 +86,8 @@ pub(super) async fn begin(site: &Site, language: Language, asked: &Sent) -> Outc
             let row = issuer.pickup_row(number).await?;
             fill(site, &mut form, &row);
             form.sent.set("date", row.awarded.day().to_string());
+            form.sent.set("hours", row.hours.map(|hours| hours.to_string()).unwrap_or_default());
+            form.sent.set("pin", if row.has_pin { "yes" } else { "" });
             form.sent.set("class", row.batch);
         }
         None => {
@@ -186,10 +188,10 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
     Screen::with_form(title, PLACE, form, body)
 }
 
-/// Saves the school on first use, reads the list, and issues nothing.
+/// Reads the list, saves the school on first use, and issues nothing.
 pub(super) async fn upload(site: &Site, language: Language, sent: Sent) -> Outcome {
     let mut form = Form::of(language, sent);
-    save_school(site, &mut form).await?;
+    let school = School::read(site, &mut form).await?;
     let choices = site.client().table_choices(Default::default()).await?;
     let (mut form, class, table) = site
         .work(move |site| {
@@ -202,12 +204,16 @@ pub(super) async fn upload(site: &Site, language: Language, sent: Sent) -> Outco
     match table {
         Some(Ok(table)) if !form.has_faults() => {
             let years = Some(form.sent.get("valid").to_owned()).filter(|valid| !valid.is_empty());
-            match class_list::begin(site, class, years, table).await {
+            let begun = async {
+                let address = class_list::begin(site, school.named(class), years, table).await?;
+                school.save(site).await.map(|()| address)
+            };
+            match begun.await {
                 Ok(address) => return Ok(Answer::Go(address)),
                 Err(error) => form.error("", &error),
             }
         }
-        Some(Ok(_)) => form.fault("list", language.say("certs-list-again")),
+        Some(Ok(_)) => {}
         Some(Err(error)) if error.code == crate::api::Code::TABLE_TOO_LARGE => form.error("list", &error),
         Some(Err(error)) => {
             form.fault("list", language.say("certs-list-unread"));
@@ -218,21 +224,29 @@ pub(super) async fn upload(site: &Site, language: Language, sent: Sent) -> Outco
     draw(site, &form).await
 }
 
-pub(super) async fn save_school(site: &Site, form: &mut Form) -> Result<(), Error> {
-    let inquiry = site.client().inquiry();
-    if inquiry.organisation().await?.is_some() {
-        return Ok(());
+/// The organisation that a form names on first use. It is saved once the rest of that form is found good.
+pub(super) struct School(Option<OrganisationProfile>);
+
+impl School {
+    pub(super) async fn read(site: &Site, form: &mut Form) -> Result<School, Error> {
+        if site.client().inquiry().organisation().await?.is_some() {
+            return Ok(School(None));
+        }
+        let (name, contact) = (form.required("school"), form.required("contact"));
+        let logo = form.sent.files.iter().find(|file| file.field == "logo");
+        let logo = logo.map(|file| Attachment::new(file.name.clone(), file.bytes.to_vec()));
+        Ok(School(Some(OrganisationProfile { name, contact, logo, ..OrganisationProfile::default() })))
     }
-    let (name, contact) = (form.required("school"), form.required("contact"));
-    let logo = form.sent.files.iter().find(|file| file.field == "logo");
-    let logo = logo.map(|file| Attachment::new(file.name.clone(), file.bytes.to_vec()));
-    let profile = OrganisationProfile { name, contact, logo, ..OrganisationProfile::default() };
-    if !form.has_faults()
-        && let Err(error) = inquiry.set_organisation(profile).await
-    {
-        form.error("", &error);
+
+    /// A certificate that can be checked before the school is saved.
+    pub(super) fn named(&self, certificate: Certificate) -> Certificate {
+        Certificate { issuer_name: self.0.as_ref().map(|profile| profile.name.clone()), ..certificate }
     }
-    Ok(())
+
+    pub(super) async fn save(self, site: &Site) -> Result<(), Error> {
+        let Some(profile) = self.0 else { return Ok(()) };
+        site.client().inquiry().set_organisation(profile).await.map(drop)
+    }
 }
 
 /// What the certificates of a class have in common.

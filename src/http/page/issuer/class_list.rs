@@ -9,6 +9,7 @@ use super::{
     certificates::PLACE,
     columns, downloads, parts, revocation,
     sent::Sent,
+    shown::Shown,
     site::{Answer, Outcome, Screen, Site},
     words::{Language, Translate},
 };
@@ -194,6 +195,13 @@ impl Draft {
         self.findings[at] == Finding::Good(Verdict::New) && self.list.people[at].0.email.is_empty()
     }
 
+    /// Colleagues who have its address share a draft.
+    fn shown(&self, language: Language) -> Shown {
+        let List { people, award_revoked, source, .. } = &self.list;
+        let all = format!("{:?}", (people, award_revoked, &source.reading, &self.findings));
+        Shown::new().fact("list", &all, language.say("certs-now-list"))
+    }
+
     fn first_new(&self) -> Option<&Prepared> {
         self.plan.checked().iter().flatten().find(|one| one.verdict == Verdict::New)
     }
@@ -224,9 +232,10 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, asked: &S
     let body = html! {
         div.head { h1 { (title) } p { (list.class.achievement) ". " (language.say("certs-not-yet")) } }
         @if print_only > 0 && !is_open { p.note.care { (language.with("certs-no-email-rows", [("n", print_only.into())])) } }
+        @if !asked.get("changed").is_empty() { p.note.care role="alert" { (language.say("certs-list-changed")) } }
         (revocation)
         form.class-list method="post" action={ "/certificates/list/" (number) } novalidate {
-            input type="hidden" name="count" value=(new);
+            (draft.shown(language))
             @if let Some(preview) = &preview {
                 section aria-labelledby="preview" { h2 #preview { (language.say("certs-preview-of")) } (preview) }
             }
@@ -325,9 +334,10 @@ fn row(language: Language, draft: &Draft, at: usize, cells: &[(&str, &str)]) -> 
     }
 }
 
-/// Saves what was entered. It issues only if that leaves the columns and the number on the button as they were.
-pub(super) async fn save(site: &Site, number: u64, sent: &Sent) -> Outcome {
+/// Saves what was entered. It issues only if that leaves the columns, and what becomes of each row, as they were.
+pub(super) async fn save(site: &Site, language: Language, number: u64, sent: &Sent) -> Outcome {
     let Some(draft) = site.tables().lists.find(number) else { return Ok(gone()) };
+    draft.shown(language).check(sent, language)?;
     let from = sent.parsed::<usize>("from")?;
     let back = Answer::Go(format!("/certificates/list/{number}?from={}", from.unwrap_or(0)));
     let (choices, source) = (columns::choices(site.client(), sent).await?, &draft.list.source);
@@ -353,17 +363,18 @@ pub(super) async fn save(site: &Site, number: u64, sent: &Sent) -> Outcome {
     } else {
         list.people = list.source.everybody();
     }
-    let was_shown = !draft.list.source.reading.is_open();
-    let draft = site.tables().lists.put(number, list.check(site).await?);
-    let [problems, new, ..] = draft.counts;
-    let is_agreed = sent.get("do") == "issue" && sent.parsed("count")? == Some(new);
-    if is_same && is_agreed && was_shown && problems == 0 && !draft.list.source.reading.is_open() {
-        let created = site.client().issuer().create_pickups(&draft.plan).await?;
+    let checked = site.tables().lists.put(number, list.check(site).await?);
+    if sent.get("do") != "issue" {
+        return Ok(back);
+    }
+    let is_open = source.reading.is_open() || checked.list.source.reading.is_open();
+    if is_same && !is_open && checked.findings == draft.findings && checked.counts[0] == 0 {
+        let created = site.client().issuer().create_pickups(&checked.plan).await?;
         if let Some(first) = created.iter().find(|one| one.verdict == Verdict::New) {
             return Ok(Answer::Go(format!("/recipients?class={}&issued=1", first.pickup.row.number)));
         }
     }
-    Ok(back)
+    Ok(Answer::Go(format!("/certificates/list/{number}?changed=1")))
 }
 
 /// The rows of a page that came back changed, with their positions.

@@ -9,6 +9,7 @@ use super::{
     form::Form,
     parts::Names,
     sent::Sent,
+    shown::Shown,
     site::{Answer, Outcome, Screen, Site},
     words::{Language, Translate},
 };
@@ -133,7 +134,7 @@ fn ask_for_code(collection: &Collection, form: &Form) -> Outcome {
         p.hint { (language.say("collect-prove-help")) }
         div.actions {
             form method="post" action={ (here) "/code" } { button.as-link name="again" value="yes" { (language.say("collect-prove-again")) } }
-            form method="post" action=(here) { button.as-link { (language.say("collect-give-up")) } }
+            form method="post" action=(here) { (shown(language, collection)) button.as-link { (language.say("collect-give-up")) } }
         }
     };
     Screen::with_form(title, PLACE, form, body)
@@ -159,7 +160,7 @@ pub(super) async fn result(site: &Site, language: Language, id: &str) -> Outcome
         .issuer
         .as_deref()
         .map(|did| names.stated(language, did, collection.issuer_name.as_deref()));
-    let forget = |name: &str| html! { form method="post" action={ "/collect/" (id) } { button.as-link { (language.say(name)) } } };
+    let forget = |name: &str| html! { form method="post" action={ "/collect/" (id) } { (shown(language, &collection)) button.as-link { (language.say(name)) } } };
     let body = html! { div.flow #collection data-live="news" {
         @match collection.state {
             CollectionState::Collected => {
@@ -194,7 +195,20 @@ pub(super) async fn result(site: &Site, language: Language, id: &str) -> Outcome
     Screen::of(title, PLACE, body)
 }
 
-pub(super) async fn forget(site: &Site, id: &str) -> Outcome {
+fn shown(language: Language, collection: &Collection) -> Shown {
+    let is_collected = collection.state == CollectionState::Collected;
+    let now = language.say(if is_collected { "collect-done" } else { note_on(collection.state) });
+    Shown::new().fact("state", &collection.state, now)
+}
+
+/// She can paste the code again.
+pub(super) async fn forget(site: &Site, language: Language, id: &str, sent: &Sent) -> Outcome {
+    let all = site.client().wallet().collections().await?;
+    all.iter()
+        .find(|one| one.id == id)
+        .map(|one| shown(language, one))
+        .unwrap_or_default()
+        .check(sent, language)?;
     site.client().call(SetCollection { id: id.to_owned(), kept: None }).await?;
     Ok(Answer::Go("/collect".to_owned()))
 }

@@ -3,11 +3,16 @@
 use maud::{Markup, html};
 
 use super::{
+    recipient::allows,
     recipients::PLACE,
+    shown::Shown,
     site::Site,
     words::{Language, Translate},
 };
-use crate::api::{Error, issuer::ListErasureRequests};
+use crate::api::{
+    Error,
+    issuer::{ListErasureRequests, roll::RollAction},
+};
 
 /// Requests on one screen. The others follow as these are decided.
 const AT_ONCE: usize = 20;
@@ -15,8 +20,12 @@ const AT_ONCE: usize = 20;
 /// For a first screen.
 pub(crate) async fn waiting(site: &Site, language: Language) -> Result<Markup, Error> {
     let mut rows = Vec::new();
-    for number in site.client().call(ListErasureRequests {}).await?.into_iter().take(AT_ONCE) {
-        rows.push(site.client().issuer().pickup_row(number).await?);
+    for number in site.client().call(ListErasureRequests {}).await? {
+        let row = site.client().issuer().pickup_row(number).await?;
+        rows.extend(allows(site, row.oversight, RollAction::Erase).then_some(row));
+        if rows.len() == AT_ONCE {
+            break;
+        }
     }
     Ok(html! {
         @if !rows.is_empty() {
@@ -28,12 +37,22 @@ pub(crate) async fn waiting(site: &Site, language: Language) -> Result<Markup, E
     })
 }
 
+pub(super) async fn waits(site: &Site, number: u64) -> Result<bool, Error> {
+    Ok(site.client().call(ListErasureRequests {}).await?.contains(&number))
+}
+
 /// For the screen of one recipient.
-pub(super) async fn decision(site: &Site, language: Language, number: u64) -> Result<Markup, Error> {
-    let waits = site.client().call(ListErasureRequests {}).await?.contains(&number);
+pub(super) async fn decision(
+    site: &Site,
+    language: Language,
+    number: u64,
+    shown: &Shown,
+) -> Result<Markup, Error> {
+    let waits = waits(site, number).await?;
     Ok(html! {
         @if waits {
             form.note.care method="post" action={ (PLACE) "/" (number) } {
+                (shown)
                 strong { (language.say("register-request")) }
                 p { (language.say("register-request-what")) }
                 p.actions {

@@ -7,8 +7,10 @@ use maud::{Markup, html};
 use super::{
     form::Form,
     parts::tag,
+    question::Question,
     recipients::{self, PLACE},
     sent::Sent,
+    shown::Shown,
     site::{Answer, Outcome, Screen, Site},
     words::{Language, Translate},
 };
@@ -21,7 +23,28 @@ use crate::{
 /// How long the screen waits for the outbox before it shows how far that has come.
 const WAIT: Duration = Duration::from_secs(10);
 
-/// The button that sends, with the server's fields until those are saved. `rows` wait and have an address.
+/// Those of a class who have a code and an address.
+pub(super) async fn addressed(site: &Site, class: &PickupFilter) -> Result<Vec<PickupRow>, Error> {
+    let waiting = PickupFilter { text: None, state: Some(PickupState::Waiting), ..class.clone() };
+    let mut rows = site.client().issuer().all_pickups(&waiting).await?;
+    rows.retain(|row| row.has_code() && !row.email.is_empty());
+    Ok(rows)
+}
+
+/// Who gets a first e-mail.
+fn shown_unsent(language: Language, rows: &[PickupRow]) -> Shown {
+    let unsent =
+        Vec::from_iter(rows.iter().filter(|row| row.mail.is_none()).map(|row| (row.number, &row.email)));
+    Shown::new().fact("unsent", &unsent, language.with("mail-now-unsent", [("n", unsent.len().into())]))
+}
+
+async fn shown_relay(site: &Site, language: Language) -> Result<Shown, Error> {
+    let relay = site.client().issuer().relay().await?;
+    let now = relay.as_ref().map_or_else(|| language.say("mail-now-none"), |relay| through(language, relay));
+    Ok(Shown::new().fact("relay", &relay.map(|relay| (relay.server(), relay.from.clone())), now))
+}
+
+/// The button that sends, with the server's fields until those are saved. `rows` are the [`addressed`].
 pub(super) async fn panel(
     site: &Site,
     language: Language,
@@ -51,6 +74,7 @@ pub(super) async fn panel(
         @if (unsent > 0 || waits.is_some()) && (relay.is_some() || site.seat().is_none()) {
             form.flow method="post" action="/recipients/send" {
                 input type="hidden" name="class" value=(class);
+                (shown_unsent(language, rows))
                 @match &relay {
                     Some(relay) if site.seat().is_some() => { p.hint { (language.with("hosted-mail-through", [("from", relay.from.as_str().into())])) } }
                     Some(relay) => { p.hint { (through(language, relay)) " " a href={ "/mail-server?class=" (class) } { (language.say("mail-change")) } } }
@@ -90,7 +114,9 @@ fn fields(form: &Form) -> Markup {
 
 /// How a person's e-mail stands; nothing if Knack was not asked to send it.
 pub(super) fn state(language: Language, row: &PickupRow) -> Markup {
-    let Some(mail) = row.mail.as_ref().filter(|_| row.state == PickupState::Waiting) else { return html! {} };
+    let Some(mail) = row.mail.as_ref().filter(|_| row.state == PickupState::Waiting && row.has_code()) else {
+        return html! {};
+    };
     let kind = match mail.state {
         MailState::Sent => "good",
         MailState::Failed => "bad",
@@ -105,10 +131,10 @@ pub(super) fn state(language: Language, row: &PickupRow) -> Markup {
 pub(super) async fn settings(site: &Site, language: Language, asked: &Sent) -> Outcome {
     let mut form = new_form(site, language).await?;
     form.sent.set("class", asked.get("class"));
-    draw(&form, "/mail-server")
+    draw(&form, "/mail-server", &shown_relay(site, language).await?)
 }
 
-fn draw(form: &Form, action: &str) -> Outcome {
+fn draw(form: &Form, action: &str, shown: &Shown) -> Outcome {
     let (language, sends) = (form.language, action != "/mail-server");
     let title = language.say("mail-server");
     let body = html! {
@@ -116,6 +142,7 @@ fn draw(form: &Form, action: &str) -> Outcome {
         (form.summary())
         form.flow.class-form method="post" action=(action) {
             input type="hidden" name="class" value=(form.sent.get("class"));
+            (shown)
             (fields(form))
             p.actions {
                 button.main-action { (language.say(if sends { "mail-save-and-send" } else { "mail-save" })) }
@@ -145,11 +172,23 @@ fn back(sent: &Sent) -> Result<Answer, Error> {
 }
 
 pub(super) async fn save(site: &Site, mut form: Form) -> Outcome {
-    match form.sent.get("do") {
-        "forget" => site.client().issuer().set_relay(None).await?,
-        _ => save_relay(site, &mut form).await,
+    let (language, shown) = (form.language, shown_relay(site, form.language).await?);
+    form.check(&shown);
+    if form.sent.get("do") != "forget" {
+        save_relay(site, &mut form).await;
+    } else if !form.has_faults() {
+        let [title, result, button] =
+            ["mail-forget-sure", "mail-forget-what", "mail-forget"].map(|id| language.say(id));
+        // The page must not repeat a typed password.
+        form.sent.remove("password");
+        if let Some(asked) =
+            Question::new(title, result, button).back("/mail-server").ask(language, &form.sent, PLACE)
+        {
+            return asked;
+        }
+        site.client().issuer().set_relay(None).await?;
     }
-    if form.has_faults() { draw(&form, "/mail-server") } else { back(&form.sent) }
+    if form.has_faults() { draw(&form, "/mail-server", &shown) } else { back(&form.sent) }
 }
 
 /// Sends to everybody of a class who has not had the e-mail.
@@ -157,18 +196,18 @@ pub(super) async fn send_class(site: &Site, mut form: Form) -> Outcome {
     if form.sent.parsed::<u64>("class")?.is_none() {
         return Ok(Answer::Nothing);
     }
+    let rows = addressed(site, &recipients::filter(site, &form.sent).await?).await?;
+    let shown = shown_unsent(form.language, &rows);
     if form.sent.all("server").next().is_some() {
         site.require(crate::page::access::Access::Local)?;
+        form.check(&shown);
         save_relay(site, &mut form).await;
         if form.has_faults() {
-            return draw(&form, "/recipients/send");
+            return draw(&form, "/recipients/send", &shown);
         }
     }
-    let waiting =
-        PickupFilter { state: Some(PickupState::Waiting), ..recipients::filter(site, &form.sent).await? };
-    let numbers: Vec<u64> =
-        site.client().issuer().all_pickups(&waiting).await?.iter().map(|row| row.number).collect();
-    send(site, form.language, &numbers, false).await?;
+    shown.check(&form.sent, form.language)?;
+    send(site, form.language, &Vec::from_iter(rows.iter().map(|row| row.number)), false).await?;
     back(&form.sent)
 }
 

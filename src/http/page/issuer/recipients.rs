@@ -1,4 +1,4 @@
-//! Recipients: who has collected, and one person's files, new code and revocation.
+//! Recipients: who has collected, in all or in one class.
 
 use maud::{Markup, html};
 
@@ -7,23 +7,21 @@ use super::{
     certificates::counts,
     dates,
     downloads::PEOPLE_AN_ARCHIVE,
-    erasures,
-    form::Form,
-    mailing,
-    parts::{copyable, tag},
+    erasures, mailing,
+    parts::tag,
     sent::Sent,
+    shown::Shown,
     site::{Answer, Outcome, Screen, Site},
     words::{Language, Translate},
 };
 use crate::{
-    api::{Code, Error, Standing, issuer::KeepRegisterEntry},
+    api::{Error, Standing},
     client::{
         issuer::{PickupFilter, PickupPage, PickupRow, PickupState, status_lists::Health},
-        share::LinkState,
+        lifetimes::last_day,
     },
     clock::now,
     network::Audience,
-    page::wallets::scannable,
     wallet_settings::{Served, WalletSettings},
 };
 
@@ -123,7 +121,7 @@ async fn class(
         let all = PickupFilter { text: None, state: Some(state), most: Some(0), ..filter.clone() };
         *total = site.client().issuer().pickups(&all).await?.total;
     }
-    let ([waiting, expired, restored, collected, revoked], issued) = (totals, totals.iter().sum::<u64>());
+    let ([waiting, _, restored, collected, revoked], issued) = (totals, totals.iter().sum::<u64>());
     let print_only = PickupFilter {
         text: None,
         state: Some(PickupState::Waiting),
@@ -131,11 +129,10 @@ async fn class(
         skip: 0,
         ..filter.clone()
     };
-    let print_only = site.client().issuer().pickups(&print_only).await?;
-    let has_emails = waiting > print_only.total;
-    let mailed = PickupFilter { text: None, state: Some(PickupState::Waiting), ..filter.clone() };
-    let mut mailed = site.client().issuer().all_pickups(&mailed).await?;
-    mailed.retain(|row| !row.email.is_empty());
+    let mut print_only = site.client().issuer().all_pickups(&print_only).await?;
+    print_only.retain(PickupRow::has_code);
+    let (mailed, void) = (mailing::addressed(site, filter).await?, void_codes(site, filter).await?);
+    let has_emails = !mailed.is_empty();
     let sending = mailing::panel(site, language, number, &mailed).await?;
     let reach = if waiting > 0 { Some(reach(site, language).await) } else { None };
     let part = |from: u64| [("from", (from + 1).into()), ("to", issued.min(from + PEOPLE_AN_ARCHIVE).into())];
@@ -161,21 +158,22 @@ async fn class(
             }
             @if let Some(reach) = reach { (reach) (wallet_server(site, language)?) }
         }
-        @if print_only.total > 0 {
+        @if !print_only.is_empty() {
             div.note.care {
-                p { (language.with("certs-no-email-rows", [("n", print_only.total.into())])) }
+                p { (language.with("certs-no-email-rows", [("n", print_only.len().into())])) }
                 ul {
-                    @for row in print_only.rows.iter().rev() {
+                    @for row in print_only.iter().take(ROWS_A_PAGE as usize) {
                         li { a href={ "/recipients/" (row.number) "/print" } { (language.with("certs-print-for", [("name", row.name.as_str().into())])) } }
                     }
-                    @if print_only.total > ROWS_A_PAGE { li { (language.say("certs-no-email-more")) } }
+                    @if print_only.len() as u64 > ROWS_A_PAGE { li { (language.say("certs-no-email-more")) } }
                 }
             }
         }
-        @if expired + restored > 0 {
+        @if !void.is_empty() {
             form.note.care method="post" action="/recipients/renew" {
+                (shown_void(language, &void))
                 @if restored > 0 { p { (language.say("certs-restored-why")) } }
-                button name="class" value=(number) { (language.with("certs-renew", [("n", (expired + restored).into())])) }
+                button name="class" value=(number) { (language.with("certs-renew", [("n", void.len().into())])) }
             }
         }
     })
@@ -197,13 +195,13 @@ pub(crate) async fn stopped_codes(site: &Site, language: Language) -> Result<Mar
 }
 
 /// Warns if a hub lacks a link or a revocation.
-async fn undelivered(site: &Site, language: Language) -> Result<Markup, Error> {
+pub(super) async fn undelivered(site: &Site, language: Language) -> Result<Markup, Error> {
     let is_behind = site.client().shares().is_behind().await?;
     Ok(html! { @if is_behind { p.note.care { (language.say("check-link-undelivered")) } } })
 }
 
 /// Warns if there are links for wallets, and nothing answers them.
-fn wallet_server(site: &Site, language: Language) -> Result<Markup, Error> {
+pub(super) fn wallet_server(site: &Site, language: Language) -> Result<Markup, Error> {
     let is_stopped = WalletSettings::load(site.home())?.is_some() && Served::running(site.home())?.is_none();
     Ok(html! { @if is_stopped { p.note.care { (language.say("wallet-issue-stopped")) } } })
 }
@@ -223,12 +221,12 @@ async fn reach(site: &Site, language: Language) -> Markup {
 
 fn table(language: Language, page: &PickupPage, filter: &PickupFilter, asked: &Sent) -> Markup {
     let (from, is_class) = (filter.skip, filter.achievement.is_some());
-    let end = from.saturating_add(page.rows.len() as u64);
+    let to = from.saturating_add(page.rows.len() as u64);
     let heads = ["certs-name", "award-name", "award-state", "certs-files"];
     html! {
         div.panel {
             table.table role="table" {
-                caption { (language.with("certs-range", [("from", from.saturating_add(1).into()), ("to", end.into()), ("all", page.total.into())])) ". " (language.say("certs-select-name")) }
+                caption { (language.with("certs-range", [("from", from.saturating_add(1).into()), ("to", to.into()), ("all", page.total.into())])) ". " (language.say("certs-select-name")) }
                 thead role="rowgroup" {
                     tr role="row" {
                         @for name in heads.iter().filter(|name| !is_class || **name != "award-name") {
@@ -244,14 +242,18 @@ fn table(language: Language, page: &PickupPage, filter: &PickupFilter, asked: &S
                                 small.recipient-email { (email(language, row)) }
                             }
                             @if !is_class { td role="cell" data-name=(language.say("award-name")) { (row.achievement) } }
-                            td role="cell" data-name=(language.say("award-state")) { (state(language, row)) " " (mailing::state(language, row)) }
+                            td role="cell" data-name=(language.say("award-state")) { (state(language, row)) " " (mailing::state(language, row))
+                                @if let Some(end) = end(language, row).filter(|_| row.confirmed_until.is_some() && row.state != PickupState::Revoked && !row.has_left_roll()) {
+                                    small.recipient-email { (language.say("award-until")) " " (end) }
+                                }
+                            }
                             td role="cell" data-name=(language.say("certs-files")) {
                                 @let whose = html! { span.quiet { ": " (row.name) } };
                                 span.jump {
-                                    @if row.state == PickupState::Waiting && !row.email.is_empty() {
+                                    @if row.state == PickupState::Waiting && row.has_code() && !row.email.is_empty() {
                                         a href={ "/recipients/" (row.number) "/message.eml" } download { (language.say("certs-email")) (whose) }
                                     }
-                                    @if row.state != PickupState::Revoked {
+                                    @if row.state != PickupState::Revoked && !row.has_left_roll() {
                                         a href={ "/recipients/" (row.number) "/print" } { (language.say("certs-print")) (whose) }
                                     }
                                 }
@@ -261,229 +263,72 @@ fn table(language: Language, page: &PickupPage, filter: &PickupFilter, asked: &S
                 }
             }
         }
-        @if from > 0 || end < page.total {
+        @if from > 0 || to < page.total {
             p.actions {
                 @if from > 0 { a href=(address(asked, "from", from.saturating_sub(ROWS_A_PAGE))) { (language.say("certs-previous")) } }
-                @if end < page.total { a href=(address(asked, "from", end)) { (language.say("certs-next")) } }
+                @if to < page.total { a href=(address(asked, "from", to)) { (language.say("certs-next")) } }
             }
         }
     }
 }
 
-fn email(language: Language, row: &PickupRow) -> String {
+pub(super) fn email(language: Language, row: &PickupRow) -> String {
     if row.email.is_empty() { language.say("certs-no-email") } else { row.email.clone() }
 }
 
-fn state(language: Language, row: &PickupRow) -> Markup {
+pub(super) fn state(language: Language, row: &PickupRow) -> Markup {
+    let (tone, words) = state_in_words(language, row);
+    tag(tone, &words)
+}
+
+/// Its last day, by the member roll or by the certificate.
+pub(super) fn end(language: Language, row: &PickupRow) -> Option<String> {
+    let listed = row.confirmed_until.map(|end| last_day(language, end));
+    listed.or_else(|| row.valid_until.map(|end| language.calendar_day(end.day())))
+}
+
+/// With its tone.
+pub(super) fn state_in_words(language: Language, row: &PickupRow) -> (&'static str, String) {
     let dated = |name: &str, at| language.with(name, [("day", dates::day(language, at).into())]);
     match (row.state, row.collected, row.valid_until.filter(|end| end.instant < now())) {
-        (PickupState::Revoked, ..) => tag("bad", &language.say("standing-cancelled")),
-        (.., Some(end)) => tag(
+        (PickupState::Revoked, ..) => ("bad", language.say("standing-cancelled")),
+        (.., Some(end)) => {
+            ("care", language.with("certs-expired-on", [("day", language.calendar_day(end.day()).into())]))
+        }
+        _ if row.has_left_roll() => (
             "care",
-            &language.with("certs-expired-on", [("day", language.calendar_day(end.day()).into())]),
+            language.with("certs-ended-on", [("day", end(language, row).unwrap_or_default().into())]),
         ),
-        _ if row.standing == Some(Standing::Suspended) => tag("care", &language.say("check-on-hold")),
-        (_, Some(at), _) => tag("good", &dated("certs-collected-on", at)),
-        (PickupState::Expired, ..) => tag("care", &language.say("certs-state-expired")),
-        (PickupState::Restored, ..) => tag("care", &language.say("certs-state-restored")),
-        _ => tag("none", &language.say("certs-state-waiting")),
+        _ if row.standing == Some(Standing::Suspended) => ("care", language.say("check-on-hold")),
+        (_, Some(at), _) => ("good", dated("certs-collected-on", at)),
+        (PickupState::Expired, ..) => ("care", language.say("certs-state-expired")),
+        (PickupState::Restored, ..) => ("care", language.say("certs-state-restored")),
+        _ => ("none", language.say("certs-state-waiting")),
     }
 }
 
-/// One recipient.
-pub(super) async fn person(site: &Site, mut form: Form, number: u64, asked: &Sent) -> Outcome {
-    let (language, here) = (form.language, format!("{PLACE}/{number}"));
-    let row = match site.client().issuer().pickup_row(number).await {
-        Err(error) if error.code == Code::PICKUP_NOT_FOUND => return Ok(Answer::Nothing),
-        row => row?,
-    };
-    for (field, value) in [("email", &row.email), ("name", &row.name)] {
-        if !form.is_faulty(field) {
-            form.sent.set(field, value.as_str());
-        }
-    }
-    let (is_waiting, is_revoked) = (row.state == PickupState::Waiting, row.state == PickupState::Revoked);
-    let has_email = !row.email.is_empty();
-    let wallet = if is_waiting { site.client().issuer().wallet_links(number).await? } else { None };
-    let is_served = site.client().issuer().is_status_served(&row).await?;
-    let (undelivered, has_relay) =
-        (undelivered(site, language).await?, site.client().issuer().relay().await?.is_some());
-    let misnamed = if asked.get("corrected").is_empty() {
-        Markup::default()
-    } else {
-        other_names(site, language, &row).await?
-    };
-    let consequence = match (is_revoked, row.standing) {
-        _ if row.in_wallet => "wallet-revoke",
-        _ if is_served => "certs-revoke-served",
-        (false, None) => "certs-revoke-code",
-        (false, Some(Standing::NoStatus)) => "certs-revoke-unseen",
-        (false, Some(_)) => "certs-revoke-listed",
-        (true, None) => "certs-revoked-code",
-        (true, Some(Standing::NoStatus)) if row.check.is_some() => "certs-revoke-unseen",
-        (true, Some(Standing::NoStatus)) => "certs-revoked-unseen",
-        (true, Some(_)) => "certs-revoked-listed",
-    };
-    let body = html! {
-        div.head { h1 { (row.name) } p { a href={ "/recipients?class=" (number) } { (row.achievement) } } }
-        (form.summary())
-        (undelivered)
-        @if !asked.get("corrected").is_empty() { p.done role="status" { (language.say("certs-corrected")) } }
-        @if asked.get("corrected") == "link" { p.note.care { (language.say("certs-corrected-link")) } }
-        (erasures::decision(site, language, number).await?)
-        (misnamed)
-        @if is_waiting && !asked.get("resent").is_empty() { p.done role="status" { (language.say(if has_email { "certs-resent" } else { "certs-resent-print" })) } }
-        section.panel {
-            dl.facts {
-                div { dt { (language.say("award-state")) } dd { (state(language, &row)) " " (mailing::state(language, &row)) } }
-                div { dt { (language.say("certs-email")) } dd { (email(language, &row)) } }
-                @if is_waiting { div { dt { (language.say("certs-code-until")) } dd { (dates::day(language, row.code_expires)) } } }
-            }
-            @if row.state == PickupState::Restored { p.note.care { (language.say("certs-restored-why")) } }
-            @if is_revoked {
-                p.note.care { (language.say(consequence)) }
-                @if row.standing == Some(Standing::Revoked) && !row.in_wallet && !is_served {
-                    p.actions { a.button.main-action href={ "/revocation?back=" (here) } { (language.say("revocation-publish")) } }
-                }
-            } @else {
-                form.actions method="post" action=(here) {
-                    @if is_waiting && has_email && has_relay {
-                        button.main-action name="do" value="send" { (language.say(if row.mail.is_some() { "mail-send-again" } else { "mail-send-one" })) }
-                    }
-                    @if is_waiting && has_email { a.button.main-action[!has_relay] href={ (here) "/message.eml" } download { (language.say("certs-download-email")) } }
-                    a.button.main-action[is_waiting && !has_email] href={ (here) "/print" } { (language.say("certs-print")) }
-                    a href={ (here) "/certificate.html" } download { (language.say("certs-download")) }
-                }
-            }
-        }
-        @if let Some(link) = &row.check {
-            section.panel aria-labelledby="check" {
-                h2 #check { (language.say("check-link")) }
-                @if link.is_open() {
-                    p { (language.say(if link.state == LinkState::Pending { "check-link-pending" } else { "check-link-what" })) }
-                    (copyable(language, "check-link", &link.url, "check-link-copy"))
-                } @else {
-                    p { (language.say("check-link-ended")) }
-                    @if !is_revoked { form method="post" action=(here) { button name="do" value="link" { (language.say("check-link-renew")) } } }
-                }
-            }
-        }
-        @if let Some(wallet) = &wallet {
-            section.panel {
-                h2 { (language.say("wallet-issue")) }
-                p { (language.say("wallet-issue-how")) }
-                (scannable(language, &wallet.url, &wallet.url))
-                @if let Some(pin) = &wallet.pin { p { b { (language.with("wallet-issue-pin", [("pin", pin.as_str().into())])) } } }
-                (wallet_server(site, language)?)
-            }
-        }
-        @if row.state.is_open() {
-            form.panel method="post" action=(here) {
-                h2 { (language.say("certs-resend")) }
-                p { (language.say("certs-resend-why")) }
-                (form.field("email", "certs-email").kind("email").hint("certs-email-optional"))
-                button.main-action[!is_waiting] name="do" value="resend" { (language.say("certs-resend-now")) }
-            }
-        }
-        @if !is_revoked {
-            (correction(&form, &here))
-        }
-        @if !is_revoked && !row.is_revocable() { p.soft { (language.say("certs-irrevocable")) } }
-        @if !is_revoked && row.is_revocable() {
-            details open[form.is_faulty("why")] {
-                summary { (language.say(if row.standing == Some(Standing::NoStatus) { "certs-revoke-page" } else { "award-revoke" })) }
-                form.panel method="post" action=(here) {
-                    p { (language.say(consequence)) }
-                    (form.field("why", "cancel-why").hint("cancel-hint"))
-                    button.grave name="do" value="revoke" { (language.say("cancel-now")) }
-                }
-            }
-        }
-        details {
-            summary { (language.say("certs-erase")) }
-            form.panel method="post" action=(here) {
-                p { (language.say("certs-erase-what")) }
-                button.grave name="do" value="erase" { (language.say("certs-erase-now")) }
-            }
-        }
-        @if let (Some(id), Some(Standing::Suspended)) = (&row.credential, row.standing) {
-            form method="post" action="/awarded" {
-                input type="hidden" name="id" value=(id);
-                button name="do" value="reinstate" { (language.say("hold-end")) }
-            }
-        }
-    };
-    Screen::with_form(row.name.clone(), PLACE, &form, body)
-}
-
-/// Links to the certificates for the same address under another name. People may share an address, so none is changed.
-async fn other_names(site: &Site, language: Language, row: &PickupRow) -> Result<Markup, Error> {
-    if row.email.is_empty() {
-        return Ok(html! { p.note { (language.say("certs-corrected-only")) } });
-    }
-    let filter = PickupFilter { text: Some(row.email.clone()), ..PickupFilter::default() };
-    let mut others = site.client().issuer().pickups(&filter).await?.rows;
-    others.retain(|one| one.email == row.email && one.name != row.name && one.state != PickupState::Revoked);
-    Ok(html! {
-        @for one in &others {
-            p.note.care {
-                (language.with("certs-other-name", [("name", one.name.as_str().into())])) " "
-                a href={ (PLACE) "/" (one.number) } { (one.achievement) }
-            }
-        }
-    })
-}
-
-fn correction(form: &Form, here: &str) -> Markup {
-    html! {
-        details open[form.is_faulty("name")] {
-            summary { (form.language.say("certs-correct")) }
-            form.panel method="post" action=(here) {
-                p { (form.language.say("certs-correct-what")) }
-                (form.field("name", "certs-name").required())
-                button name="do" value="correct" { (form.language.say("certs-correct-now")) }
-            }
-        }
-    }
-}
-
-/// Makes a new code, corrects the name, or revokes.
-pub(super) async fn change(site: &Site, language: Language, number: u64, sent: Sent) -> Outcome {
-    let issuer = site.client().issuer();
-    let (field, done) = match sent.get("do") {
-        "resend" => (
-            "email",
-            issuer.resend_pickup(number, Some(sent.get("email").to_owned()), None).await.map(|_| "?resent=1"),
-        ),
-        "revoke" => ("why", issuer.revoke_pickup(number, sent.parsed("why")?).await.map(|_| "")),
-        "correct" => {
-            let link = |row: PickupRow| row.check.map(|link| link.url);
-            let before = link(issuer.pickup_row(number).await?);
-            let after = issuer.correct_name(number, sent.get("name")).await.map(link);
-            ("name", after.map(|after| if after == before { "?corrected=1" } else { "?corrected=link" }))
-        }
-        "erase" => ("", issuer.erase_pickup(number).await.map(|_| "")),
-        "keep" => ("", site.client().call(KeepRegisterEntry { number }).await.map(|()| "")),
-        "link" => ("", issuer.renew_check_link(number).await.map(|_| "")),
-        "send" => ("", mailing::send(site, language, &[number], true).await.map(|()| "")),
-        _ => return Ok(Answer::Nothing),
-    };
-    let mut form = Form::of(language, sent);
-    match done {
-        Ok(query) => return Ok(Answer::Go(format!("{PLACE}/{number}{query}"))),
-        Err(error) => form.error(field, &error),
-    }
-    person(site, form, number, &Sent::default()).await
-}
-
-/// Makes new codes for everybody of a class whose code no longer works.
-pub(super) async fn renew(site: &Site, sent: &Sent) -> Outcome {
-    let Some(class) = sent.parsed::<u64>("class")? else { return Ok(Answer::Nothing) };
-    let (issuer, filter) = (site.client().issuer(), filter(site, sent).await?);
+/// Those of a class whose code no longer works, and who can get another.
+async fn void_codes(site: &Site, class: &PickupFilter) -> Result<Vec<u64>, Error> {
+    let mut numbers = Vec::new();
     for state in [PickupState::Expired, PickupState::Restored] {
-        for row in issuer.all_pickups(&PickupFilter { state: Some(state), ..filter.clone() }).await? {
-            issuer.resend_pickup(row.number, None, None).await?;
-        }
+        let filter = PickupFilter { text: None, state: Some(state), ..class.clone() };
+        let rows = site.client().issuer().all_pickups(&filter).await?;
+        numbers.extend(rows.iter().filter(|row| row.resend_refusal().is_none()).map(|row| row.number));
+    }
+    Ok(numbers)
+}
+
+fn shown_void(language: Language, numbers: &[u64]) -> Shown {
+    Shown::new().fact("void", numbers, language.with("certs-now-void", [("n", numbers.len().into())]))
+}
+
+/// Makes new codes for them.
+pub(super) async fn renew(site: &Site, language: Language, sent: &Sent) -> Outcome {
+    let Some(class) = sent.parsed::<u64>("class")? else { return Ok(Answer::Nothing) };
+    let void = void_codes(site, &filter(site, sent).await?).await?;
+    shown_void(language, &void).check(sent, language)?;
+    for number in void {
+        site.client().issuer().resend_pickup(number, None, None).await?;
     }
     Ok(Answer::Go(format!("{PLACE}?class={class}&issued=1")))
 }

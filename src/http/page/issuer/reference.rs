@@ -4,7 +4,7 @@ use knackmesh_protocol::skill::Level;
 use maud::html;
 
 use super::{
-    certificates::save_school,
+    certificates::School,
     form::Form,
     labels::{self, Wanted},
     parts,
@@ -56,7 +56,7 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
 }
 
 pub(super) async fn issue(site: &Site, mut form: Form) -> Outcome {
-    save_school(site, &mut form).await?;
+    let school = School::read(site, &mut form).await?;
     let (name, role, language) = (form.required("name"), form.required("role"), form.language);
     let skills = super::skills::read(site, &mut form, "skills");
     let [from, until] = ["from", "until"].map(|field| {
@@ -77,7 +77,14 @@ pub(super) async fn issue(site: &Site, mut form: Form) -> Outcome {
             skills: skills.into_iter().map(|picked| picked.id.to_string()).collect(),
             ..Certificate::reference(name, form.sent.get("email"), role, Employment::new(from, until))
         };
-        match site.client().issuer().create_pickup(certificate).await {
+        let (issuer, certificate) = (site.client().issuer(), school.named(certificate));
+        let issued = async {
+            let plan = issuer.check_pickups(vec![certificate.clone()], false).await?;
+            plan.checked().iter().try_for_each(|one| one.clone()?.granted().map(drop))?;
+            school.save(site).await?;
+            issuer.create_pickup(certificate).await
+        };
+        match issued.await {
             Ok(pickup) => return Ok(Answer::Go(format!("/recipients/{}", pickup.row.number))),
             Err(error) => form.error("", &error),
         }

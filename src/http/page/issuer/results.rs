@@ -9,13 +9,15 @@ use super::{
     form::Form,
     labels::Labels,
     mailing, parts,
+    question::Question,
+    shown::Shown,
     site::{Answer, Outcome, Screen, Site},
     words::{Language, Translate},
 };
 use crate::api::{
     Error,
     issuer::{CountOpenEnrolments, ListEnrolledClasses},
-    jobs::enrolments::EnrolledClass,
+    jobs::enrolments::{EnrolledClass, Student},
 };
 
 /// Students of one course that are shown at once. The others follow as these get their results.
@@ -64,9 +66,10 @@ fn class(site: &Site, form: &Form, class: &EnrolledClass, is_first: bool) -> Mar
                 a href={ "/results?all=" (id) "#class-" (id) } { (language.say("results-all")) }
             }
             p.soft { (language.with("results-states", [("skills", skills.into()), ("level", level.into())])) }
+            (shown(language, class.students.iter().take(SHOWN).map(|one| (one.id, true))))
             @for student in class.students.iter().take(SHOWN) {
                 label.pick {
-                    input type="checkbox" name="student" value=(student.id) checked[form.sent.get("all") == id];
+                    input type="checkbox" name="student" value=(student.id) checked[form.sent.get("all") == id || form.sent.all("student").any(|one| one == student.id.to_string())];
                     span { b { (student.name) } " " small.soft { (student.email) " " (dates::day(language, student.enrolled)) } @if student.is_duplicate { " " (parts::tag("care", &language.say("results-duplicate"))) } }
                 }
             }
@@ -79,47 +82,46 @@ fn class(site: &Site, form: &Form, class: &EnrolledClass, is_first: bool) -> Mar
     }
 }
 
-/// Those who passed also get the usual e-mail, if the school can send it: they may not open Knack otherwise.
-pub(super) async fn save(site: &Site, mut form: Form) -> Outcome {
-    let students: Vec<Id> = form.sent.all("student").filter_map(|id| id.parse().ok()).collect();
-    let (issuer, result) = (site.client().issuer(), form.sent.get("result").to_owned());
-    if students.is_empty() || !["passed", "failed"].contains(&result.as_str()) {
-        form.fault("", form.language.say("results-select"));
-        return show(site, form).await;
-    }
-    if result == "failed" && form.sent.get("sure").is_empty() {
-        return confirm(site, form.language, &students).await;
-    }
-    if result == "failed" {
-        // A colleague may have marked some of them meanwhile.
-        let classes = site.client().call(ListEnrolledClasses {}).await?;
-        let waiting = classes.iter().flat_map(|class| &class.students).map(|one| one.id);
-        let failed: Vec<Id> = waiting.filter(|id| students.contains(id)).collect();
-        issuer.mark_results(&failed, false).await?;
-        return Ok(Answer::Go(format!("/results?failed={}", failed.len())));
-    }
-    let pickups = issuer.mark_results(&students, true).await?;
-    let has_relay = issuer.relay().await?.is_some();
-    if has_relay {
-        mailing::send(site, form.language, &pickups, false).await?;
-    }
-    Ok(Answer::Go(format!("/results?issued={}{}", pickups.len(), if has_relay { "" } else { "&unsent=1" })))
+/// Whether each student waits for her result.
+fn shown(language: Language, students: impl Iterator<Item = (Id, bool)>) -> Shown {
+    let now = language.say("results-now-decided");
+    students.fold(Shown::new(), |shown, (id, waits)| shown.fact(id, &waits, now.clone())).part()
 }
 
-/// A failure cannot be taken back, and deletes the name.
-async fn confirm(site: &Site, language: Language, chosen: &[Id]) -> Outcome {
-    let (classes, title) = (site.client().call(ListEnrolledClasses {}).await?, language.say("results-sure"));
-    let students = classes.iter().flat_map(|class| &class.students).filter(|one| chosen.contains(&one.id));
-    let body = html! {
-        div.head { h1 { (title) } p { (language.say("results-sure-why")) } }
-        form.panel.flow method="post" action="/results" enctype="multipart/form-data" {
-            input type="hidden" name="sure" value="yes";
-            ul { @for one in students { li { (one.name) input type="hidden" name="student" value=(one.id); } } }
-            div.actions {
-                button.main-action name="result" value="failed" { (language.say("results-failed")) }
-                a href="/results" { (language.say("results-back")) }
-            }
-        }
-    };
-    Screen::of(title, PLACE, body)
+/// A result cannot be taken back. Those who passed also get the usual e-mail, if the school can send it: they may not open Knack
+/// otherwise.
+pub(super) async fn save(site: &Site, mut form: Form) -> Outcome {
+    let (issuer, language, result) =
+        (site.client().issuer(), form.language, form.sent.get("result").to_owned());
+    let chosen: Vec<Id> = form.sent.all("student").filter_map(|id| id.parse().ok()).collect();
+    let classes = site.client().call(ListEnrolledClasses {}).await?;
+    let waiting = classes.iter().flat_map(|class| &class.students).filter(|one| chosen.contains(&one.id));
+    let waiting: Vec<&Student> = waiting.collect();
+    let students: Vec<Id> = waiting.iter().map(|one| one.id).collect();
+    form.check(&shown(language, chosen.iter().map(|id| (*id, students.contains(id)))));
+    if !form.has_faults() && (students.is_empty() || !["passed", "failed"].contains(&result.as_str())) {
+        form.fault("", language.say("results-select"));
+    }
+    if form.has_faults() {
+        return show(site, form).await;
+    }
+    let [title, what, button] = match result.as_str() {
+        "failed" => ["results-sure", "results-sure-why", "results-failed"],
+        _ => ["results-pass-sure", "results-pass-sure-why", "results-passed"],
+    }
+    .map(|id| language.say(id));
+    let names = Vec::from_iter(waiting.iter().map(|one| one.name.as_str())).join("\n");
+    let question = Question::new(title, format!("{what}\n{names}"), button).back("/results");
+    if let Some(asked) = question.ask(language, &form.sent, PLACE) {
+        return asked;
+    }
+    let pickups = issuer.mark_results(&students, result == "passed").await?;
+    if result == "failed" {
+        return Ok(Answer::Go(format!("/results?failed={}", students.len())));
+    }
+    let has_relay = issuer.relay().await?.is_some();
+    if has_relay {
+        mailing::send(site, language, &pickups, false).await?;
+    }
+    Ok(Answer::Go(format!("/results?issued={}{}", pickups.len(), if has_relay { "" } else { "&unsent=1" })))
 }

@@ -7,6 +7,7 @@ use super::{
     form::Form,
     recipients::PLACE,
     sent::Sent,
+    shown::Shown,
     site::{Answer, Outcome, Screen, Site},
     words::{Language, Translate},
 };
@@ -47,6 +48,15 @@ fn saved(site: &Site, language: Language, mut sent: Sent) -> Result<Form, Error>
     Ok(Form::of(language, sent))
 }
 
+fn shown(site: &Site, language: Language) -> Result<Shown, Error> {
+    let url = site.home().config()?.issuer.status_url;
+    let now = match &url {
+        Some(url) => language.with("revocation-now-at", [("url", url.as_str().into())]),
+        None => language.say("revocation-now-off"),
+    };
+    Ok(Shown::new().fact("folder", &url, now))
+}
+
 /// The screen that led here.
 fn back(sent: &Sent) -> &str {
     sent.local_path("back").unwrap_or("/certificates")
@@ -63,6 +73,7 @@ async fn draw(site: &Site, form: Form, health: &[Health]) -> Outcome {
         (form.summary())
         form.flow.class-form method="post" action=(HERE) {
             (origin)
+            (shown(site, language)?)
             div.panel {
                 @if is_set_up { p role="status" { (language.say("revocation-is-on")) } }
                 @else { p { (language.say(if is_served { "revocation-served" } else { "revocation-without" })) } }
@@ -83,6 +94,7 @@ async fn draw(site: &Site, form: Form, health: &[Health]) -> Outcome {
 
 pub(super) async fn save(site: &Site, language: Language, sent: Sent) -> Outcome {
     let mut form = Form::of(language, sent);
+    form.check(&shown(site, language)?);
     let url = (form.sent.get("do") != "stop").then(|| form.required("folder"));
     if !form.has_faults() {
         match site.client().issuer().set_status_url(url.as_deref()).await {

@@ -14,7 +14,7 @@ use crate::{
     },
     page::{
         form::Form,
-        issuer::certificates::save_school,
+        issuer::certificates::School,
         labels::Labels,
         parts,
         sent::Sent,
@@ -154,9 +154,13 @@ fn issuing(form: &Form, is_unnamed: bool) -> Markup {
 pub(in crate::page) async fn issue(site: &Site, language: Language, number: u64, sent: Sent) -> Outcome {
     let Some(draft) = site.tables().evidence.find(number) else { return lost(site, language) };
     let (next, mut form) = (page(&draft, &sent).end, Form::of(language, sent));
-    save_school(site, &mut form).await?;
-    if let Some(plan) = check(site, &mut form, &draft).await? {
-        match site.client().issuer().create_pickups(&plan).await {
+    let school = School::read(site, &mut form).await?;
+    if let Some(plan) = check(site, &mut form, &draft, &school).await? {
+        let issued = async {
+            school.save(site).await?;
+            site.client().issuer().create_pickups(&plan).await
+        };
+        match issued.await {
             Ok(issued) => {
                 let class = issued.first().map_or(0, |one| one.pickup.row.number);
                 return Ok(Answer::Go(match next < draft.people.len() {
@@ -171,10 +175,15 @@ pub(in crate::page) async fn issue(site: &Site, language: Language, number: u64,
 }
 
 /// The plan for what is ticked; else the form is marked.
-async fn check(site: &Site, form: &mut Form, draft: &Draft) -> Result<Option<PickupPlan>, Error> {
+async fn check(
+    site: &Site,
+    form: &mut Form,
+    draft: &Draft,
+    school: &School,
+) -> Result<Option<PickupPlan>, Error> {
     let (status, language) = (site.can_revoke().await?, form.language);
     let (owners, certificates): (Vec<usize>, Vec<Certificate>) =
-        ticked(form, draft, status).into_iter().unzip();
+        ticked(form, draft, status).into_iter().map(|(at, one)| (at, school.named(one))).unzip();
     if certificates.is_empty() {
         form.fault("", language.say("evidence-none-ticked"));
     }

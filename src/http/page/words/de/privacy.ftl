@@ -82,6 +82,7 @@ register-request = Diese Person bittet Sie, ihre Daten zu löschen
 register-request-what = Ihr Konto wird gelöscht, und der Prüflink ist beendet. Löschen widerruft das Zertifikat und entfernt Namen und Adresse endgültig. Behalten Sie den Eintrag nur, wenn Sie dazu verpflichtet oder berechtigt sind, und nennen Sie der Person den Grund.
 register-request-erase = Eintrag löschen
 register-request-keep = Eintrag behalten
+register-request-decided = Über den Antrag auf Löschung dieses Eintrags wurde entschieden.
 waiting-mail-erasures = Jemand bittet Sie, den eigenen Eintrag in Ihrem Register der Zertifikate zu löschen: { $link }
 erase-final = Das lässt sich nicht rückgängig machen
 erase-credentials = { $n ->

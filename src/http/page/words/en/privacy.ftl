@@ -82,6 +82,7 @@ register-request = This person asks you to delete their data
 register-request-what = Their account is being erased, and the check link has ended. Deleting revokes the certificate, and removes the name and address for good. Keep the entry only if you are obliged or entitled to, and tell them why.
 register-request-erase = Delete the entry
 register-request-keep = Keep the entry
+register-request-decided = The request to delete this entry was decided.
 waiting-mail-erasures = Somebody asks you to delete their entry in your register of certificates: { $link }
 erase-final = This cannot be undone
 erase-credentials = { $n ->
