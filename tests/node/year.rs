@@ -47,6 +47,7 @@ mod reminders;
 mod renewal;
 mod replica;
 mod revocation;
+mod roles;
 mod roll;
 mod schools;
 mod secrets;

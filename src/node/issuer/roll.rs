@@ -22,6 +22,7 @@ use crate::{
                 RollTarget, RollTerms, subject_label,
             },
         },
+        workspace::Concerned,
     },
     clock::{now, today, zone},
     language::{Language, Translate},
@@ -170,6 +171,7 @@ impl OpenHome {
             let concerned = if now() < record.member.lapses { &mut changed } else { &mut ended };
             concerned.extend(record.pickup);
         }
+        changed.iter().chain(&ended).for_each(|number| self.concerns(Concerned::Recipient(*number)));
         self.store.put(records::ROLL_AUTHOR, &self.actor_label()?)?;
         self.store.put(TERMS, &terms)?;
         self.log_list(RollAction::ListChange, &subject, changed)?;
@@ -224,6 +226,7 @@ impl OpenHome {
             return Ok(next.map(|next| time.on_clock(next)));
         }
         for mut record in self.store.roll().due(time, ISSUE_AT_ONCE_MAX)? {
+            self.log_as("roll");
             let is_current = !time.has_reached(record.member.lapses);
             match record.pickup.map(|number| self.pickup_record(number)).transpose()? {
                 Some(pickup) => match self.hold_of(&pickup)? {
@@ -251,6 +254,7 @@ impl OpenHome {
                     self.new_check_link(&mut pickup)?;
                     self.store.pickups().put(&mut pickup)?;
                     self.mail_confirmation(pickup.number, &record.member, &terms)?;
+                    self.concerns(Concerned::Recipient(pickup.number));
                     self.log_list(RollAction::ListAdd, &record.subject, vec![pickup.number])?;
                 }
                 None => {}

@@ -5,9 +5,12 @@ use std::iter::from_fn;
 use knackmesh_client::internals::observed;
 use knackmesh_node::api::{
     hiring::{ListJobs, SaveJob, TurnDown},
+    hub::{GetLog, ListAssociations},
     inquiry::GetCv,
-    workspace::{AccountState, GetAuthors, ListActivity, Roles, Subject, Topic},
+    publication::SetDiscreet,
+    workspace::{AccountState, GetAuthors, ListActivity, Roles, Subject, Team, Topic},
 };
+use knackmesh_protocol::hub::moderation::Measure;
 
 use super::*;
 
@@ -109,6 +112,34 @@ async fn workspace() -> Result<(), Error> {
     workspace.call(save.clone()).await?;
     assert_eq!(log().await?, [(recruiter, "job-saved".to_owned(), Some(Subject::Job(number)))]);
     assert_eq!(workspace.call(GetAuthors { topics: vec![Topic::Job(number)] }).await?, [Some(recruiter)]);
+
+    // Each is refused by its operation, whichever route leads there.
+    let (as_issuer, as_recruiter) = (workspace.acting_as(issuer), workspace.acting_as(recruiter));
+    let mut profile = OrganisationProfile::default();
+    (profile.name, profile.contact) = ("Sample Works".to_owned(), "jobs@example.org".to_owned());
+    workspace.inquiry().set_organisation(profile.clone()).await?;
+    let posting = as_recruiter.jobs().post_advert(&advert(), None).await?.key;
+    let hub = workspace.call(ListAssociations {}).await?.0.remove(0).0;
+    let promote = |team: &mut Team| team.account_mut(issuer).map(|own| own.roles.owner = true);
+    let clerk = story.hubs[0].client().operated_with(&Roles { issuer: true, ..Roles::default() });
+    let refusals = [
+        ("an operation without a role", as_recruiter.call(SetDiscreet { is_on: true }).await.err()),
+        ("the organisation", as_recruiter.inquiry().set_organisation(profile).await.err()),
+        ("the hub's list", as_issuer.associations().follow(&hub, false).await.err()),
+        ("a job's posting", as_issuer.jobs().withdraw_posting(posting).await.err()),
+        ("a CV", as_issuer.call(GetCv { number: 1 }).await.err()),
+        ("the register", as_recruiter.issuer().all_pickups(&Default::default()).await.err()),
+        ("her own roles", as_issuer.workspace().change(promote).await.err()),
+        ("a ruling", clerk.console("").decide(Measure::Undo(1), "", "", None).await.err()),
+    ];
+    for (what, refusal) in refusals {
+        assert_eq!(refusal.map(|error| error.code), Some(Code::NOT_ALLOWED), "{what}");
+    }
+    as_issuer.workspace().change(|team| team.account_mut(issuer).map(|own| own.is_quiet = true)).await?;
+    story.hubs[0].client().console("").invite(1, std::time::Duration::from_secs(3600), false, None).await?;
+    let entries = || GetLog { before: None, most: 9 };
+    assert!(!story.hubs[0].client().call(entries()).await?.is_empty());
+    assert!(clerk.call(entries()).await?.is_empty(), "an issuer reads only the decisions about licences");
 
     // A client that is older than the removal of its account has no role left.
     let removed = workspace.acting_as(recruiter);
