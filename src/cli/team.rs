@@ -7,7 +7,7 @@ use knackmesh_protocol::{id::Id, key::Did, skill::Level, team::State, text::show
 use super::{
     Client, Outcome, Screen, announced, client,
     hub::member::send_or_say,
-    screen::{BAD, GOOD, STRONG, WEAK, agrees, counted, instant, short, table},
+    screen::{BAD, GOOD, STRONG, WEAK, agrees, counted, short, table},
     sound_did, source,
 };
 use crate::{
@@ -16,6 +16,7 @@ use crate::{
         team::{AgreeToResult, HasContracts, ListContractCredentials},
     },
     client::team::{ContractDetails, ResultOrder},
+    clock::zone,
     home::Home,
     taxonomies,
 };
@@ -348,7 +349,7 @@ async fn list(session: &Client, screen: &Screen) -> Outcome {
                 row.own.to_string(),
                 row.state.name().to_owned(),
                 format!("{} of {}", row.filled, row.seats),
-                instant(row.ends),
+                zone().ending(row.ends).to_rfc3339_seconds(),
             ]);
         }
         data!("{lines}");
@@ -373,7 +374,7 @@ fn print(ContractDetails { report, completion, .. }: &ContractDetails) {
     };
     data!("{STRONG}{}{STRONG:#}, {style}{}{style:#}: {}", row.title, row.state.name(), report.because);
     data!("contract   {} (you are {})", row.id, row.own);
-    data!("ends       {}", instant(row.ends));
+    data!("ends       {}", zone().ending(row.ends).to_rfc3339_seconds());
     let issuers: Vec<String> = report.issuers.iter().map(name).collect();
     data!("issuers    {}", issuers.join(", "));
     if report.finished {

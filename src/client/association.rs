@@ -38,7 +38,7 @@ use crate::{
         publication::{GetPublication, proofs::Issuers},
         wallet::ListHeldBadges,
     },
-    clock::now,
+    clock::{LocalTime, now},
     duties::{Pass, Place, Visit},
     files::picture,
     hub::{gateway::Gateway, transport::unexpected},
@@ -492,7 +492,7 @@ impl Associations<'_> {
     }
 
     /// The confirmed licences that end within a month, or have ended within one, and that nothing in the wallet outlasts.
-    pub async fn expiring(&self) -> Result<Vec<(SkillId, Timestamp)>, Error> {
+    pub async fn expiring(&self) -> Result<Vec<(SkillId, LocalTime)>, Error> {
         let mut checks = self.checks().await?;
         checks.retain(|(_, state)| *state != CheckState::Waiting);
         let rows = if checks.is_empty() { Vec::new() } else { self.client.wallet().credentials().await? };
@@ -501,9 +501,9 @@ impl Associations<'_> {
             let is_of_it = |skill: &SkillId| *skill == check.licence || Some(skill) == seen.as_ref();
             let proofs = rows.iter().filter(|row| row.skills.iter().any(|one| is_of_it(&one.skill)));
             let until = proofs
-                .map(|row| row.valid_until.map(|end| end.instant))
-                .max_by_key(|until| (until.is_none(), *until))??;
-            (until.unix_ms().abs_diff(now().unix_ms()) <= CONFIRMATION_WARNING_MS)
+                .map(|row| row.valid_until)
+                .max_by_key(|until| (until.is_none(), until.map(|end| end.instant)))??;
+            (until.instant.unix_ms().abs_diff(now().unix_ms()) <= CONFIRMATION_WARNING_MS)
                 .then_some((check.licence, until))
         };
         Ok(checks.into_iter().filter_map(end).collect())

@@ -47,13 +47,12 @@ impl Client {
 
 /// The last day of something that ends at an instant, which is often midnight.
 pub fn last_day(language: Language, end: Timestamp) -> String {
-    let end = crate::clock::zone().ending(end);
-    language.calendar_day(end.offset.day_at(end.instant.minus_ms(1)))
+    language.calendar_day(crate::clock::zone().last_day(end))
 }
 
 /// What ends, and when.
 pub fn sentence(language: Language, one: &Ending) -> String {
-    let values = [("label", one.label.as_str().into()), ("day", last_day(language, one.at).into())];
+    let values = [("label", one.label.as_str().into()), ("day", language.calendar_day(one.last_day).into())];
     language.with(Warning::of(one.kind).message, values)
 }
 
@@ -73,7 +72,10 @@ impl Lifetimes<'_> {
         }
         all.retain(|one| is_soon(one.kind, one.at));
         for (licence, until) in self.client.associations().expiring().await? {
-            all.push(Ending::new(Kind::Confirmation, &licence, &licence, until));
+            all.push(Ending {
+                last_day: until.day(),
+                ..Ending::new(Kind::Confirmation, &licence, &licence, until.instant)
+            });
         }
         all.sort_by_key(|one| one.at);
         Ok(all)

@@ -115,7 +115,7 @@ pub fn read(text: &str) -> Written {
 pub fn leading(text: &str, today: Option<Day>) -> Written {
     let parts = significant(without_time(parts(text)));
     let parts = &parts[openers(&parts)..];
-    with_year(parts, false).or_else(|| upcoming(parts, today?.to_string().parse().ok()?)).unwrap_or_default()
+    with_year(parts, false).or_else(|| upcoming(parts, today?.date())).unwrap_or_default()
 }
 
 /// Every date and month in a line of prose, where most numbers are none.

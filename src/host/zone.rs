@@ -15,6 +15,8 @@ use crate::simulation;
 
 const AREAS: [&str; 9] =
     ["Africa", "America", "Antarctica", "Asia", "Atlantic", "Australia", "Europe", "Indian", "Pacific"];
+/// Every zone's offset is a multiple of this.
+const QUARTER_HOUR_MS: u64 = 15 * 60_000;
 const DAY_MINUTES: i64 = 24 * 60;
 
 /// A time zone, written as its IANA name: `Pacific/Auckland`.
@@ -101,7 +103,7 @@ impl Zone {
     /// another zone. Where two zones a day apart fit, it is the one that is nearer to this.
     pub fn ending(&self, end: Timestamp) -> LocalTime {
         let (here, midnight) = (self.local(end), end.unix_ms().cast_signed() + 1000);
-        if midnight % (15 * 60_000) != 0 {
+        if midnight % QUARTER_HOUR_MS.cast_signed() != 0 {
             return here;
         }
         let behind = -(midnight / 60_000 % DAY_MINUTES);
@@ -110,6 +112,11 @@ impl Zone {
         let nearest = fitting.min_by_key(|one| one.abs_diff(i16::from(here.offset).into()));
         let offset = nearest.and_then(|minutes| Offset::try_from(i16::try_from(minutes).ok()?).ok());
         LocalTime::new(end, offset.unwrap_or(here.offset))
+    }
+
+    /// The last day of something with such an [end](Zone::ending), or that ends at a midnight.
+    pub fn last_day(&self, end: Timestamp) -> Day {
+        self.ending(if end.unix_ms() % QUARTER_HOUR_MS == 0 { end.minus_ms(1000) } else { end }).day()
     }
 
     /// The beginning of a credential that is awarded on a day, unless that day is still ahead at `now`.
@@ -253,6 +260,7 @@ mod tests {
             assert_eq!(zone.offset_ending(day).end_of(day), zone.end_of(day));
             assert_eq!(zone.ending(zone.through(day).instant), zone.through(day));
             assert_eq!(zone.ending(Zone::UTC.through(day).instant), Zone::UTC.through(day));
+            assert_eq!([&zone, &Zone::UTC].map(|of| zone.last_day(of.end_of(day))), [day; 2]);
             assert_eq!(zone.day_at(zone.end_of(day)), day.plus_days(1));
             for now in [zone.start_of(day), zone.through(day).instant, zone.end_of(day.plus_days(9))] {
                 assert_eq!(

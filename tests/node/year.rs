@@ -15,6 +15,7 @@ mod browser;
 mod checklist;
 mod clock;
 mod closing;
+mod days;
 mod devices;
 mod entrance;
 mod erasure;

@@ -117,7 +117,7 @@ async fn warn_of_expiry(knack: &crate::client::Client, screen: &Screen) {
         screen.say(&format!(
             "{}: confirmed until {}; renew it with `knack hub confirm-licence`",
             label(&licence),
-            instant(until)
+            until.to_rfc3339_seconds()
         ));
     }
 }

@@ -9,11 +9,11 @@ use crate::{
         Error,
         hub::site::{CertificateSource, LETS_ENCRYPT, SetUp, SetUpReport},
     },
-    client,
     client::{
-        Client,
+        self, Client,
         hub::{Hubs, systemd::private_files},
     },
+    clock::Zone,
     home::Home,
     https::{HttpsOptions, MailOptions},
     hub_settings::{Audience, HubSettings},
@@ -53,6 +53,10 @@ pub struct Args {
     /// The name that members see [default: the domain]
     #[arg(long)]
     name: Option<String>,
+
+    /// The time zone that decides which day it is, such as Pacific/Auckland [default: this machine's]
+    #[arg(long, value_name = "ZONE")]
+    time_zone: Option<Zone>,
 
     /// Let only members and invited employers find the members
     #[arg(long)]
@@ -131,6 +135,7 @@ impl Args {
             domain: self.domain,
             contact: self.contact,
             name: self.name,
+            time_zone: self.time_zone,
             audience: self
                 .members_only
                 .then_some(Audience::Members)

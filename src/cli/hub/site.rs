@@ -7,7 +7,12 @@ use serde_json::json;
 
 use super::moderation::BY;
 use crate::{
-    Outcome, Screen, api::hub::GetAppearance, client, client::wallet::File, home::Home, hub_settings::Senders,
+    Outcome, Screen,
+    api::hub::GetAppearance,
+    client::{self, wallet::File},
+    clock::{Zone, zone},
+    home::Home,
+    hub_settings::Senders,
 };
 
 /// Print an invitation to your hub's console
@@ -74,6 +79,10 @@ pub struct Site {
     /// Who can contact members: anybody, or the confirmed and invited organisations
     #[arg(long, value_name = "WHO", value_parser = ["anybody", "listed"])]
     senders: Option<String>,
+
+    /// The time zone that decides which day it is, such as Pacific/Auckland
+    #[arg(long, value_name = "ZONE")]
+    time_zone: Option<Zone>,
 }
 
 impl Site {
@@ -97,6 +106,7 @@ impl Site {
         console
             .change_settings(|hub| {
                 self.name.into_iter().for_each(|name| hub.name = name);
+                hub.time_zone = self.time_zone.or(hub.time_zone.take());
                 (hub.moderation.approve, hub.moderation.senders) =
                     (approve.unwrap_or(hub.moderation.approve), senders.unwrap_or(hub.moderation.senders));
             })
@@ -105,6 +115,7 @@ impl Site {
         let shown = json!({
             "headline": look.headline, "colour": look.colour, "logo": !look.logo.is_empty(), "imprint": look.imprint,
             "rules": look.rules, "register": look.register, "approve": policy.approve, "senders": policy.senders,
+            "time_zone": zone(),
         });
         screen.show(&shown, || {
             shown.as_object().into_iter().flatten().for_each(|(name, value)| data!("{name:<9} {value}"))

@@ -15,6 +15,7 @@ use crate::{
         inquiry::details::normalised,
     },
     association::unreadable_picture,
+    clock::Zone,
     files::picture,
     hub_settings::HubSettings,
 };
@@ -74,6 +75,17 @@ impl Console<'_> {
             self.record("site", "").await?;
         }
         Ok(new)
+    }
+
+    /// Gives a hub without a time zone its machine's, so that a restore elsewhere keeps it. A server in UTC tells nothing
+    /// of where the hub is, so there it is the zone of the operator's browser.
+    pub async fn settle_time_zone(&self, browser: Option<Zone>) -> Result<(), Error> {
+        match [Zone::of_machine()].into_iter().chain(browser).find(Zone::is_regional) {
+            Some(zone) if self.settings()?.time_zone.is_none() => {
+                self.change_settings(|hub| hub.time_zone = Some(zone)).await
+            }
+            _ => Ok(()),
+        }
     }
 
     /// Changes `hub.toml`, which a running hub applies at once.

@@ -138,6 +138,6 @@ impl Composer<'_> {
     }
 
     fn dated(&self, id: &str, at: Timestamp) -> String {
-        self.language.with(id, [("day", self.language.day(at).into())])
+        self.language.with(id, [("day", crate::lifetimes::last_day(self.language, at).into())])
     }
 }

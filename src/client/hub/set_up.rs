@@ -17,7 +17,7 @@ pub use crate::api::hub::site::{CertificateSource, InvitationLink, SetUp, SetUpR
 use crate::{
     api::{Error, Exit, hub::site::JOIN_PATH},
     certificates::{self, ServerCertificate},
-    clock::now,
+    clock::{Zone, now},
     home::{self, Home, HomeError},
     hub_settings::{BackupSettings, HttpsSettings, HubSettings, Members},
     settings,
@@ -270,6 +270,8 @@ fn plan(
         }
     }
     hub.audience = options.audience.unwrap_or(hub.audience);
+    hub.time_zone =
+        options.time_zone.clone().or(hub.time_zone).or(Some(Zone::of_machine()).filter(Zone::is_regional));
     if let Some(mail) = &options.mail {
         mail.validate().map_err(|e| usage(e.to_string(), "correct --smtp, --smtp-ca and --mail-from"))?;
     }

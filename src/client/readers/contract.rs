@@ -281,7 +281,7 @@ fn issuers(named: &[String], trusted: &[TrustRow], written: &Written<'_>) -> Res
 
 /// The end of a day, an instant, or a while from now.
 pub fn end_of(text: &str, now: Timestamp) -> Option<Timestamp> {
-    let end_of_day = || format!("{text}T23:59:59Z").parse().ok();
+    let end_of_day = || Some(crate::clock::zone().through(text.parse().ok()?).instant);
     let later = || {
         let lasts = humantime::parse_duration(text).ok()?;
         Some(now.plus_ms(u64::try_from(lasts.as_millis()).ok()?))

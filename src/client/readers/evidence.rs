@@ -49,7 +49,6 @@ use crate::{
         table::{TableKind, TableReading},
     },
     batch::import::option,
-    clock::now,
     files::date::Order,
 };
 
@@ -138,7 +137,7 @@ impl Scan {
     ) -> Result<Self, Error> {
         selection.choices.roles(TableKind::Results)?;
         let (author, policy) = (author.unwrap_or_default().trim().to_lowercase(), &rules.policy);
-        let today = today();
+        let today = latest_day();
         let (mut findings, mut drafted) = (Findings::default(), Findings::default());
         let (commit, author) = match Location::find(dir) {
             Some(location) if location.is_top() || !author.is_empty() => {
@@ -175,7 +174,7 @@ impl Scan {
         vocabulary: &Vocabulary,
     ) -> Result<Self, AmbiguousDate> {
         let rules = Rules::default();
-        let findings = documents::read_uploads(files, &rules, vocabulary, today(), order);
+        let findings = documents::read_uploads(files, &rules, vocabulary, latest_day(), order);
         match findings.ambiguous.filter(|_| order.is_none()) {
             Some(date) => Err(date),
             None => Ok(Scan::of_findings(findings, Findings::default(), &rules, vocabulary)),
@@ -251,9 +250,9 @@ impl Scan {
     }
 }
 
-/// East of Greenwich it may be tomorrow already.
-fn today() -> u32 {
-    dates::day_of(now()) + 1
+/// The latest day that evidence can have: where it was written, it may be tomorrow already.
+fn latest_day() -> u32 {
+    crate::clock::today().plus_days(1).days()
 }
 
 /// One person's results must not be signed for another.

@@ -353,8 +353,9 @@ impl<'l> Job<'l> {
             "hiringOrganization": { "@type": "Organization", "name": self.party.name },
         });
         // A feed's job is renewed for as long as the feed has it.
-        if let Some(ends) = details.end().or(details.source.is_none().then_some(self.listing.row.expires)) {
-            posting["validThrough"] = json!(ends.to_rfc3339_seconds());
+        let last_second = details.end().map(|end| end.minus_ms(1000));
+        if let Some(ends) = last_second.or(details.source.is_none().then_some(self.listing.row.expires)) {
+            posting["validThrough"] = json!(details.closes_offset.write(ends));
         }
         if country.is_some() {
             posting["jobLocation"] = json!({ "@type": "Place", "address": { "@type": "PostalAddress", "addressCountry": country } });

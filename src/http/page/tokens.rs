@@ -2,15 +2,12 @@
 
 use std::{collections::BTreeMap, fs, path::PathBuf, sync::Mutex};
 
-use knackmesh_protocol::{
-    time::{Day, Timestamp},
-    wire::hex,
-};
+use knackmesh_protocol::{time::Timestamp, wire::hex};
 use serde::{Deserialize, Serialize};
 
 use crate::{
     api::rfc3339,
-    clock::now,
+    clock::{now, today, zone},
     home::{Home, HomeError, write_new},
 };
 
@@ -204,7 +201,7 @@ fn uses(home: &Home) -> BTreeMap<String, Timestamp> {
 
 fn note_use(home: &Home, token: &Token) {
     static WRITING: Mutex<()> = Mutex::new(());
-    if last_use(home, token).map(Day::in_utc) == Some(Day::in_utc(now())) {
+    if last_use(home, token).map(|at| zone().day_at(at)) == Some(today()) {
         return;
     }
     let _turn = WRITING.lock();

@@ -1,6 +1,7 @@
 //! What ends soon, its renewal, and the record of warnings.
 
-use knackmesh_protocol::time::Timestamp;
+use crate::clock::zone;
+use knackmesh_protocol::time::{Day, Timestamp};
 use serde::{Deserialize, Serialize};
 
 crate::api::method::operations! {
@@ -50,10 +51,19 @@ pub struct Ending {
     /// Whom it concerns. No e-mail shows this.
     pub person: Option<String>,
     pub at: Timestamp,
+    /// The day that people are told.
+    pub last_day: Day,
 }
 
 impl Ending {
     pub fn new(kind: Kind, id: impl ToString, label: impl ToString, at: Timestamp) -> Ending {
-        Ending { kind, id: id.to_string(), label: label.to_string(), person: None, at }
+        Ending {
+            kind,
+            id: id.to_string(),
+            label: label.to_string(),
+            person: None,
+            at,
+            last_day: zone().last_day(at),
+        }
     }
 }

@@ -37,14 +37,15 @@ impl OpenHome {
         for own in self.own_notices()?.notices {
             let content = own.notice.body().content();
             let kind = if content.is_role() { Kind::Job } else { Kind::Course };
-            all.extend(
-                own.details().end().map(|at| Ending::new(kind, own.key(), shown(content.title()), at)),
-            );
+            if let Some((last_day, at)) = own.details().closes.zip(own.details().end()) {
+                all.push(Ending { last_day, ..Ending::new(kind, own.key(), shown(content.title()), at) });
+            }
         }
         all.extend(self.contract_endings()?);
         for one in self.expiring()? {
             all.push(Ending {
                 person: one.name,
+                last_day: knackmesh_protocol::retention::day(one.until),
                 ..Ending::new(Kind::Retention, one.inquiry, one.role, one.until)
             });
         }

@@ -166,7 +166,7 @@ impl ClassResults {
             None => marks[&assessment_key(cell)].day.ok_or_else(|| "it has no date".to_owned()),
         };
         let (mut results, mut learners) =
-            (Results::new(&rules, &selection, vocabulary, super::today()), Vec::new());
+            (Results::new(&rules, &selection, vocabulary, super::latest_day()), Vec::new());
         for (row, cells) in people {
             let mut findings = Findings::default();
             results.next_person();

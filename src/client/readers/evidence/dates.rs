@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use knackmesh_protocol::time::Timestamp;
+use knackmesh_protocol::time::{Day, Timestamp};
 
 use crate::{
     batch::{import::Import, is_date},
@@ -13,7 +13,6 @@ use crate::{
     },
 };
 
-const DAY_MS: u64 = 86_400_000;
 /// A document's own date is in so many first lines, on a line of at most so many words.
 const HEAD_LINES: usize = 8;
 const HEAD_WORDS: usize = 12;
@@ -22,11 +21,11 @@ const HEAD_WORDS: usize = 12;
 const OTHER_DATES: &str = "born birth dob due deadline expiry expires until since next admitted founded";
 
 pub fn day_of(at: Timestamp) -> u32 {
-    u32::try_from(at.unix_ms() / DAY_MS).unwrap_or(u32::MAX)
+    Day::in_utc(at).days()
 }
 
 pub fn iso(day: u32) -> String {
-    Timestamp::from_unix_ms(u64::from(day) * DAY_MS).to_string().chars().take(10).collect()
+    Day::try_from(day).unwrap_or(Day::MAX).to_string()
 }
 
 /// A date such as `03/04/2026`, whose day and month nothing in its files tells apart.

@@ -14,8 +14,9 @@ use crate::{
         hub::{ConfirmClock, GetDesk},
         issuer::ListErasureRequests,
     },
+    client::partial::Partial,
     page::{
-        frame,
+        dates, frame,
         issuer::recipients,
         parts::{fault_message, tag},
     },
@@ -42,6 +43,7 @@ const HEALTH: [&str; 12] = [
 ];
 
 pub(super) async fn show(page: Page, form: Form) -> Outcome {
+    page.console().settle_time_zone(dates::zone_name().parse().ok()).await.or_log("the time zone");
     let (desk, postings) = (page.hub.call(GetDesk {}).await?, page.console().postings().await?);
     let held = postings.iter().filter(|one| one.awaits_approval).map(|one| jobs::row(&page, one)).collect();
     let queues = [

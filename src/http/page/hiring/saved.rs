@@ -1,10 +1,10 @@
 //! The saved jobs, and the form that makes one from an advert.
 
-use knackmesh_protocol::time::{Day, Timestamp};
+use knackmesh_protocol::time::Timestamp;
 use maud::{Markup, html};
 
 use super::{
-    Access, JOBS, facts,
+    Access, JOBS,
     form::Form,
     parts::tag,
     places,
@@ -72,8 +72,7 @@ fn line(language: Language, job: &SavedJob) -> Markup {
 }
 
 pub(super) fn posting_ended(language: Language, end: Timestamp) -> Markup {
-    // A closing date ends at the following midnight.
-    let day = facts::day_text(Day::in_utc(end.minus_ms(1)), language);
+    let day = crate::client::lifetimes::last_day(language, end);
     html! { p { (language.with("hire-posting-ended", [("day", day.into())])) } }
 }
 

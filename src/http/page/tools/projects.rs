@@ -27,6 +27,7 @@ use crate::{
         ContractReport, ContractRow, Named, Position,
         team::{AgreeToResult, GetStaffing},
     },
+    client::lifetimes::last_day,
     page::access::Access,
     system::is_browser,
 };
@@ -71,7 +72,7 @@ pub(super) async fn list(site: &Site, form: Form) -> Outcome {
                 div.row-head { h2 { a href={ (PLACE) "/" (row.id) } { (row.title) } } (state_tag(language, row.state)) }
                 p {
                     (language.with("project-filled", [("filled", row.filled.into()), ("seats", row.seats.into())]))
-                    " " (language.with("project-ends", [("day", language.day(row.ends).into())]))
+                    " " (language.with("project-ends", [("day", last_day(language, row.ends).into())]))
                 }
             }
         }
@@ -159,7 +160,7 @@ pub(super) async fn show(site: &Site, form: &Form, id: &str) -> Outcome {
                             (language.with("project-sponsor", [("who", sponsor.as_str().into())])) " "
                         }
                         (language.with("project-counts", [("who", issuers.join(", ").into())]))
-                        " " (language.with("project-ends", [("day", language.day(row.ends).into())]))
+                        " " (language.with("project-ends", [("day", last_day(language, row.ends).into())]))
                     }
                 }
                 (state(language, report))

@@ -9,6 +9,7 @@ use super::operation::Invitation;
 use crate::{
     api::{Error, Exit},
     certificates::CertificateError,
+    clock::Zone,
     home::{Home, HomeError, write_new},
     hub_settings::{Audience, HttpsSettings},
     mail::MailSettings,
@@ -157,6 +158,8 @@ pub struct SetUp {
     pub contact: Option<String>,
     /// The name that members see; by default the domain.
     pub name: Option<String>,
+    /// The time zone that decides which day it is; by default the machine's.
+    pub time_zone: Option<Zone>,
     /// Who can find the members; by default the whole network.
     pub audience: Option<Audience>,
     /// How notifications are sent; by default they are not.

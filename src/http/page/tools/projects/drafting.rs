@@ -80,7 +80,7 @@ fn add_position(form: &mut Form) {
 
 pub(crate) async fn begin(site: &Site, language: Language) -> Outcome {
     let mut form = Form::new(language);
-    form.sent.set("ends", now().plus_ms(USUAL_MS).to_rfc3339_seconds().get(..10).unwrap_or_default());
+    form.sent.set("ends", crate::clock::zone().day_at(now().plus_ms(USUAL_MS)).to_string());
     add_position(&mut form);
     draw(site, &form).await
 }
