@@ -116,7 +116,8 @@ impl Zone {
 
     /// The last day of something with such an [end](Zone::ending), or that ends at a midnight.
     pub fn last_day(&self, end: Timestamp) -> Day {
-        self.ending(if end.unix_ms() % QUARTER_HOUR_MS == 0 { end.minus_ms(1000) } else { end }).day()
+        self.ending(if end.unix_ms().is_multiple_of(QUARTER_HOUR_MS) { end.minus_ms(1000) } else { end })
+            .day()
     }
 
     /// The beginning of a credential that is awarded on a day, unless that day is still ahead at `now`.

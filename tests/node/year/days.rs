@@ -1,7 +1,7 @@
 //! A day is the same day for every reader, with a hub east and west of UTC.
 
-use knackmesh::protocol::time::{Day, Timestamp};
 use knackmesh_node::language::Language;
+use knackmesh_protocol::time::{Day, Timestamp};
 use serde_json::json;
 
 use super::{replica::restore, *};
@@ -52,7 +52,7 @@ impl Visit<'_> {
             .fill_id("date", &self.today.plus_days(1).to_string());
         school.attach("Upload your class list", "class.csv", &list).expect_refusal().press("Preview");
         school.sees("not in the future");
-        // The form has today's date, and so has every other list.
+        // Every second list has today's date. The others take the form's.
         let dated = format!(
             "Name,Email,Date passed\n{},{},{}\n",
             name(self.member),
@@ -63,7 +63,7 @@ impl Visit<'_> {
         school.attach(
             "Upload your class list",
             "class.csv",
-            if self.member % 2 == 0 { &list } else { &dated },
+            if self.member.is_multiple_of(2) { &list } else { &dated },
         );
         school.press("Preview").press("Issue ").press("Send ");
         guild.mail.read(&address(self.member), &title).link("/c/").to_owned()
@@ -110,7 +110,7 @@ impl Visit<'_> {
             ["--achievement", "Sample Badge", "--format", format, "--expires", &today, "--out", &file];
         let written = hub.json(&[&["issue", "--to", &to], options.as_slice()].concat());
         assert_eq!(written["valid_until"], self.midnight, "{format}");
-        holder.json(&["credential", "import", &file]);
+        holder.json(&["import", &file]);
         let held = holder.json(&["credential", "list"]);
         let is_it = |row: &&serde_json::Value| row["valid_until"] == self.midnight;
         let rows = Vec::from_iter(held.as_array().expect("rows").iter().filter(is_it));
