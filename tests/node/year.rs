@@ -43,6 +43,7 @@ mod phone;
 mod planning;
 mod precedence;
 mod projects;
+mod register;
 mod released;
 mod reminders;
 mod renewal;

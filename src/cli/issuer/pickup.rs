@@ -242,6 +242,7 @@ impl Args {
                 };
                 let Some(link) = pickup.row.check.as_ref().filter(|link| link.is_open()) else {
                     return Err(match pickup.row.check {
+                        Some(link) if link.is_barred => crate::api::issuer::pickup::link_barred(),
                         Some(_) => Error::new(
                             Exit::Refused,
                             "its link was ended",

@@ -474,7 +474,8 @@ pub(crate) fn roll_lapsed() -> Error {
         .with_code(Code::ROLL_LAPSED)
 }
 
-pub(crate) fn link_barred() -> Error {
+/// The refusal of a new link or code for a certificate whose link is barred.
+pub fn link_barred() -> Error {
     let message =
         "the hub's operator has switched this certificate's link off, so it gets no new link or code";
     Error::new(Exit::Refused, message, "ask the hub's operator why").with_code(Code::SHARE_BARRED)
