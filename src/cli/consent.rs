@@ -102,6 +102,9 @@ fn recipient(row: &ConsentRow, names: &Names) -> String {
 fn standing(row: &ConsentRow) -> String {
     match (row.deleted, row.until) {
         (Some(at), _) => format!("deleted on {}", instant(at)),
+        (None, Some(until)) if row.to != NETWORK => {
+            format!("{}, until {}", row.state, knackmesh_protocol::retention::day(until))
+        }
         (None, Some(until)) => format!("{}, until {}", row.state, instant(until)),
         (None, None) => row.state.to_string(),
     }

@@ -189,8 +189,8 @@ fn a_running_node_enforces_retention_without_any_command() {
 }
 
 #[test]
-fn retention_runs_from_the_arrival_of_an_answer_not_from_its_writing() {
-    let [arrival, before, after] = ["+3d", "+32d", "+34d"].map(shifted_clock);
+fn retention_runs_from_the_writing_of_an_answer_whenever_it_arrives() {
+    let [arrival, before, after] = ["+3d", "+29d", "+31d"].map(shifted_clock);
     let [mut firm, mut candidate] = Knack::cast(["firm", "candidate"]);
     candidate.json(&["profile", "--claim", "rust=3"]);
     publish(&mut firm, &mut candidate, &[]);

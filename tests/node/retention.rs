@@ -49,7 +49,10 @@ impl Hiring {
             "wanda@example.org",
         ]);
         hiring.welder.stop();
-        assert!(sent.stderr.contains("at most 40 days"), "{sent:?}");
+        assert!(
+            sent.stderr.contains(&format!("at most 40 days, and deletes it by {}", date(40))),
+            "{sent:?}"
+        );
         assert_eq!(hiring.ends(), date(40));
         assert_eq!(hiring.status(), "applied");
         hiring
@@ -65,6 +68,15 @@ impl Hiring {
     /// The day on which the employer erases the application.
     fn ends(&self) -> String {
         text(&self.firm.json(&["inquiry", "show", "1"])["retention"]["until"])[..10].to_owned()
+    }
+
+    /// Both parties and her consent name this deletion date.
+    fn all_read(&self, day: u64) {
+        for home in [&self.welder, &self.firm] {
+            let shown = home.run(&["inquiry", "show", "1"]).stdout;
+            assert!(shown.contains(&format!("erased by  {}\n", date(day))), "{shown}");
+        }
+        assert!(text(&self.welder.json(&["consent", "recipients"])[0]["until"]).starts_with(&date(day)));
     }
 
     fn status(&self) -> Value {
@@ -88,9 +100,9 @@ fn an_undecided_application_is_announced_closed_and_erased_after_the_employers_p
     hiring.firm.json(&["job", "saved", "withdraw", "1"]);
     hiring.save(200, &["--replace", "1", "--keep", "365"]);
     hiring.firm.json(&["job", "saved", "post", "1"]);
-    assert_eq!(hiring.ends(), date(32), "nor does posting it again");
+    assert_eq!(hiring.ends(), date(40), "nor do withdrawing it and posting it again");
 
-    world::advance(15);
+    world::advance(23);
     assert!(!hiring.reminders().contains("is erased"));
     world::advance(1);
     assert!(hiring.reminders().contains("inquiry 1 is erased"));
@@ -123,10 +135,10 @@ fn only_her_agreement_extends_retention_and_an_erasure_request_still_ends_it() {
 
     // The interview has prompted the request.
     agree(225).ok();
-    assert_eq!((hiring.status(), hiring.ends()), ("interview".into(), date(226)));
-    assert!(text(&welder.json(&["consent", "recipients"])[0]["until"]).starts_with(&date(226)));
+    assert_eq!((hiring.status(), hiring.ends()), ("interview".into(), date(225)));
+    hiring.all_read(225);
     world::advance(50);
-    assert_eq!((hiring.ends(), hiring.status()), (date(226), "interview".into()));
+    assert_eq!((hiring.ends(), hiring.status()), (date(225), "interview".into()));
     // This hub has no site, so a withdrawal needs her node.
     hiring.welder.up(&[]);
     hiring.welder.json(&["withdraw", "--all"]);
@@ -150,7 +162,7 @@ fn a_typed_sentence_is_only_a_message() {
     for sentence in &typed {
         firm.json(&["inquiry", "message", "1", sentence]);
     }
-    // A message leaves with its writer's next command. A decision would have started the period of 30 days today.
+    // A message leaves with its writer's next command.
     assert_eq!((hiring.ends(), hiring.status()), (date(40), "applied".into()));
     typed.push(format!("I agree that you keep my application until {}.", date(300)));
     welder.json(&["inquiry", "message", "1", &typed[5]]);
@@ -194,11 +206,12 @@ fn a_message_invites_to_the_project_that_it_names() {
 
 #[test]
 #[virtual_time]
-fn an_ending_reads_as_not_selected_and_starts_the_period() {
+fn an_ending_reads_as_not_selected_and_moves_no_date() {
     let hiring = Hiring::new();
     hiring.firm.json(&["inquiry", "end", "1"]);
     assert!(hiring.reminders().contains("write to wanda@example.org"));
-    assert_eq!((hiring.ends(), hiring.status()), (date(30), "not_selected".into()));
+    assert_eq!((hiring.ends(), hiring.status()), (date(40), "not_selected".into()));
+    hiring.all_read(40);
 }
 
 #[test]
@@ -206,7 +219,7 @@ fn an_ending_reads_as_not_selected_and_starts_the_period() {
 fn a_deleted_job_reads_as_closed() {
     let hiring = Hiring::new();
     hiring.firm.json(&["job", "saved", "delete", "1"]);
-    assert_eq!((hiring.ends(), hiring.status()), (date(30), "closed".into()));
+    assert_eq!((hiring.ends(), hiring.status()), (date(40), "closed".into()));
 }
 
 #[test]

@@ -279,6 +279,8 @@ test("a rejection closes a candidate, and an erasure request calls off an interv
   await user.follow("Hired");
   await user.follow("Turn down");
   await user.press("Send and end the conversation");
+  await page.getByRole("heading", { name: "End the conversation?" }).waitFor();
+  await user.press("Send and end the conversation");
   await page.locator(".talk[aria-current] .pill.closed").waitFor();
 
   await best[0].ask("withdraw", "--all");

@@ -169,6 +169,8 @@ test("a named employer asks, a nurse replies with name and CV, and her data is d
   await person.getByText("Maren Petersen").first().waitFor();
   await person.getByText("Lebenslauf Müller 100%.txt").first().waitFor();
   await person.getByRole("button", { name: `Ask ${EMPLOYER} (not verified) to delete my data` }).click();
+  await person.getByRole("heading", { name: "Ask for deletion?" }).waitFor();
+  await person.getByRole("button", { name: "to delete my data" }).click();
   await until(employer, employer.getByText("The candidate asked for deletion"));
   await employer.reload();
   await employer.getByLabel("Your message").waitFor({ state: "hidden" });
@@ -200,6 +202,8 @@ test("after a yes without a certificate both can write, in German at 360 px too,
   await employer.getByRole("button", { name: "Send", exact: true }).click();
   await person.getByText("Yes.", { exact: true }).waitFor();
   assert.ok(await person.evaluate("document.documentElement.scrollWidth <= 360"));
+  await person.getByRole("button", { name: "Gespräch beenden" }).click();
+  await person.getByRole("heading", { name: "Gespräch beenden?" }).waitFor();
   await person.getByRole("button", { name: "Gespräch beenden" }).click();
   await employer.locator("#letters").getByText("Ended the conversation").waitFor();
 });

@@ -40,7 +40,7 @@ test("she applies with her CV at hand, agrees to stay longer, and reads the deci
   await go(page, "/jobs");
   await until(page, page.getByRole("link", { name: "Ward Nurse" }));
   for (const name of ["Ward Nurse", "Apply"]) await page.getByRole("link", { name, exact: true }).click();
-  await page.getByText("for at most 121 days").waitFor();
+  await page.getByText("deletes your application by").waitFor();
   assert.ok(await page.getByLabel("Attach my CV: cv-nurse.txt").isChecked());
   await press(page, "Send my application");
   await page.locator("#name[aria-invalid]").fill("Maren Sample");
@@ -61,6 +61,8 @@ test("she applies with her CV at hand, agrees to stay longer, and reads the deci
   await look(page, "asked");
   await press(page, "Yes, keep it");
   await until(desk, desk.locator("#letters").getByText("I agree that you keep my application"));
+  await press(desk, "End the conversation");
+  await desk.getByRole("heading", { name: "End the conversation?" }).waitFor();
   await press(desk, "End the conversation");
   for (const [name, path] of Object.entries({ conversation: "/inbox/1", messages: "/inbox", jobs: "/jobs", home: "/home" })) {
     await go(page, path);

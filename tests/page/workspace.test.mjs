@@ -186,7 +186,7 @@ test("both contact one person, who gets one request, reads who hosts it, and ans
     await press(page, "Send");
     await page.locator("#letters").getByText("Marta Sample").waitFor();
   }
-  await priya.getByRole("link", { name: /^Marta Sample has written to this candidate meanwhile/ }).waitFor();
+  await priya.getByRole("alert").getByText("Marta Sample has written meanwhile").waitFor();
   await look(priya, "held-back");
   const letters = async () => JSON.stringify(await nurse.ask("inquiry", "show", "1"));
   await eventually(async () => (await letters()).includes("Does Monday suit"));

@@ -15,7 +15,7 @@ use crate::{
 };
 
 impl OpenHome {
-    /// Tells candidates of a decision, which starts the employer's period. It ends the conversation unless they are
+    /// Tells candidates of a decision. It ends the conversation unless they are
     /// hired, or their hire is taken back. Skips those who cannot be written to, and returns the others.
     pub(crate) fn decide(
         &mut self,

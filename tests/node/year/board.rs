@@ -182,7 +182,7 @@ fn totals_count_each_thing_once_and_outlive_erasure_restart_and_restore() {
     desk.follow("Position filled").tick(&name(1)).tick(&name(MEMBERS)).proceed();
     // Nobody reads the totals from here on, so the backup has only what the hub saves by itself.
     let mut phone = guild.sign_in(&format!("{SITE}/app/seen-by"), 1);
-    phone.press("to delete my data").follow("Messages");
+    phone.press("to delete my data").press("to delete my data").follow("Messages");
     drop(phone);
     world::advance(1);
     assert!(!desk.go(&format!("{WORK}/inbox")).text().contains(&name(1)));

@@ -112,6 +112,11 @@ impl Browser {
         self
     }
 
+    /// As `page.js` does at a workspace.
+    pub fn set_zone(&mut self, zone: &str) {
+        self.cookies.insert("knack-zone".to_owned(), zone.to_owned());
+    }
+
     pub fn app(&mut self) -> &mut Phone {
         self.app.as_mut().expect("the app is open")
     }

@@ -43,7 +43,7 @@ pub fn apply_as_visitor(link: &str, visitor: usize) {
 }
 
 pub fn apply(phone: &mut Browser, link: &str, member: usize) {
-    phone.go(link).sees("keeps your application for at most 251 days");
+    phone.go(link).sees("deletes your application by");
     phone.fill("Your name", &name(member)).proceed().sees("Your application is sent").sees(&address(member));
 }
 
@@ -77,7 +77,7 @@ impl Association {
         self.live_until(12);
         assert_eq!(self.held().len(), 15);
         let mut phone = self.sign_in("https://localhost:8443/app/seen-by", WITHDRAWS);
-        phone.press("to delete my data").follow("Messages").sees("Withdrawn");
+        phone.press("to delete my data").press("to delete my data").follow("Messages").sees("Withdrawn");
         drop(phone);
 
         self.live_until(50);
@@ -141,14 +141,14 @@ impl Association {
         }
     }
 
-    /// Days 249 to 251. The employer's 180 days began on day 70.
+    /// Days 249 to 252. The employer's 180 days began after day 70, so the deletion date is day 251.
     pub fn erase_the_applicants(&mut self) {
         self.live_until(249);
         assert_eq!(self.held(), Vec::from_iter(WITHDRAWS + 1..=VISITOR));
         // The first warning was about the ward nurse.
         let [_, warning] = [(); 2].map(|()| self.mail.read(RECRUITER, "deleted soon"));
         self.sign_in_at_work(warning.link("/inbox"), RECRUITER).sees("13 applications are deleted soon");
-        self.live_until(251);
+        self.live_until(252);
         assert_eq!(self.held(), [STAYS]);
         self.messages().follow("Jobs").follow(TITLE).sees("Hired: one person whose data has been deleted");
         assert_eq!(self.days_of(&address(HIRED), "new message"), [55, 70], "an erasure is no message");

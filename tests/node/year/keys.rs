@@ -246,7 +246,11 @@ fn removing_an_owner_with_a_backup_leads_to_a_new_key_and_hiring_goes_on() {
         .follow("Canteen Cook")
         .sees("We have replaced our signing key");
     assert!(!phone.text().contains("Not selected"), "{}", phone.text());
-    phone.go("https://localhost:8443/app/seen-by").press("to delete my data").follow("Messages");
+    phone
+        .go("https://localhost:8443/app/seen-by")
+        .press("to delete my data")
+        .press("to delete my data")
+        .follow("Messages");
     settle();
     assert!(!desk.follow("Messages").text().contains(&format!("{} ", name(3))), "{}", desk.text());
 

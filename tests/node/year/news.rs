@@ -254,7 +254,10 @@ fn a_recruiter_is_mailed_a_withdrawal_and_an_erasure_and_has_nothing_erased_to_r
     let mut desk = guild.with_applicants(&mut console, &[3, 6]);
     let [mut ada, mut bea] = [3, 6].map(|member| guild.sign_in(&format!("{APP}/inbox"), member));
     ada.follow(TITLE);
-    assert_eq!(guild.mails_after(RECRUITER, || _ = ada.press("End the conversation")), 1);
+    assert_eq!(
+        guild.mails_after(RECRUITER, || _ = ada.press("End the conversation").press("End the conversation")),
+        1
+    );
     for member in [3, MEMBERS] {
         desk.go(&format!("{WORK}/inbox")).follow(&name(member));
     }

@@ -219,7 +219,7 @@ fn a_seat_follows_revocation_and_erasure_and_a_second_project_works_on_day_400()
     desk.press("Assign position").sees("Fully staffed");
 
     let mut phone = second.opens(NEWS);
-    phone.follow("Substation").follow("To withdraw").press("to delete my data");
+    phone.follow("Substation").follow("To withdraw").press("to delete my data").press("to delete my data");
     world::sleep(HOUR / 2);
     assert_eq!(project_mails(&guild), before + 2);
     let seen = desk.follow("Projects").follow("Substation").sees("Not filled yet").text();

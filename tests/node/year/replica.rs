@@ -384,7 +384,11 @@ fn erased_data_leaves_the_replica_within_15_days() {
 
     // Just after a backup, which keeps them longest.
     world::advance(1);
-    phone.go(&format!("{APP}/seen-by")).press("to delete my data").follow("Messages");
+    phone
+        .go(&format!("{APP}/seen-by"))
+        .press("to delete my data")
+        .press("to delete my data")
+        .follow("Messages");
     drop(phone);
     let view = text(&guild.hub.json(&["hub", "member", &address(4)])["pseudonym"]);
     guild.hub.json(&["hub", "remove", &view]);

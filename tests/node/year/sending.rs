@@ -109,6 +109,7 @@ fn both_sides_are_offered_a_file_whenever_their_calendars_are_out_of_date() {
     let first = saved(desk, phone, "Add to calendar", ["STATUS:CONFIRMED", "SEQUENCE:1"]);
 
     propose(desk, phone, 2);
+    desk.press("Send the proposal");
     assert_eq!(saved(desk, phone, UPDATE, ["STATUS:TENTATIVE", "SEQUENCE:3"]), first);
     phone.sees("agreed before no longer holds").press("Accept this time");
     assert_eq!(saved(desk, phone, "Add to calendar", ["STATUS:CONFIRMED", "SEQUENCE:4"]), first);
@@ -121,6 +122,6 @@ fn both_sides_are_offered_a_file_whenever_their_calendars_are_out_of_date() {
     phone.press("Accept this time");
     let second = saved(desk, phone, "Add to calendar", ["STATUS:CONFIRMED", "METHOD:PUBLISH"]);
     assert_ne!(second, first);
-    phone.press("Call it off");
+    phone.press("Call it off").press("Call it off");
     assert_eq!(saved(desk, phone, UPDATE, ["METHOD:CANCEL", "ORGANIZER;CN=\"Sample Hospital\""]), second);
 }

@@ -39,7 +39,7 @@ pub struct PostingOptions {
     /// Whether a course with a registration page of its own also takes enrolments through the network. One without always does.
     #[serde(default)]
     pub takes_enrolments: bool,
-    /// For how many days applications are kept after the job has closed, or after a decision. When absent, an edit
+    /// For how many days applications are kept after the closing date. When absent, an edit
     /// keeps the posting's terms, and a new job has [`PostingOptions::KEEP_DAYS`].
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub keep_days: Option<u32>,

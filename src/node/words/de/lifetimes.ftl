@@ -37,7 +37,7 @@ ending-course-advice = Danach kann sich niemand mehr anmelden.
 ending-course-renew = Noch 30 Tage anzeigen
 
 ending-retention-subject = Bewerbungen bei { $hub } werden bald gelöscht
-ending-retention = Bewerbungen für „{ $label }“ werden bis zum { $day } aufbewahrt.
+ending-retention = Bewerbungen für „{ $label }“ werden bis zum { $day } gelöscht.
 ending-retention-advice = Entscheiden Sie darüber, oder bitten Sie um eine längere Aufbewahrung.
 ending-retention-renew = Entscheiden oder um Verlängerung bitten
 

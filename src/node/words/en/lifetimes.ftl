@@ -37,7 +37,7 @@ ending-course-advice = After that, nobody can enrol.
 ending-course-renew = Keep it open for 30 days
 
 ending-retention-subject = Applications at { $hub } are deleted soon
-ending-retention = Applications for “{ $label }” are kept until { $day }.
+ending-retention = Applications for “{ $label }” are deleted by { $day }.
 ending-retention-advice = Decide on them, or ask the applicants whether you may keep them longer.
 ending-retention-renew = Decide, or ask to keep them
 

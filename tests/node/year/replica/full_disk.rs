@@ -99,7 +99,11 @@ fn sign_ins_and_endings_go_on_and_reach_the_replica() {
         disk.fill();
         leaver.go(&format!("{APP}/home")).press("Visible");
         disk.fill();
-        applicant.go(&format!("{APP}/seen-by")).press("to delete my data").follow("Messages");
+        applicant
+            .go(&format!("{APP}/seen-by"))
+            .press("to delete my data")
+            .press("to delete my data")
+            .follow("Messages");
         disk.fill_for(1);
         assert!(!desk.go(&format!("{WORK}/inbox")).text().contains(&name(3)));
         assert_eq!(check(&guild.hub, "hub-replica")["state"], "good");
