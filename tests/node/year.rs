@@ -24,6 +24,7 @@ mod evidence;
 mod feeds;
 mod first_steps;
 mod following;
+mod forms;
 mod health;
 mod hiring;
 mod hubs;
@@ -63,6 +64,7 @@ mod three_hubs;
 mod titles;
 mod trends;
 mod trial;
+mod walk;
 mod ways_in;
 
 use std::{cell::RefCell, fs, time::Duration};

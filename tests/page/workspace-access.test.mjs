@@ -60,10 +60,10 @@ const ADMITS = {
  * @param {(route: (typeof ROUTES)[number], answer: import("./workspace.mjs").Answer, name: string) => void} judge
  * @param {Record<string, string | undefined>} [headers]
  */
-async function sweep(visitor, judge, headers) {
+async function sweep(visitor, judge, headers, routes = ROUTES) {
   const agent = new Agent({ keepAlive: true });
   visitor.agent = agent;
-  for (const route of ROUTES) {
+  for (const route of routes) {
     const answer = await visitor.send(route.method, route.path.replace(/\{\w+\}/g, "999"), undefined, headers);
     judge(route, answer, `${route.method} ${route.path} is ${answer.status}`);
   }
@@ -85,12 +85,14 @@ test("what touches the server or is a professional's is not served", () => {
 
 test("each role reaches the entries of the table, and no other route", async () => {
   for (const [role, admits] of Object.entries(ADMITS)) {
+    // The walk in tests/node/year sends each role the changes that it must be refused.
+    const routes = ROUTES.filter(({ method, access }) => method === "GET" || admits.includes(access));
     await sweep(as[role], ({ path, access }, answer, name) => {
       const isOthersJob = role === "reviewer" && path.includes("{");
       if (access === "Local") assert.ok(isUnrouted(answer), `${role}: ${name}`);
       else assert.equal(answer.status === 403, !admits.includes(access) || isOthersJob, `${role}: ${name}`);
       assert.ok(!answer.headers.location?.startsWith("/sign-in"), `${role}: ${name}`);
-    });
+    }, undefined, routes);
   }
   const judge = (/** @type {(typeof ROUTES)[number]} */ { path, access }, /** @type {import("./workspace.mjs").Answer} */ answer, /** @type {string} */ name) => {
     if (!path.startsWith("/api/") || access === "Local") assert.ok(answer.status === 403 || isTurnedAway(answer), name);

@@ -71,6 +71,15 @@ use crate::{
 /// What all paths begin with.
 const ROOT: &str = "/api/v1/";
 
+pub(super) fn changes() -> impl Iterator<Item = super::routes::RouteRow> {
+    operations().into_iter().filter(|one| one.method == Method::POST).map(|one| super::routes::RouteRow {
+        is_change: true,
+        path: format!("{}{}", ROOT.trim_end_matches('/'), one.path),
+        access: one.access,
+        marks: one.marks,
+    })
+}
+
 macro_rules! operations {
     ($($method:ident $path:literal, $needs:ident, $access:ident $([$($mark:expr),*])? => $handler:path, $summary:literal;)*) => {
         fn operations() -> Vec<Operation> {

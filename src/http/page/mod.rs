@@ -7,9 +7,9 @@
 //! `maud`.
 
 #[macro_use]
-mod routes;
+pub(crate) mod routes;
 
-mod access;
+pub(crate) mod access;
 pub(crate) mod admin;
 #[cfg(not(target_os = "wasi"))]
 pub(crate) mod api;

@@ -140,6 +140,32 @@ pub(super) fn of_computer() -> Vec<Route> {
         .collect()
 }
 
+/// A route of the web UI or of the API, for the test that walks them all.
+#[derive(Debug)]
+pub struct RouteRow {
+    pub is_change: bool,
+    pub path: String,
+    pub access: Access,
+    pub marks: &'static [Mark],
+}
+
+/// The routes of screens, and those of the API that change something.
+#[cfg(not(target_os = "wasi"))]
+pub fn route_table() -> Vec<RouteRow> {
+    let row = |Route { method, path, access, marks, .. }| RouteRow {
+        is_change: method == Method::POST,
+        path: path.to_owned(),
+        access,
+        marks,
+    };
+    of_computer()
+        .into_iter()
+        .chain(super::workspace::screens())
+        .map(row)
+        .chain(super::api::changes())
+        .collect()
+}
+
 /// The router of a home's owner, who may use every route.
 pub(super) fn router(routes: Vec<Route>) -> Router<Site> {
     routes.into_iter().fold(Router::new(), |router, Route { method, path, marks, screen, .. }| {

@@ -1,5 +1,7 @@
 //! A browser without scripts, which finds links, fields and buttons by the words that a person sees.
 
+pub mod forms;
+
 use std::{collections::BTreeMap, time::Duration};
 
 use axum::http::{Request, Response, header};
