@@ -35,7 +35,7 @@ pub use crate::api::jobs::{
 };
 pub use crate::readers::{
     advert::pay::{PayBound, read_pay, read_pay_bound, read_pay_in, read_typed_pay},
-    catalogue::file::{GainLine, OfferFile, OfferLine, Offered},
+    catalogue::file::{GainLine, GroupPrice, OfferFile, OfferLine, Offered},
     job_file::{NeedLine, Noted, RoleEdit, RoleFile},
 };
 use crate::{

@@ -3,14 +3,16 @@
 pub mod analysis;
 pub mod census;
 pub(crate) mod chart;
+mod cheapest;
 mod consents;
 pub mod departments;
+mod learners;
 pub mod live;
 pub mod maps;
 pub mod questions;
 mod shortfall;
 pub mod sources;
-mod training;
+pub mod training;
 pub mod unsettled;
 pub mod usual_skills;
 

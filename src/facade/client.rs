@@ -85,10 +85,10 @@ pub mod jobs {
     pub use knackmesh_client::jobs::{
         Advert, AdvertAnswer, AdvertQuestion, AdvertSources, Applicant, Application, ApplicationPreview,
         ApplicationRow, ApplicationState, Assumed, Board, BoardState, Catalogue, Chosen, Comparable,
-        ConditionDecision, DemandReport, DemandRow, Doubt, Fit, GainLine, GapReport, GapRow, HostingState,
-        Input, Job, JobCondition, JobRow, Jobs, LearningPath, Matches, NeedLine, Noted, NoticeRow, OfferFile,
-        OfferLine, OfferRow, Offered, OwnPosting, PassedOver, PathReport, Posted, PostedAdvert, PostingAtHub,
-        PostingOptions, RoleEdit, RoleFile, Step, Unfit, Voices, read_pay,
+        ConditionDecision, DemandReport, DemandRow, Doubt, Fit, GainLine, GapReport, GapRow, GroupPrice,
+        HostingState, Input, Job, JobCondition, JobRow, Jobs, LearningPath, Matches, NeedLine, Noted,
+        NoticeRow, OfferFile, OfferLine, OfferRow, Offered, OwnPosting, PassedOver, PathReport, Posted,
+        PostedAdvert, PostingAtHub, PostingOptions, RoleEdit, RoleFile, Step, Unfit, Voices, read_pay,
     };
     pub use knackmesh_client::{jobs::PathRequest, readers::posting_files::PostingFiles};
     pub use knackmesh_node::api::jobs::trends::{

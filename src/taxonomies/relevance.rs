@@ -42,6 +42,9 @@ const NEUTRAL: &str = "academy advanced analysis analytics applications applied 
     study systems team teams techniques technology test tools training university work workplace workshop \
     chain evaluation information measurement products risk system \
     beginners bootcamp camp crash fundamentals home human intensive masterclass morning night refresher spring summer weekend winter";
+/// How or where a course is delivered.
+pub const DELIVERY: &str = "elearning online classroom virtual blended hybrid remote distance asynchronous synchronous webinar \
+    webinars paced live onsite inhouse campus mooc zoom";
 
 /// Why a course counts for a skill, best first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -90,6 +93,19 @@ fn is_neutral(word: &str) -> bool {
     NEUTRAL.split(' ').any(|neutral| neutral == word)
 }
 
+/// A title without the words on its delivery, however they are joined: `in-house`, `in house`, `inhouse`.
+fn without_delivery(title: &str) -> String {
+    let is_delivery = |word: &str| DELIVERY.split(' ').any(|known| known.eq_ignore_ascii_case(word));
+    let (mut kept, mut last) = (String::new(), "");
+    for part in title.split_inclusive(|c: char| !c.is_alphanumeric()) {
+        let word = part.trim_end_matches(|c: char| !c.is_alphanumeric());
+        let is_left_out = is_delivery(word) || is_delivery(&format!("{last}{word}"));
+        kept += if is_left_out { &part[word.len()..] } else { part };
+        last = word;
+    }
+    kept
+}
+
 fn is_latin(title: &str) -> bool {
     title
         .chars()
@@ -122,9 +138,11 @@ pub struct Choice {
     pub path: Path,
     /// The courses with only the gains that count.
     pub courses: Vec<Course>,
-    /// By the positions of the need and of the course.
-    pub verdicts: BTreeMap<(usize, usize), Result<Fit, Misfit>>,
+    pub verdicts: Verdicts,
 }
+
+/// By the positions of the need and of the course.
+pub type Verdicts = BTreeMap<(usize, usize), Result<Fit, Misfit>>;
 
 impl<'v> Goal<'v> {
     /// `needs` are all that the work asks for, met or not.
@@ -156,14 +174,13 @@ impl<'v> Goal<'v> {
         self
     }
 
-    /// The cheapest or quickest path over the courses that fit each need best. `courses` are `offers` with their substitutes.
-    pub fn choose(
+    /// Judges each course for the open needs that it teaches. `courses` are `offers` with their substitutes.
+    pub fn verdicts(
         &self,
         needs: &[Need],
         holdings: &[Holding],
         (offers, courses): (&[&Offer], &[Course]),
-        by: By,
-    ) -> Choice {
+    ) -> Verdicts {
         let mut verdicts = BTreeMap::new();
         let mut stated = BTreeMap::<&Language, usize>::new();
         offers
@@ -189,6 +206,19 @@ impl<'v> Goal<'v> {
                 );
             }
         }
+        verdicts
+    }
+
+    /// The cheapest or quickest path over the courses that fit each need best.
+    pub fn choose(
+        &self,
+        needs: &[Need],
+        holdings: &[Holding],
+        (offers, courses): (&[&Offer], &[Course]),
+        by: By,
+    ) -> Choice {
+        let verdicts = self.verdicts(needs, holdings, (offers, courses));
+        let open = || needs.iter().enumerate().filter(|(_, need)| !need.is_met(holdings));
         // Of many courses on a subject, the nearest are compared. The others are taken if none of these can be.
         let mut preferred = BTreeSet::new();
         for (place, need) in open() {
@@ -277,6 +307,6 @@ impl<'v> Goal<'v> {
                 && self.parts.iter().chain(&skills).all(|part| part.cosine(&vector) < OWN_FIELD)
                 && titles::nearest(&vector, least).next().is_some()
         };
-        rarities(title).into_iter().find(is_other).map(|(word, _)| word)
+        rarities(&without_delivery(title)).into_iter().find(is_other).map(|(word, _)| word)
     }
 }

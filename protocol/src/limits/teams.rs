@@ -58,6 +58,12 @@ limits! {
     STAFF_NAMES_MAX: usize = 20_000;
     /// Such names that a home remembers, with their meanings.
     STAFF_SETTLED_BYTES_MAX: usize = 786_432;
+    /// Courses that the search for a training plan looks at.
+    PLAN_STEPS_MAX: u64 = 40_000_000;
+    /// Coefficients of one integer program for such a plan.
+    PLAN_TERMS_MAX: u64 = 20_000;
+    /// Coefficients times branches of all integer programs for such a plan.
+    PLAN_SOLVING_MAX: u64 = 10_000_000;
 
     /// What the link to a live staff map states, without its signature.
     STAFF_LINK_BYTES_MAX: usize = 1024;

@@ -2,7 +2,11 @@
 
 use std::{path::PathBuf, process::ExitCode};
 
-use knackmesh_protocol::{role::Currency, skill::Level, text::shown};
+use knackmesh_protocol::{
+    role::Currency,
+    skill::Level,
+    text::{counted, shown},
+};
 
 use crate::{
     Outcome, Screen, announced,
@@ -15,6 +19,7 @@ use crate::{
             analysis::Analysis,
             census::{Side, Source},
             sources::{Question, StaffFile, Wanted},
+            training::Optimality,
         },
     },
     home::Home,
@@ -268,6 +273,14 @@ fn print_needs(report: &Analysis) {
     }
     data!("{rows}");
     for row in &report.roles {
+        if row.hires > 0 {
+            data!(
+                "{}: the counted staff is too small, so {} of the {} must be hired",
+                shown(&row.role),
+                row.hires,
+                row.wanted
+            );
+        }
         if let Some((people, titles)) = row.candidates() {
             data!("{}: {people} with an unsettled job title could fill it: {titles}", shown(&row.role));
         }
@@ -295,7 +308,7 @@ fn print_needs(report: &Analysis) {
             (None, Some(level)) => format!("{}, level {level}", row.skill),
             (None, None) => row.skill.clone(),
         };
-        let course = row.course.as_deref().map_or_else(|| "-".to_owned(), shown);
+        let course = if row.courses.is_empty() { "-".to_owned() } else { shown(&row.courses.join(", ")) };
         rows.add_row([shown(&row.role), need, row.wanted.to_string(), had, short, course]);
     }
     data!("{rows}");
@@ -308,12 +321,14 @@ fn print_plan(report: &Analysis) {
     if !report.courses.is_empty() {
         let mut rows = table(["course", "at", "for", "places", "price", "cost", "days"]);
         for row in &report.courses {
+            let size = row.group_size.map(|size| format!(" of up to {size}")).unwrap_or_default();
+            let per = row.groups.map(|groups| format!(" per group{size}, for {}", counted(groups, "group")));
             rows.add_row([
                 shown(&row.title),
                 row.provider.as_deref().map(shown).unwrap_or_default(),
                 shown(&row.roles.join(", ")),
                 range(row.places_at_least, row.places),
-                row.price.to_string(),
+                row.price.to_string() + &per.unwrap_or_default(),
                 row.cost.to_string(),
                 row.days.to_string(),
             ]);
@@ -324,9 +339,15 @@ fn print_plan(report: &Analysis) {
         if let Some(word) = &row.doubt {
             data!("check {}: it may be for another field ({})", shown(&row.title), shown(word));
         }
+        if let Some(word) = &row.level_doubt {
+            data!("check {}: it may not reach the level ({})", shown(&row.title), shown(word));
+        }
     }
     let (covered, all) = report.coverage();
     match &report.cost {
+        _ if all == 0 && !report.lacking.is_empty() => {
+            data!("only hires are lacking, so no training is needed")
+        }
         Some(_) if report.courses.is_empty() && !report.lacking.is_empty() => {
             data!("no course fits, so there is no training plan")
         }
@@ -340,7 +361,19 @@ fn print_plan(report: &Analysis) {
         }
         None => {}
     }
+    if report.optimality != Optimality::Proven && !report.courses.is_empty() {
+        data!("it is {}", report.optimality.words());
+    }
     if !report.unoffered.is_empty() {
-        data!("{BAD}no course teaches{BAD:#}\n  {}", report.unoffered.join("\n  "));
+        data!("{BAD}no course teaches{BAD:#}");
+        for row in report.uncovered().into_iter().take(SHORTFALLS) {
+            data!(
+                "  {}{}: {} without a place, for {}",
+                row.need,
+                row.remark,
+                row.uncovered,
+                shown(&row.role)
+            );
+        }
     }
 }

@@ -13,7 +13,7 @@ use super::report::{label_through, readiness};
 use crate::{
     api::schemas,
     readers::catalogue::file::{Offered, courses_of},
-    taxonomies::relevance::{Choice, Fit, Goal, Misfit},
+    taxonomies::relevance::{Fit, Goal, Misfit, Verdicts},
 };
 
 /// Courses that are named as passed over for one need.
@@ -149,12 +149,12 @@ pub enum Unfit {
 impl PassedOver {
     /// The courses that were judged unfit for a need and cost less than `ceiling`, cheapest first.
     pub(crate) fn of(
-        choice: &Choice,
+        verdicts: &Verdicts,
         (place, skill): (usize, &str),
         offers: &[Offered],
         ceiling: Option<u64>,
     ) -> Vec<Self> {
-        let judged = choice.verdicts.range((place, 0)..(place + 1, 0));
+        let judged = verdicts.range((place, 0)..(place + 1, 0));
         let mut unfit: Vec<(&Offer, &Misfit)> = judged
             .filter_map(|((_, at), verdict)| Some((&offers[*at].offer, verdict.as_ref().err()?)))
             .collect();
@@ -221,7 +221,7 @@ impl LearningPath {
         let (order, mut have) = (&choice.path.order, holdings.to_vec());
         let (mut steps, mut reasons, mut prices) = (Vec::new(), Vec::new(), vec![None; required.len()]);
         for (place, at) in order.iter().enumerate() {
-            let Offered { provider, offer } = &offers[*at];
+            let Offered { provider, offer, .. } = &offers[*at];
             let mut after = have.clone();
             after.extend(counting(offer, &choice.courses[*at].gains, &required, vocabulary));
             let (before, now) = (Coverage::new(&have, vocabulary), Coverage::new(&after, vocabulary));
@@ -254,7 +254,7 @@ impl LearningPath {
         }
         let label = |need: &Need| vocabulary.need_name(need.skill());
         let passed_over = required.iter().zip(prices).enumerate().flat_map(|(number, (need, price))| {
-            PassedOver::of(&choice, (number, &label(need)), offers, price)
+            PassedOver::of(&choice.verdicts, (number, &label(need)), offers, price)
         });
         let unoffered = choice.path.unoffered.iter().map(|need| OfferRow {
             skill: need.skill().clone(),

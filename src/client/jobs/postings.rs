@@ -233,7 +233,7 @@ impl Board {
                 Some(scope) => within(offer, scope, role)?,
                 None => offer.clone(),
             };
-            Some(Offered { provider: Some(called(notice.by.as_str())), offer })
+            Some(Offered { provider: Some(called(notice.by.as_str())), offer, group: None })
         };
         let counted: Vec<Offered> = offers().filter_map(offered).collect();
         let others = offers().count() - counted.len();

@@ -60,7 +60,7 @@ impl Jobs<'_> {
             if notice.vouched && is_admitted && !board.distrusted.contains(&notice.by) {
                 let provider =
                     if party.name.is_some() { party.text(language) } else { notice.by.to_string() };
-                courses.push(Offered { provider: Some(provider), offer: offer.clone() });
+                courses.push(Offered { provider: Some(provider), offer: offer.clone(), group: None });
             }
         }
         courses.sort_by(|a, b| (a.offer.title(), &a.provider).cmp(&(b.offer.title(), &b.provider)));

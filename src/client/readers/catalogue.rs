@@ -2,6 +2,7 @@
 
 pub mod drafts;
 pub mod file;
+pub(crate) mod introductory;
 pub(crate) mod schema_org;
 mod subject;
 pub(crate) mod table;

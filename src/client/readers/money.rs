@@ -3,6 +3,7 @@
 use knackmesh_protocol::role::{Cost, Currency};
 use unicode_normalization::UnicodeNormalization;
 
+use super::catalogue::file::GroupPrice;
 use crate::batch::{number, wording::Wording};
 
 /// Currency codes of ISO 4217.
@@ -58,6 +59,15 @@ const TAXES: &str = "vat tax taxes gst mwst ust tva iva net netto ht";
 /// Words that leave an amount the price of one place. Any other word may change its meaning, as `month` does.
 const NEUTRAL: &str = "per pro person participant delegate learner student course pp each total in ttc brutto \
     plus inc incl including included inkl ex exc excl excluding zzgl";
+/// Words before what a price is for.
+const PER: &str = "per pro je a for für each";
+const PEOPLE: &str = "person people persons participant participants delegate delegates learner learners student students \
+    attendee attendees head place places seat seats personen teilnehmer teilnehmende";
+const GROUPS: &str = "group team cohort gruppe";
+/// Words that make a price that of a group by themselves.
+const FLAT: &str = "flat pauschal pauschale gruppenpreis";
+/// Words around a group's size.
+const OF_SIZE: &str = "of up to max maximum at most bis zu maximal mit rate fee price";
 
 /// Words by which an amount is a part or a bound of the price.
 const PARTIAL: &str = "from ab starting deposit instalment instalments installment installments monthly weekly yearly annual annually \
@@ -125,11 +135,60 @@ pub fn price(text: &str, usual: &Currency, mark: Option<char>) -> Result<Price, 
     })
 }
 
+/// A price without the words that make it that of a group, and the group: `£900 per group of up to 12`, `900 EUR flat`,
+/// `£900 for up to 12 people`. Any other text is returned as it is.
+pub fn per_group(text: &str) -> (String, Option<GroupPrice>) {
+    let spaced = text.to_lowercase().replace('/', " per ").replace(['(', ')', ':'], " ");
+    let words: Vec<&str> = spaced.split_whitespace().collect();
+    let word = |at: usize| words.get(at).map_or("", |word| word.trim_matches(['.', ',', ';']));
+    let is_filler = |at: usize| [PER, PEOPLE, GROUPS, FLAT, OF_SIZE].iter().any(|list| has(list, word(at)));
+    let is_group_at = |at: usize| {
+        let is_priced = (at > 0 && has(PER, word(at - 1))) || has("price rate fee", word(at + 1));
+        (has(GROUPS, word(at)) && is_priced) || has(FLAT, word(at))
+    };
+    // A number after one of these words, or before `people`, is no amount.
+    let size_at = |at: usize| {
+        let is_led = at > 0 && has("of to max maximum most bis zu maximal", word(at - 1));
+        let is_size = has(PEOPLE, word(at + 1)) || (is_led && (0..at).any(is_group_at));
+        group_size(word(at)).filter(|_| is_size && word(at).starts_with(|c: char| c.is_ascii_digit()))
+    };
+    let sized = (1..words.len()).find_map(|at| Some((at, size_at(at)?)));
+    let is_named = (0..words.len()).any(is_group_at);
+    let is_each = (1..words.len()).any(|at| has(PER, word(at - 1)) && has(PEOPLE, word(at)))
+        || (0..words.len()).any(|at| word(at) == "pp" || (word(at) == "each" && !has(GROUPS, word(at + 1))));
+    let is_for_several = sized.is_some_and(|(at, size)| size > 1 && (0..at).any(|at| has(PER, word(at))));
+    if is_each || !(is_named || is_for_several) {
+        return (text.to_owned(), None);
+    }
+    let rest =
+        (0..words.len()).filter(|at| !is_filler(*at) && sized.is_none_or(|(size_at, _)| size_at != *at));
+    (
+        Vec::from_iter(rest.map(|at| words[at])).join(" "),
+        Some(GroupPrice { size: sized.map(|(_, size)| size) }),
+    )
+}
+
+/// The upper end of `12`, `up to 12` or `6-12`.
+pub(crate) fn group_size(text: &str) -> Option<u32> {
+    let lower = text.to_lowercase();
+    let mut words =
+        lower.trim_end_matches(".0").split([' ', '-', '–']).map(|word| word.trim_end_matches('.'));
+    let size = words.clone().filter_map(|word| word.parse().ok()).max().filter(|size| *size > 0);
+    let is_known =
+        |word: &str| word.bytes().all(|c| c.is_ascii_digit()) || has(OF_SIZE, word) || has(PEOPLE, word);
+    size.filter(|_| words.all(is_known))
+}
+
 /// The highest amount of a range or a sentence: `100 - 200 EUR`, `Free; certificate for $49 USD`. `None` if it has no amount, or
 /// a word by which an amount is not the total.
 pub fn highest_price(text: &str, usual: &Currency) -> Option<Result<Price, String>> {
     let lower = text.to_lowercase();
+    // `per table` is not the price of a place.
+    let has_other_unit = terms(&lower)
+        .zip(terms(&lower).skip(1))
+        .any(|(word, unit)| has("per pro je", word) && !has(NEUTRAL, unit) && !has(PEOPLE, unit));
     if is_partial(&Wording::of(text))
+        || has_other_unit
         || lower.contains(['+', '%', '×'])
         || lower.starts_with(['-', '−', '('])
         || lower.len() > 200

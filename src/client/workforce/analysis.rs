@@ -19,7 +19,7 @@ use super::{
     maps::{SkillRow, csv},
     questions::NameQuestion,
     shortfall::{self, JobRow, Shortfall, UsualHolders, Want, in_words},
-    training::{self, Booking},
+    training::{self, Booking, Optimality},
     unsettled::{TitleProgress, Unsettled},
     usual_skills::{Merger, UsualSkills},
 };
@@ -67,6 +67,9 @@ pub struct Analysis {
     /// Its total; null without a catalogue or a posted course.
     #[schemars(with = "Option<schemas::Cost>")]
     pub cost: Option<Cost>,
+    /// Whether a cheaper plan can exist.
+    #[doc(hidden)]
+    pub optimality: Optimality,
     /// What is lacking, and no course teaches.
     pub unoffered: Vec<String>,
     /// The comparison by the skills that are usual for each occupation; null unless one of two maps has only job titles.
@@ -111,24 +114,26 @@ impl Analysis {
         if let Some(merger) = merger.as_ref().filter(|_| wants.is_empty()) {
             findings.extend(merger.gaps(offers, unsettled));
         }
-        let courses = training::plan(&mut findings, offers, vocabulary);
+        let (courses, optimality) = training::plan(&mut findings, offers, &maps, vocabulary);
         let amount = courses.iter().map(|booking| booking.cost.amount).fold(0, u64::saturating_add);
         let (mut seen, mut unoffered) = (BTreeSet::new(), Vec::new());
         let open = findings.iter_mut().flat_map(|finding| &mut finding.open);
-        for (need, row) in open.filter(|(_, row)| row.course.is_none() && !offers.is_empty()) {
-            let gains =
-                offers.iter().flat_map(|one| one.offer.gains().iter().map(move |gain| (gain, &one.offer)));
+        for (need, row) in open.filter(|(_, row)| row.uncovered > 0 && !offers.is_empty()) {
+            let gains = offers.iter().flat_map(|one| one.offer.gains().iter().map(move |gain| (gain, one)));
             let nearest = gains
                 .filter(|(gain, _)| need.any_of().contains(&gain.skill))
                 .max_by_key(|(gain, _)| gain.level);
-            let lower = nearest.filter(|(gain, _)| gain.level < need.level()).map(|(gain, offer)| {
-                format!(
-                    " ({} reaches level {}, at {} a place)",
-                    shown(offer.title()),
-                    gain.level,
-                    offer.cost()
-                )
-            });
+            let lower = nearest.filter(|(gain, _)| gain.level < need.level()).map(
+                |(gain, Offered { offer, group, .. })| {
+                    format!(
+                        " ({} reaches level {}, at {} a {})",
+                        shown(offer.title()),
+                        gain.level,
+                        offer.cost(),
+                        if group.is_some() { "group" } else { "place" }
+                    )
+                },
+            );
             let unfit = || row.passed_over.first().map(|course| format!(" ({})", course.words()));
             let name = if row.is_usual { row.need.clone() } else { in_words(need, &maps, vocabulary) };
             row.remark = lower.or_else(unfit).unwrap_or_default();
@@ -151,6 +156,7 @@ impl Analysis {
             titles: Vec::new(),
             questions: Vec::new(),
             courses,
+            optimality,
             skills,
             jobs,
         }
@@ -167,18 +173,20 @@ impl Analysis {
         !self.is_planned && (self.lacking.is_empty() || self.lacking.iter().any(|row| !row.is_usual))
     }
 
-    /// One shortfall for each skill that the plan leaves open for some job.
+    /// The shortfalls of which some of the staff get no place.
     #[doc(hidden)]
     pub fn uncovered(&self) -> Vec<&Shortfall> {
-        let mut seen = BTreeSet::new();
-        self.lacking.iter().filter(|row| row.course.is_none() && seen.insert(&row.need)).collect()
+        self.lacking.iter().filter(|row| row.uncovered > 0).collect()
     }
 
-    /// How many of the lacking skills the plan covers, and how many there are.
+    /// Of the skills that the staff lacks, how many the plan covers for everybody, and how many there are.
     #[doc(hidden)]
     pub fn coverage(&self) -> (usize, usize) {
-        let all = BTreeSet::from_iter(self.lacking.iter().map(|row| &row.need)).len();
-        (all - self.uncovered().len(), all)
+        let skills = |people: fn(&Shortfall) -> u32| {
+            BTreeSet::from_iter(self.lacking.iter().filter(|row| people(row) > 0).map(|row| &row.need)).len()
+        };
+        let all = skills(|row| row.trained + row.uncovered);
+        (all - skills(|row| row.uncovered), all)
     }
 
     /// `skills` without the occupations.
@@ -208,7 +216,7 @@ impl Analysis {
         csv(&columns, self.only_skills().iter().chain(&self.jobs).map(row).chain(usual))
     }
 
-    /// The training plan as a table: the courses, then what none of them teaches.
+    /// The training plan as a table: the courses, then what none of them teaches, then the hires.
     pub fn plan_csv(&self) -> String {
         let mut sources: Vec<&str> = self.sides().iter().map(|side| side.source.words()).collect();
         sources.dedup();
@@ -216,10 +224,13 @@ impl Analysis {
         let holders = |row: &Shortfall| row.usual_for.as_ref().map(UsualHolders::words);
         let basis = |is_usual: bool| if is_usual { USUAL } else { "" };
         let booked = self.courses.iter().map(|booking| {
-            let taught = self.lacking.iter().filter(|row| row.course.as_ref() == Some(&booking.title));
+            let taught = self.lacking.iter().filter(|row| row.courses.contains(&booking.title));
             let is_usual = taught.clone().any(|row| row.is_usual);
             let usual_for: BTreeSet<String> = taught.clone().filter_map(holders).collect();
             let taught: BTreeSet<&str> = taught.map(|row| row.need.as_str()).collect();
+            let field = booking.doubt.as_ref().map(|word| format!("may be for another field ({word})"));
+            let level = booking.level_doubt.as_ref().map(|word| format!("may not reach the level ({word})"));
+            let number = |count: Option<u32>| count.map(|count| count.to_string()).unwrap_or_default();
             vec![
                 booking.title.clone(),
                 booking.provider.clone().unwrap_or_default(),
@@ -232,30 +243,36 @@ impl Analysis {
                 booking.places_at_least.to_string(),
                 basis(is_usual).to_owned(),
                 Vec::from_iter(usual_for).join("; "),
-                booking
-                    .doubt
-                    .as_ref()
-                    .map(|word| format!("may be for another field ({word})"))
-                    .unwrap_or_default(),
+                Vec::from_iter(field.into_iter().chain(level)).join("; "),
+                number(booking.groups),
+                number(booking.group_size),
+                self.optimality.words().to_owned(),
             ]
         });
-        let untaught = self.lacking.iter().filter(|row| row.course.is_none()).map(|row| {
-            [
+        // The columns up to `usual_for`; the others are those of courses.
+        let unbooked =
+            |cells: [&str; 11]| Vec::from_iter(cells.into_iter().chain([""; 4]).map(str::to_owned));
+        let untaught = self.uncovered().into_iter().map(|row| {
+            let (people, usual_for) = (row.uncovered.to_string(), holders(row).unwrap_or_default());
+            let least = row.uncovered.saturating_sub(row.lacking - row.lacking_at_least).to_string();
+            let basis = basis(row.is_usual);
+            unbooked([
                 "no course",
                 "",
-                row.role.as_str(),
-                row.need.as_str(),
-                row.lacking.to_string().as_str(),
+                &row.role,
+                &row.need,
+                &people,
                 "",
                 "",
-                source.as_str(),
-                row.lacking_at_least.to_string().as_str(),
-                basis(row.is_usual),
-                holders(row).unwrap_or_default().as_str(),
-                "",
-            ]
-            .map(str::to_owned)
-            .to_vec()
+                &source,
+                &least,
+                basis,
+                &usual_for,
+            ])
+        });
+        let hires = self.roles.iter().filter(|job| job.hires > 0).map(|job| {
+            let people = job.hires.to_string();
+            unbooked(["new hires", "", &job.role, "", &people, "", "", &source, &people, "", ""])
         });
         csv(
             &[
@@ -271,8 +288,11 @@ impl Analysis {
                 "basis",
                 "usual_for",
                 "doubt",
+                "groups",
+                "group_size",
+                "plan",
             ],
-            booked.chain(untaught),
+            booked.chain(untaught).chain(hires),
         )
     }
 }

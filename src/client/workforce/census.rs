@@ -78,6 +78,16 @@ pub(super) struct Group {
     pub skills: Tally,
     /// The counts with narrower skills and substitutes, where they are greater.
     pub pooled: Tally,
+    /// What each row of an export states. A map has none, since its file is stored and handed on.
+    #[serde(skip)]
+    pub profiles: Vec<Profile>,
+}
+
+/// The people of one row of an export, without a name.
+#[derive(Clone, Debug)]
+pub(super) struct Profile {
+    pub people: u32,
+    pub claims: Vec<Claim>,
 }
 
 impl Group {
@@ -92,6 +102,8 @@ pub struct Census {
     /// The names that are counted as they are written.
     pub(super) own_names: BTreeMap<SkillId, String>,
     pub(super) groups: Vec<Group>,
+    /// For each skill of the profiles, all that it counts for.
+    pub(super) covering: BTreeMap<SkillId, Vec<SkillId>>,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -113,6 +125,7 @@ impl Census {
             side: Side { organisation, source: Source::Consent, people, k: map.k(), issued: map.issued() },
             own_names: BTreeMap::new(),
             groups: vec![Group { people, skills: Tally::of_rows(map.rows()), ..Group::default() }],
+            covering: BTreeMap::new(),
         }
     }
 
@@ -175,11 +188,14 @@ impl Census {
             let skills = tally(&rows, &|skill| vec![skill.clone()]);
             let mut pooled = tally(&rows, &|skill| covering.get(skill).cloned().unwrap_or_default());
             pooled.0.retain(|skill, counts| skills.0.get(skill) != Some(counts));
-            Group { skills, pooled, ..group }
+            let profiles = rows
+                .into_iter()
+                .flat_map(|(people, rows)| rows.into_iter().map(move |claims| Profile { people, claims }));
+            Group { skills, pooled, profiles: profiles.collect(), ..group }
         };
         let census =
             Census::of_employer(organisation, now(), own_names, groups.into_values().map(count).collect());
-        Ok((census, namer.rows()))
+        Ok((Census { covering, ..census }, namer.rows()))
     }
 
     /// Reads the job titles again. Unless the map `is_own`, the meanings of its maker stay, and only answers are added.
@@ -203,6 +219,11 @@ impl Census {
             }
         }
         namer.rows().into_iter().filter(applies).collect()
+    }
+
+    /// The most people that it can stand for, since a survey's number is rounded down.
+    pub(super) fn people_at_most(&self) -> u32 {
+        self.side.people.saturating_add(self.side.k - 1)
     }
 
     /// Whether it has job titles, and states no skill of their holders.
@@ -241,6 +262,7 @@ impl Census {
             side: Side { organisation: shown(name), source: Source::Employer, people, k: 1, issued },
             own_names,
             groups,
+            covering: BTreeMap::new(),
         }
     }
 

@@ -170,7 +170,8 @@ impl Workforce<'_> {
             k: 1,
             issued: now(),
         };
-        let empty = Census { side, own_names: BTreeMap::new(), groups: Vec::new() };
+        let empty =
+            Census { side, own_names: BTreeMap::new(), groups: Vec::new(), covering: BTreeMap::new() };
         let mut census = table_of(&counts)?.unwrap_or(empty);
         let mut listed = Tally::default();
         for group in &census.groups {

@@ -20,7 +20,7 @@ use super::{
     census::{Census, is_group},
     chart,
     shortfall::{Shortfall, Want},
-    training::Booking,
+    training::{Booking, Optimality},
 };
 use crate::{
     api::{Error, Exit, rfc3339, schemas},
@@ -134,6 +134,8 @@ pub struct WhatIfReport {
     pub courses: Vec<CourseRow>,
     /// What that costs, for all places.
     pub cost: Option<Cost>,
+    /// Whether no cheaper plan can exist.
+    pub is_proven: bool,
     /// Needs that no offer leads to.
     pub unoffered: Vec<String>,
 }
@@ -180,6 +182,8 @@ pub struct LackingRow {
     pub had: u32,
     /// How many are lacking, at most.
     pub lacking: u32,
+    /// How many of those the staff is too small to supply.
+    pub hires: u32,
 }
 
 /// A course, and how many people have to take it.
@@ -226,12 +230,13 @@ impl WhatIfReport {
             k: map.k(),
             issued: map.issued(),
         });
-        let lacking = |Shortfall { role, need, wanted, had, lacking, .. }| LackingRow {
+        let lacking = |Shortfall { role, need, wanted, had, lacking, hires, .. }| LackingRow {
             role,
             need,
             wanted,
             had,
             lacking,
+            hires,
         };
         let course = |Booking { title, provider, places, cost, days, .. }| CourseRow {
             title,
@@ -249,6 +254,7 @@ impl WhatIfReport {
             lacking: analysis.lacking.into_iter().map(lacking).collect(),
             courses: analysis.courses.into_iter().map(course).collect(),
             cost: analysis.cost,
+            is_proven: analysis.optimality == Optimality::Proven,
             unoffered: analysis.unoffered,
         }
     }

@@ -12,7 +12,8 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::{
-    census::{Census, Group, Source, label},
+    census::{Census, Group, Profile, Source, label},
+    learners::Learners,
     unsettled::{Unsettled, UnsettledTitle},
     usual_skills::is_usual,
 };
@@ -47,6 +48,11 @@ pub struct JobRow {
     pub could_fill: Vec<UnsettledTitle>,
     /// How many requirements its holders are presumed to meet, although nothing records it.
     pub presumed: usize,
+    /// How many of the wanted people the staff is too small to supply. Nobody fills two planned jobs.
+    pub hires: u32,
+    /// The name by which it was asked for; empty for a job file.
+    #[serde(skip)]
+    pub typed: String,
 }
 
 impl JobRow {
@@ -79,13 +85,21 @@ pub struct Shortfall {
     pub by_title: u32,
     /// How many others have the skill at a lower level.
     pub below_level: u32,
-    /// How many are lacking, at most.
+    /// How many are lacking, at most: the sum of `trained`, `uncovered` and `hires`.
     pub lacking: u32,
     pub lacking_at_least: u32,
+    /// How many get a place on a course that teaches it.
+    pub trained: u32,
+    /// How many of the staff get none.
+    pub uncovered: u32,
+    /// How many have to be hired.
+    pub hires: u32,
     /// Whether the counts are of skills that are usual for the occupations, and not stated.
     pub is_usual: bool,
-    /// The course of the plan that teaches it.
+    /// The first of `courses`.
     pub course: Option<String>,
+    /// The courses of the plan that teach it, the one with most of its people first.
+    pub courses: Vec<String>,
     /// Without one, the courses that name the skill and do not fit the job.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub passed_over: Vec<PassedOver>,
@@ -118,29 +132,52 @@ impl UsualHolders {
 }
 
 /// One job with its shortfalls.
-pub(super) struct Finding {
+pub(super) struct Finding<'c> {
     pub job: JobRow,
     pub open: Vec<(Need, Shortfall)>,
     /// All that the job asks for, with its occupation.
     pub work: Vec<Need>,
+    pub learners: Learners<'c>,
 }
 
 /// The skills that meet a need.
-struct Accepted<'n> {
+pub(super) struct Accepted<'n> {
     need: &'n Need,
     substitutes: Vec<(SkillId, &'static str)>,
+    /// Those of the profiles, with narrower ones.
+    claimed: BTreeSet<&'n SkillId>,
 }
 
 impl<'n> Accepted<'n> {
-    fn new(need: &'n Need, vocabulary: &Vocabulary) -> Self {
-        Accepted {
-            need,
-            substitutes: need.any_of().iter().flat_map(|skill| substitutes(skill, vocabulary)).collect(),
-        }
+    pub fn new(need: &'n Need, maps: &[&'n Census], vocabulary: &Vocabulary) -> Self {
+        let substitutes = need.any_of().iter().flat_map(|skill| substitutes(skill, vocabulary)).collect();
+        let accepted = Accepted { need, substitutes, claimed: BTreeSet::new() };
+        let counting = maps.iter().flat_map(|map| &map.covering).filter(|(skill, covered)| {
+            accepted.contains(skill) || covered.iter().any(|id| need.any_of().contains(id))
+        });
+        let claimed = counting.map(|(skill, _)| skill).collect();
+        Accepted { claimed, ..accepted }
     }
 
-    /// The counts of several skills cannot be added, since they may be of the same people.
+    pub fn is_met(&self, profile: &Profile) -> bool {
+        self.reaches(profile, self.need.level())
+    }
+
+    /// How many of a group meet the need.
+    pub fn holders(&self, group: &Group) -> u32 {
+        self.count(group, self.need.level())
+    }
+
+    fn reaches(&self, profile: &Profile, level: Level) -> bool {
+        let mut counting = profile.claims.iter().filter(|claim| self.claimed.contains(&claim.skill));
+        counting.any(|claim| claim.level >= level || !has_levels(&claim.skill))
+    }
+
+    /// Without profiles, the counts of several skills cannot be added, since they may be of the same people.
     fn count(&self, group: &Group, level: Level) -> u32 {
+        if !group.profiles.is_empty() {
+            return group.profiles.iter().filter(|one| self.reaches(one, level)).map(|one| one.people).sum();
+        }
         let named = self
             .need
             .any_of()
@@ -174,14 +211,18 @@ pub(super) fn planned(
     maps: &[&Census],
     unsettled: &[Unsettled<'_>],
     vocabulary: &Vocabulary,
-) -> Finding {
+) -> Finding<'static> {
     let occupation = want.must.iter().find(|need| need.is_occupation());
-    let jobs = occupation.map(|need| Accepted::new(need, vocabulary));
+    let jobs = occupation.map(|need| Accepted::new(need, maps, vocabulary));
     let typed = name_key(&want.typed);
-    let holders = |group: &Group| match (&group.job, &jobs) {
-        (Some(job), Some(jobs)) if jobs.contains(job) || name_key(&group.title) == typed => group.people,
-        (_, Some(jobs)) => jobs.count(group, Level::MIN),
-        (_, None) => 0,
+    let is_titled = |group: &Group| {
+        let both = group.job.as_ref().zip(jobs.as_ref());
+        both.is_some_and(|(job, jobs)| jobs.contains(job) || name_key(&group.title) == typed)
+    };
+    let holders = |group: &Group| match &jobs {
+        _ if is_titled(group) => group.people,
+        Some(jobs) => jobs.count(group, Level::MIN),
+        None => 0,
     };
     let staff = maps.iter().flat_map(|map| map.groups.iter().map(|group| (map.side.source, group)));
     let staff: Vec<(Source, &Group, u32)> =
@@ -190,7 +231,23 @@ pub(super) fn planned(
     let rounding: u32 = maps.iter().map(|map| map.side.k - 1).sum();
     let needs = requirements(&want.must);
     let in_job = occupation.map(|_| staff.iter().map(|(.., holders)| *holders).fold(0, u32::saturating_add));
-    let mut job = JobRow { role: want.title.clone(), wanted: want.people, in_job, ..JobRow::default() };
+    let mut job = JobRow {
+        role: want.title.clone(),
+        wanted: want.people,
+        in_job,
+        typed: want.typed.clone(),
+        ..JobRow::default()
+    };
+    // Each profile, and whether it holds the job.
+    let mut profiles = Vec::new();
+    for group in &groups {
+        let is_titled = is_titled(group);
+        let holds =
+            |one: &Profile| is_titled || jobs.as_ref().is_some_and(|jobs| jobs.reaches(one, Level::MIN));
+        profiles.extend(group.profiles.iter().map(|one| (one, holds(one))));
+    }
+    let mut lacks =
+        groups.iter().all(|group| !group.profiles.is_empty()).then(|| vec![Vec::new(); profiles.len()]);
     let fits = |id: &SkillId| match &jobs {
         Some(jobs) => jobs.contains(id),
         None => needs.iter().any(|need| is_usual(id, need.any_of(), vocabulary)),
@@ -204,7 +261,7 @@ pub(super) fn planned(
     let unstated: Vec<&Group> = unstated.filter(|group| group.occupation().is_some_and(fits)).collect();
     let mut open = Vec::new();
     for need in &needs {
-        let accepted = Accepted::new(need, vocabulary);
+        let accepted = Accepted::new(need, maps, vocabulary);
         let is_presumed = occupation.is_some_and(|occupation| is_presumed(need, occupation, vocabulary));
         let (mut had, mut by_title, mut below_level) = (0_u32, 0_u32, 0_u32);
         for (source, group, holders) in &staff {
@@ -221,8 +278,10 @@ pub(super) fn planned(
             below_level = below_level.saturating_add(below);
         }
         job.presumed += usize::from(by_title > 0);
-        if had >= want.people {
-            continue;
+        // Enough people may meet each requirement, and yet too few meet all. The plan drops the rows that lack nobody.
+        for (lacks, (profile, holds)) in lacks.iter_mut().flatten().zip(&profiles) {
+            let is_presumed = is_presumed && *holds && !accepted.reaches(profile, Level::MIN);
+            lacks.extend((!is_presumed && !accepted.is_met(profile)).then_some(open.len()));
         }
         let perhaps =
             plausible.iter().chain(&unstated).filter(|group| is_presumed || group.skills.0.is_empty());
@@ -239,7 +298,7 @@ pub(super) fn planned(
             had_at_most,
             by_title,
             below_level,
-            lacking: want.people - had,
+            lacking: want.people.saturating_sub(had),
             lacking_at_least: want.people.saturating_sub(had_at_most),
             ..Shortfall::default()
         };
@@ -249,7 +308,8 @@ pub(super) fn planned(
     if job.short_by_at_least < job.short_by {
         job.could_fill = UnsettledTitle::of(&plausible);
     }
-    Finding { job, open, work: want.must.clone() }
+    let learners = Learners::Chosen { lacks, is_job: jobs.is_some() || needs.len() > 1 };
+    Finding { job, open, work: want.must.clone(), learners }
 }
 
 /// Whether working in an occupation implies the need: an essential skill at a working level, or the licence that the law demands.
@@ -265,7 +325,7 @@ fn is_presumed(need: &Need, occupation: &Need, vocabulary: &Vocabulary) -> bool 
 
 /// For each job, the skills that at least half of its holders have in one organisation, and how many holders in all lack them.
 /// Only an employer's own map says which job has which skills.
-pub(super) fn usual(maps: &[&Census], level: Level, vocabulary: &Vocabulary) -> Vec<Finding> {
+pub(super) fn usual<'c>(maps: &[&'c Census], level: Level, vocabulary: &Vocabulary) -> Vec<Finding<'c>> {
     let mut jobs: BTreeMap<&SkillId, (BTreeSet<SkillId>, Vec<&Group>)> = BTreeMap::new();
     // An export of job titles alone does not say that anybody lacks anything.
     for map in maps.iter().filter(|map| !map.has_titles_only()) {
@@ -289,7 +349,7 @@ pub(super) fn usual(maps: &[&Census], level: Level, vocabulary: &Vocabulary) -> 
         let shortfall = |skill: SkillId| {
             let level = if has_levels(&skill) { level } else { Level::MIN };
             let need = Need::new(skill, Vec::new(), level, Tier::Claimed).ok()?;
-            let accepted = Accepted::new(&need, vocabulary);
+            let accepted = Accepted::new(&need, maps, vocabulary);
             let [had, at_all] = [level, Level::MIN]
                 .map(|level| groups.iter().map(|group| accepted.count(group, level)).sum::<u32>());
             let row = Shortfall {
@@ -320,7 +380,7 @@ pub(super) fn usual(maps: &[&Census], level: Level, vocabulary: &Vocabulary) -> 
             short_by_at_least: short_by,
             ..JobRow::default()
         };
-        findings.push(Finding { job, open, work });
+        findings.push(Finding { job, open, work, learners: Learners::Holders(groups) });
     }
     findings.sort_by_key(|finding| std::cmp::Reverse(finding.job.wanted));
     findings

@@ -299,34 +299,29 @@ impl Question {
             }
         }
         let level = self.level.unwrap_or(Level::UNSTATED);
-        let mut wants = Vec::new();
+        let mut wants = Vec::<Want>::new();
         for (wanted, people) in &self.wanted {
             if *people == 0 {
                 return Err(Error::new(Exit::Usage, "the headcount is zero", "name 1 or more people"));
             }
-            let (typed, noted) = match wanted {
-                Wanted::Described(input) => ("", role_in(input, vocabulary)?),
-                Wanted::Named(name) => match named(name, level, maps, settled, vocabulary)? {
-                    Named::Job(noted) => (name.as_str(), *noted),
-                    Named::Skill(need) => {
-                        wants.push(Want {
-                            title: shown(name),
-                            typed: String::new(),
-                            must: vec![need],
-                            people: *people,
-                        });
-                        continue;
-                    }
-                },
+            let (typed, named) = match wanted {
+                Wanted::Described(input) => ("", Named::Job(Box::new(role_in(input, vocabulary)?))),
+                Wanted::Named(name) => (name.as_str(), named(name, level, maps, settled, vocabulary)?),
             };
-            noted.notes.iter().for_each(|note| on_note(note));
-            let role = noted.role.role(vocabulary)?;
-            wants.push(Want {
-                title: role.title().to_owned(),
-                typed: typed.to_owned(),
-                must: role.must().to_vec(),
-                people: *people,
+            let (title, must) = match named {
+                Named::Skill(need) => (shown(typed), vec![need]),
+                Named::Job(noted) => {
+                    noted.notes.iter().for_each(|note| on_note(note));
+                    let role = noted.role.role(vocabulary)?;
+                    (role.title().to_owned(), role.must().to_vec())
+                }
+            };
+            // The later headcount of the same work counts, by whichever name. Job files differ by their titles too.
+            let is_named = |typed: &str| !typed.is_empty();
+            wants.retain(|old| {
+                old.must != must || !(old.title == title || is_named(typed) && is_named(&old.typed))
             });
+            wants.push(Want { title, typed: typed.to_owned(), must, people: *people });
         }
         let courses = self.courses(vocabulary, on_note)?;
         let both = (&first.census, maps.get(1).map(|map| &map.census));

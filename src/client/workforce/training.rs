@@ -1,34 +1,51 @@
 //! The courses that close the shortfalls, and what they cost.
 
-use std::collections::BTreeMap;
+use std::{
+    cmp::Reverse,
+    collections::{BTreeMap, BTreeSet},
+};
 
 use knackmesh_protocol::{
-    growth::{By, Course, Need, path},
+    growth::{Course, Need, requirements},
+    limits::{PLAN_SOLVING_MAX, PLAN_STEPS_MAX, PLAN_TERMS_MAX},
     role::{Cost, Offer},
+    skill::Level,
     vocabulary::Vocabulary,
 };
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::shortfall::Finding;
+use super::{
+    census::Census,
+    cheapest::{self, Budget, Problem, Share},
+    learners,
+    shortfall::Finding,
+};
 use crate::{
     api::schemas,
-    jobs::{Offered, PassedOver},
-    readers::catalogue::file::courses_of,
-    taxonomies::relevance::{Choice, Goal, Misfit},
+    jobs::{GroupPrice, Offered, PassedOver},
+    readers::catalogue::{file::courses_of, introductory},
+    taxonomies::relevance::{Goal, Misfit},
 };
+
+const BUDGET: Budget = Budget { steps: PLAN_STEPS_MAX, terms: PLAN_TERMS_MAX, solving: PLAN_SOLVING_MAX };
 
 /// A course of the training plan.
 #[derive(Clone, Debug, Serialize, JsonSchema)]
 pub struct Booking {
     pub title: String,
     pub provider: Option<String>,
+    /// How many people take it.
     pub places: u32,
     /// The places for the lower ends of the shortfalls.
     pub places_at_least: u32,
-    /// The price of one place.
+    /// The price of one place, or of one group if there are `groups`.
     #[schemars(with = "schemas::Cost")]
     pub price: Cost,
+    /// How many groups are paid for; null if the price is per person.
+    pub groups: Option<u32>,
+    /// The most people in a group; null if the catalogue states no limit.
+    pub group_size: Option<u32>,
     /// The price of all places.
     #[schemars(with = "schemas::Cost")]
     pub cost: Cost,
@@ -37,89 +54,245 @@ pub struct Booking {
     pub roles: Vec<String>,
     /// A word of its title that may name another field. It is booked since no other course teaches the skill.
     pub doubt: Option<String>,
+    /// A word of its title by which it may not reach the level that is needed.
+    pub level_doubt: Option<String>,
 }
 
-/// Lets a course count for a need that no other meets, although its title suggests another field, which is only a guess.
-fn admit_doubted(choice: &mut Choice, needs: &[Need], all: &[Course]) {
-    for ((place, at), verdict) in &choice.verdicts {
-        let need = &needs[*place];
-        if matches!(verdict, Err(Misfit::OtherField(_))) && choice.path.unoffered.contains(need) {
-            let gains = all[*at].gains.iter().filter(|gain| need.is_met_by(&gain.holding()));
-            choice.courses[*at].gains.extend(gains.cloned());
-        }
-    }
-    if !choice.path.unoffered.is_empty() {
-        choice.path = path(needs, &[], &choice.courses, By::Cost);
-    }
+/// Whether a cheaper training plan can exist.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum Optimality {
+    /// None does.
+    Proven,
+    /// The search ended at its limit. The plan is the cheapest that it found.
+    SearchLimit,
+    /// A map has only counts, and does not say which people lack several skills.
+    CountsOnly,
 }
 
-/// For each job, the fitting courses that are cheapest for one person who lacks everything, each for as many as lack what it teaches.
-/// Each shortfall gets the title of its course, or else the courses that were passed over.
-pub(super) fn plan(findings: &mut [Finding], offers: &[Offered], vocabulary: &Vocabulary) -> Vec<Booking> {
-    let (all, listed): (_, Vec<&Offer>) =
-        (courses_of(offers, vocabulary), offers.iter().map(|one| &one.offer).collect());
-    let gives =
-        |course: &Course, need: &Need| course.gains.iter().any(|gain| need.is_met_by(&gain.holding()));
-    let (mut bookings, mut positions) = (Vec::<Booking>::new(), BTreeMap::new());
-    for Finding { job, open, work } in findings {
-        let needs: Vec<Need> = open.iter().map(|(need, _)| need.clone()).collect();
-        let mut choice = Goal::new(&job.role, work.iter().chain(&needs), vocabulary).choose(
-            &needs,
-            &[],
-            (&listed, &all),
-            By::Cost,
-        );
-        admit_doubted(&mut choice, &needs, &all);
-        let mut doubts = BTreeMap::new();
-        let (order, courses) = (choice.path.order.clone(), &choice.courses);
-        // For each step, the most and the fewest.
-        let mut places = vec![(0_u32, 0_u32); order.len()];
-        let larger = |a: (u32, u32), b: (u32, u32)| (a.0.max(b.0), a.1.max(b.1));
-        for (number, (need, row)) in open.iter_mut().enumerate() {
-            let steps = (0..order.len()).filter(|step| gives(&courses[order[*step]], need));
-            if let Some(step) = steps.min_by_key(|step| courses[order[*step]].cost) {
-                places[step] = larger(places[step], (row.lacking, row.lacking_at_least));
-                row.course = Some(offers[order[step]].offer.title().to_owned());
-                if let Some(Err(Misfit::OtherField(word))) = choice.verdicts.get(&(number, order[step])) {
-                    doubts.insert(order[step], word.clone());
-                }
-            } else {
-                row.passed_over = PassedOver::of(&choice, (number, &row.need), offers, None);
+impl Optimality {
+    pub const fn words(self) -> &'static str {
+        match self {
+            Optimality::Proven => "proven to be the cheapest",
+            Optimality::SearchLimit => "not proven to be the cheapest: the search ended at its limit",
+            Optimality::CountsOnly => {
+                "not proven to be the cheapest: a map does not say who lacks several skills, as a staff export does"
             }
         }
-        // Whoever takes a course takes its prerequisites first.
-        for step in (0..order.len()).rev() {
-            let asks = |later: &usize| {
-                courses[order[*later]].needs.iter().any(|need| gives(&courses[order[step]], need))
-            };
-            places[step] =
-                (step + 1..order.len()).filter(asks).map(|later| places[later]).fold(places[step], larger);
+    }
+}
+
+/// The cheapest fitting courses for the people behind the shortfalls. Each shortfall learns how many of its people get a place,
+/// and on which courses, or else which courses were passed over.
+pub(super) fn plan(
+    findings: &mut [Finding<'_>],
+    offers: &[Offered],
+    maps: &[&Census],
+    vocabulary: &Vocabulary,
+) -> (Vec<Booking>, Optimality) {
+    let courses = courses_of(offers, vocabulary);
+    let mut ledger = Ledger { offers, courses: &courses, problem: Problem::default(), rows: Vec::new() };
+    findings.iter_mut().enumerate().for_each(|(at, finding)| ledger.add_needs(at, finding, vocabulary));
+    let prerequisites = ledger.add_courses();
+    let is_unsure = learners::add(&mut ledger.problem, findings, &prerequisites, maps, vocabulary);
+    let plan = ledger.problem.solve(BUDGET);
+    ledger.count(&plan.shares, findings);
+    let size = maps.iter().map(|map| map.people_at_most()).fold(0, u32::saturating_add);
+    let bookings = ledger.bookings(plan.shares, findings, size);
+    for finding in findings {
+        finding.open.retain(|(_, row)| row.lacking > 0);
+        finding.open.iter().for_each(|(_, row)| finding.job.widen(row));
+    }
+    let optimality = match (is_unsure, plan.is_proven) {
+        (true, _) => Optimality::CountsOnly,
+        (_, true) => Optimality::Proven,
+        _ => Optimality::SearchLimit,
+    };
+    (bookings, optimality)
+}
+
+/// The problem, and what its positions mean.
+struct Ledger<'l> {
+    offers: &'l [Offered],
+    courses: &'l [Course],
+    problem: Problem,
+    /// The first needs of the problem.
+    rows: Vec<Row>,
+}
+
+/// A shortfall.
+struct Row {
+    finding: usize,
+    at: usize,
+    /// The words of its courses' titles that may name another field.
+    doubts: BTreeMap<usize, String>,
+}
+
+impl Ledger<'_> {
+    /// A course whose title suggests another field, which is only a guess, counts for a need that no other meets.
+    fn add_needs(
+        &mut self,
+        at: usize,
+        Finding { job, open, work, .. }: &mut Finding<'_>,
+        vocabulary: &Vocabulary,
+    ) {
+        if open.is_empty() {
+            return;
         }
-        for (at, (places, fewest)) in order.into_iter().zip(places).filter(|(_, places)| places.0 > 0) {
-            let Offered { provider, offer } = &offers[at];
-            let position = *positions.entry(at).or_insert_with(|| {
-                let (title, price) = (offer.title().to_owned(), offer.cost().clone());
-                let (provider, cost) = (provider.clone(), price.clone());
-                bookings.push(Booking {
-                    title,
-                    provider,
-                    places: 0,
-                    places_at_least: 0,
-                    price,
-                    cost,
-                    days: offer.days(),
-                    roles: Vec::new(),
-                    doubt: None,
-                });
-                bookings.len() - 1
-            });
-            let booking = &mut bookings[position];
-            booking.places = booking.places.saturating_add(places);
-            booking.places_at_least = booking.places_at_least.saturating_add(fewest);
-            booking.cost.amount = booking.price.amount.saturating_mul(u64::from(booking.places));
-            booking.doubt = booking.doubt.take().or(doubts.remove(&at));
-            booking.roles.push(job.role.clone());
+        let listed: Vec<&Offer> = self.offers.iter().map(|one| &one.offer).collect();
+        // A short course counts for the first few needs, so those come last that enough of the staff meet.
+        let mut order = Vec::from_iter(0..open.len());
+        order.sort_by_key(|at| open[*at].1.lacking == 0);
+        let needs: Vec<Need> = order.iter().map(|at| open[*at].0.clone()).collect();
+        let verdicts = Goal::new(&job.role, work.iter().chain(&needs), vocabulary).verdicts(
+            &needs,
+            &[],
+            (&listed, self.courses),
+        );
+        for (number, (_, row)) in open.iter_mut().enumerate() {
+            let place = order.iter().position(|at| *at == number).unwrap_or_default();
+            let (mut teachers, mut doubts) = (Vec::new(), BTreeMap::new());
+            for ((_, course), verdict) in verdicts.range((place, 0)..(place + 1, 0)) {
+                match verdict {
+                    Ok(_) => teachers.push(*course),
+                    Err(Misfit::OtherField(word)) => drop(doubts.insert(*course, word.clone())),
+                    Err(_) => {}
+                }
+            }
+            if teachers.is_empty() {
+                teachers.extend(doubts.keys());
+            }
+            if teachers.is_empty() {
+                row.passed_over = PassedOver::of(&verdicts, (place, &row.need), self.offers, None);
+            }
+            self.problem.teachers.push(teachers);
+            self.rows.push(Row { finding: at, at: number, doubts });
         }
     }
-    bookings
+
+    /// Returns the prerequisites of the courses that lead to a shortfall. They become the last needs.
+    fn add_courses(&mut self) -> Vec<Need> {
+        let course = |Offered { offer, group, .. }: &Offered| cheapest::Course {
+            price: offer.cost().amount,
+            seats: group.map_or(1, GroupPrice::seats),
+            asks: Vec::new(),
+        };
+        let Problem { courses, teachers, .. } = &mut self.problem;
+        *courses = self.offers.iter().map(course).collect();
+        let (mut prerequisites, mut known, mut seen) = (Vec::new(), BTreeMap::new(), BTreeSet::new());
+        let mut open = teachers.concat();
+        while let Some(at) = open.pop() {
+            if !seen.insert(at) {
+                continue;
+            }
+            for need in self.courses[at].needs.chunks(1).flat_map(requirements) {
+                let ask = known.entry(need).or_insert_with_key(|need| {
+                    let gives = |at: &usize| {
+                        self.courses[*at].gains.iter().any(|gain| need.is_met_by(&gain.holding()))
+                    };
+                    let giving = Vec::from_iter((0..self.courses.len()).filter(gives));
+                    open.extend(&giving);
+                    teachers.push(giving);
+                    prerequisites.push(need.clone());
+                    teachers.len() - 1
+                });
+                courses[at].asks.push(*ask);
+            }
+        }
+        prerequisites
+    }
+
+    /// What the people of a share lack for the quotas that they fill.
+    fn chosen_for<'a>(&'a self, share: &'a Share) -> impl Iterator<Item = usize> + 'a {
+        let candidacies = self.problem.cohorts[share.cohort].candidacies.iter();
+        candidacies.filter(|(quota, _)| share.quotas.contains(quota)).flat_map(|(_, needs)| needs).copied()
+    }
+
+    /// The needs that a share's courses meet, each with its course.
+    fn taught(&self, share: &Share) -> Vec<(usize, usize)> {
+        let needs = self.problem.cohorts[share.cohort].lacks.iter().copied().chain(self.chosen_for(share));
+        let course = |need: usize| share.courses.iter().find(|at| self.problem.teachers[need].contains(at));
+        needs.filter_map(|need| Some((need, *course(need)?))).collect()
+    }
+
+    /// Divides the people of each shortfall into those with a place, those without, and hires.
+    fn count(&self, shares: &[Share], findings: &mut [Finding<'_>]) {
+        let mut learners = vec![0; self.rows.len()];
+        let mut places = vec![BTreeMap::<usize, u32>::new(); self.rows.len()];
+        for cohort in &self.problem.cohorts {
+            cohort.lacks.iter().for_each(|need| learners[*need] += cohort.people);
+        }
+        for share in shares {
+            self.chosen_for(share).for_each(|need| learners[need] += share.people);
+            for (need, course) in self.taught(share) {
+                *places[need].entry(course).or_default() += share.people;
+            }
+        }
+        for ((Row { finding, at, .. }, learners), places) in self.rows.iter().zip(learners).zip(places) {
+            let Finding { job, open, .. } = &mut findings[*finding];
+            let row = &mut open[*at].1;
+            let mut places = Vec::from_iter(places);
+            places.sort_by_key(|(_, people)| Reverse(*people));
+            row.courses = places.iter().map(|(at, _)| self.offers[*at].offer.title().to_owned()).collect();
+            row.course = row.courses.first().cloned();
+            row.trained = places.iter().map(|(_, people)| people).sum();
+            (row.uncovered, row.hires) = (learners - row.trained, job.hires);
+            row.lacking = learners + job.hires;
+            row.lacking_at_least = row.lacking.saturating_sub(row.had_at_most - row.had).max(job.hires);
+        }
+    }
+
+    /// The courses in the order of the shortfalls, prerequisites first. `size` is that of the staff.
+    fn bookings(&self, mut shares: Vec<Share>, findings: &[Finding<'_>], size: u32) -> Vec<Booking> {
+        shares.sort_by_cached_key(|share| self.taught(share).into_iter().min());
+        // For each course, its people and the needs for which they take it.
+        let (mut order, mut taken) = (Vec::new(), BTreeMap::<usize, (u32, BTreeSet<usize>)>::new());
+        for share in &shares {
+            let taught = self.taught(share);
+            for course in &share.courses {
+                order.extend((!taken.contains_key(course)).then_some(*course));
+                let (people, needs) = taken.entry(*course).or_default();
+                let is_prerequisite = taught.iter().all(|(_, at)| at != course);
+                *people += share.people;
+                needs.extend(
+                    taught.iter().filter(|(_, at)| at == course || is_prerequisite).map(|(need, _)| need),
+                );
+            }
+        }
+        let booking = |at: usize| {
+            let (Offered { provider, offer, group }, (people, needs)) = (&self.offers[at], &taken[&at]);
+            // For each job, the places that the lower ends of its shortfalls would save.
+            let (mut spare, mut doubt, mut is_at_its_level) = (BTreeMap::<usize, u32>::new(), None, false);
+            for number in needs {
+                let Row { finding, at: place, doubts } = &self.rows[*number];
+                let (need, row) = &findings[*finding].open[*place];
+                let least = spare.entry(*finding).or_insert(u32::MAX);
+                *least = (row.lacking - row.lacking_at_least).min(*least);
+                if self.problem.teachers[*number].contains(&at) {
+                    doubt = doubt.or_else(|| doubts.get(&at).cloned());
+                    is_at_its_level |= need.level() == Level::UNSTATED;
+                }
+            }
+            // Counts can name one person for several needs.
+            let most = spare.keys().map(|finding| findings[*finding].job.wanted).fold(0, u32::saturating_add);
+            let (places, course) = (most.min(size).min(*people), &self.problem.courses[at]);
+            let is_unstated =
+                is_at_its_level && offer.gains().iter().all(|gain| gain.level <= Level::UNSTATED);
+            Booking {
+                title: offer.title().to_owned(),
+                provider: provider.clone(),
+                places,
+                places_at_least: spare.values().fold(places, |left, spare| left.saturating_sub(*spare)),
+                price: offer.cost().clone(),
+                groups: group.map(|_| course.payments(places)),
+                group_size: group.and_then(|group| group.size),
+                cost: Cost { amount: course.cost(places), ..offer.cost().clone() },
+                days: offer.days(),
+                roles: spare.keys().map(|finding| findings[*finding].job.role.clone()).collect(),
+                doubt,
+                level_doubt: introductory::word(offer.title()).filter(|_| is_unstated).map(str::to_owned),
+            }
+        };
+        order.into_iter().map(booking).collect()
+    }
 }

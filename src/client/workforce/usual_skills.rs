@@ -18,6 +18,7 @@ use serde::Serialize;
 use super::{
     analysis::WHOLE,
     census::{Census, Group},
+    learners::Learners,
     maps::SkillRow,
     shortfall::{Finding, JobRow, Shortfall, UsualHolders},
     unsettled::{Departments, Unsettled},
@@ -218,13 +219,13 @@ impl<'v> Merger<'v> {
 
     /// The skills that are much rarer in one staff, for the largest related occupation that can use each. So no plan retrains
     /// people for work that only the other organisation does.
-    pub fn gaps(&self, offers: &[Offered], unsettled: &[Unsettled<'_>]) -> Vec<Finding> {
+    pub fn gaps(&self, offers: &[Offered], unsettled: &[Unsettled<'_>]) -> Vec<Finding<'static>> {
         let (vocabulary, mut findings) = (self.vocabulary, Vec::new());
         let gains = courses_of(offers, vocabulary).into_iter().flat_map(|course| course.gains);
         let taught: BTreeSet<SkillId> = gains.map(|gain| gain.skill).collect();
         for (at, own) in self.sides.iter().enumerate() {
             let (mut per_job, mut per_side) = (BTreeMap::new(), BTreeMap::new());
-            let mut jobs = BTreeMap::<&SkillId, Finding>::new();
+            let mut jobs = BTreeMap::<&SkillId, Finding<'static>>::new();
             let (other, mut done) = (&self.sides[1 - at], BTreeMap::new());
             let within = |cosine| Gap::all(own, other, cosine, vocabulary);
             let gaps =
@@ -272,6 +273,7 @@ impl<'v> Merger<'v> {
                     job: JobRow { role, wanted: in_job, in_job: Some(in_job), ..JobRow::default() },
                     open: Vec::new(),
                     work: vec![Need::of(job.clone())],
+                    learners: Learners::Any,
                 });
                 finding.job.widen(&row);
                 finding.open.push((need, row));

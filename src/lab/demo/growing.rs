@@ -93,7 +93,7 @@ pub(super) async fn hired(employer: &Actor, school: &Actor, person: &Actor) -> R
     // From here on the person's own machine reckons. Nobody learns what is lacking.
     let (role, offer) = seen(person).await?;
     let free = Cost { amount: 0, currency: offer.cost().currency.clone() };
-    let offers = [Offered { provider: Some(school.name.clone()), offer }];
+    let offers = [Offered { provider: Some(school.name.clone()), offer, group: None }];
     let path = PathReport::new(&role, &held(person).await?, &offers, Default::default(), free, &vocabulary);
 
     let issue = IssueOrder::new(person.did.clone(), vec![LACKING.to_owned()], level);

@@ -110,6 +110,10 @@ roles! {
     Prerequisites "prerequisites",
     /// A price.
     Price "price",
+    /// What the price is for: a person or a group.
+    PriceUnit "price-unit",
+    /// The most people in a group that has one price.
+    GroupSize "group-size",
     /// The currency of the price.
     Currency "currency",
     /// A duration. Bare numbers are days, unless the heading has a unit.
@@ -172,6 +176,8 @@ impl TableKind {
                 Level,
                 Prerequisites,
                 Price,
+                PriceUnit,
+                GroupSize,
                 Currency,
                 Duration,
                 Hours,

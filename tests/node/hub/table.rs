@@ -310,6 +310,7 @@ async fn everything_arrives(column: Column) -> Result<(), Error> {
     advert.required = vec![Advert::need("urn:knackmesh:onet:43232402:rust".parse().expect("a skill"))];
     let job = organisation.jobs().post_advert(&advert, None).await?.key;
     let course = OfferLine {
+        group: None,
         title: "Sample course".to_owned(),
         provider: None,
         gains: vec![GainLine { skill: "rust".to_owned(), label: None, level, guessed: false }],

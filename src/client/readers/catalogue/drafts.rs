@@ -22,8 +22,8 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    file::{GainLine, OfferFile, OfferLine},
-    schema_org as courses,
+    file::{GainLine, GroupPrice, OfferFile, OfferLine},
+    introductory, schema_org as courses,
     schema_org::Course,
     subject, table as catalogue,
 };
@@ -90,6 +90,9 @@ pub struct Draft {
     #[serde(default)]
     pub needs: Vec<NeedLine>,
     pub cost: Option<Stated>,
+    /// Present if the cost is that of a group.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    group: Option<GroupPrice>,
     pub days: Option<Stated>,
     register: Option<String>,
     /// The language of its description, unless that is English.
@@ -128,8 +131,10 @@ impl OfferDrafts {
     /// Reads a file.
     pub fn read(input: &Input, defaults: &Defaults, vocabulary: &Vocabulary) -> Result<Self, Error> {
         let (file, usual) = (&input.name, currency_or_default(defaults.currency.as_ref())?);
-        let price =
-            defaults.price.iter().find_map(|text| Some((text, money::price(text, &usual, None).err()?)));
+        let price = defaults
+            .price
+            .iter()
+            .find_map(|text| Some((text, money::price(&money::per_group(text).0, &usual, None).err()?)));
         let duration = defaults.duration.iter().find(|text| money::days(text).is_none());
         if let Some((text, why)) = price.or(duration.map(|text| (text, "is not a duration".to_owned()))) {
             let hint = "write a price such as 49 USD, or a duration such as 4 weeks";
@@ -276,15 +281,16 @@ impl Reader<'_> {
             let label = Some(draft.title.clone());
             draft.gains.push(GainLine { skill: own.to_string(), label, level: Level::MIN, guessed: false });
         }
-        match (self.cost(&draft, mark), self.days(&draft)) {
+        match (self.cost(&mut draft, mark), self.days(&draft)) {
             (Ok(cost), Ok(days)) if !draft.gains.is_empty() => {
-                let Draft { title, provider, gains, needs, register, language, .. } = draft;
+                let Draft { title, provider, gains, needs, register, language, group, .. } = draft;
                 self.found.offers.push(OfferLine {
                     title,
                     provider,
                     gains,
                     needs,
                     cost,
+                    group,
                     days,
                     terms: Terms { languages: language.into_iter().collect(), ..Terms::default() },
                     register,
@@ -318,14 +324,19 @@ impl Reader<'_> {
         }
     }
 
-    fn cost(&mut self, draft: &Draft, mark: Option<char>) -> Result<Cost, String> {
+    /// Also marks the draft if the price is that of a group.
+    fn cost(&mut self, draft: &mut Draft, mark: Option<char>) -> Result<Cost, String> {
         let text = match &draft.cost {
             Some(Stated::Cost(cost)) => return Ok(cost.clone()),
             Some(other) => other.text(),
             None => self.defaults.price.clone().ok_or("it states no price; write 0 where it is free")?,
         };
-        let price = money::price(&text, &self.usual, mark).or_else(|why| {
-            let price = money::highest_price(&text, &self.usual).unwrap_or(Err(why))?;
+        let (amount, group) = money::per_group(&text);
+        draft.group = draft.group.or(group);
+        let price = money::price(&amount, &self.usual, mark).or_else(|why| {
+            // Of several amounts, only one may be that of a group.
+            let price =
+                money::highest_price(&amount, &self.usual).filter(|_| group.is_none()).unwrap_or(Err(why))?;
             self.note(&draft.title, &format!("`{}` was read as {}", shown(&text), price.cost));
             Ok(price)
         });
@@ -335,6 +346,12 @@ impl Reader<'_> {
             self.note(
                 &draft.title,
                 &format!("`{}` was read as {}; no tax was added", shown(&text), price.cost),
+            );
+        }
+        if draft.group.is_some_and(|group| group.size.is_none()) {
+            self.note(
+                &draft.title,
+                "its price is per group and no group size is stated, so one group takes everybody",
             );
         }
         Ok(price.cost)
@@ -362,7 +379,17 @@ impl Reader<'_> {
         if let Some(language) = language {
             self.note(&course.title, &format!("its language was taken from its description: {language}"));
         }
+        let group = course.price.as_deref().and_then(|price| money::per_group(price).1);
+        let group = match (group, &course.group_size) {
+            (Some(GroupPrice { size: None }), Some(text)) => {
+                let size = money::group_size(text)
+                    .ok_or_else(|| format!("`{}` is not a group size", shown(text)))?;
+                Some(GroupPrice { size: Some(size) })
+            }
+            (group, _) => group,
+        };
         Ok(Draft {
+            group,
             language: language.and_then(|code| code.parse().ok()),
             title: shown(&course.title),
             provider: course.provider.as_deref().map(shown),
@@ -375,10 +402,18 @@ impl Reader<'_> {
     }
 
     fn gains(&mut self, course: &Course) -> Result<Vec<GainLine>, String> {
-        let mut gains = self.skills(course, &course.teaches, course.level);
+        let level = course.level.or_else(|| introductory::level(&course.title));
+        let mut gains = self.skills(course, &course.teaches, level);
         if gains.is_empty() {
             let text = format!("{}\n{}\n{}", course.title, course.teaches.join("\n"), course.description);
             gains = self.described(&course.title, &text);
+            gains.iter_mut().for_each(|gain| gain.level = level.unwrap_or(gain.level));
+        }
+        if course.level.is_none() && gains.iter().any(|gain| Some(gain.level) == level) {
+            self.note(
+                &course.title,
+                "it is for beginners, so its skills count at level 1 unless they state another",
+            );
         }
         let mut seen = std::collections::BTreeSet::new();
         gains.retain(|gain| seen.insert(gain.skill.clone()));

@@ -48,6 +48,9 @@ pub struct OfferLine {
     /// What it costs, in the currency's smallest unit.
     #[schemars(with = "schemas::Cost")]
     pub cost: Cost,
+    /// Present if that is the price of a group, and not of one person.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub group: Option<GroupPrice>,
     /// How many days it takes.
     pub days: u32,
     /// Where, in what languages and how.
@@ -57,6 +60,21 @@ pub struct OfferLine {
     /// The page on which people register.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub register: Option<String>,
+}
+
+/// The terms of a price per group.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct GroupPrice {
+    /// The most people in one group. Without it, one group takes everybody.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub size: Option<u32>,
+}
+
+impl GroupPrice {
+    pub(crate) fn seats(self) -> u32 {
+        self.size.unwrap_or(u32::MAX).max(1)
+    }
 }
 
 /// A skill that an offer leads to.
@@ -84,6 +102,8 @@ pub struct Offered {
     pub provider: Option<String>,
     /// The offer.
     pub offer: Offer,
+    /// Present if its cost is that of a group. A posted course has none.
+    pub group: Option<GroupPrice>,
 }
 
 impl OfferFile {
@@ -92,11 +112,11 @@ impl OfferFile {
         self.offers.iter_mut().flat_map(|offer| &mut offer.gains).for_each(|gain| gain.guessed = false);
     }
 
-    /// What is wrong with offers that could not be taken even if what was guessed were confirmed.
+    /// What is wrong with offers that could not be posted even if what was guessed were confirmed.
     pub fn faults(&self, vocabulary: &Vocabulary) -> Vec<String> {
         let mut confirmed = self.clone();
         confirmed.confirm();
-        confirmed.offers(vocabulary).1
+        confirmed.announced(None, vocabulary).1
     }
 
     /// The offers to announce, with the page `register` where one names none; and what was left out, and why.
@@ -108,7 +128,14 @@ impl OfferFile {
         for offer in &mut self.offers {
             offer.register = offer.register.take().or_else(|| register.map(str::to_owned));
         }
-        let (found, left_out) = self.offers(vocabulary);
+        let (found, mut left_out) = self.offers(vocabulary);
+        let (grouped, found): (Vec<_>, Vec<_>) = found.into_iter().partition(|one| one.group.is_some());
+        left_out.extend(grouped.iter().map(|one| {
+            format!(
+                "{}: its price is per group; to post it, state the price of one place",
+                shown(one.offer.title())
+            )
+        }));
         (found.into_iter().map(|offered| Announced::Offer(Box::new(offered.offer))).collect(), left_out)
     }
 
@@ -136,7 +163,9 @@ impl OfferFile {
         let (mut found, mut left_out) = (Vec::new(), Vec::new());
         for line in &self.offers {
             match line.offer(vocabulary) {
-                Ok(offer) => found.push(Offered { provider: line.provider.clone(), offer }),
+                Ok(offer) => {
+                    found.push(Offered { provider: line.provider.clone(), offer, group: line.group })
+                }
                 Err(why) => left_out.push(format!("{}: {why}", shown(&line.title))),
             }
         }

@@ -21,6 +21,8 @@ pub struct Course {
     /// What is asked for beforehand: names or URIs.
     pub needs: Vec<String>,
     pub price: Option<String>,
+    /// The most people on the course.
+    pub group_size: Option<String>,
     /// The decimal mark of the price, where the source fixes it.
     pub decimal_mark: Option<char>,
     pub duration: Option<String>,
@@ -128,6 +130,7 @@ fn course(value: &Value, notes: &mut Vec<String>) -> Course {
         description: value.get("description").and_then(text).unwrap_or_default(),
         needs: names("coursePrerequisites"),
         price,
+        group_size: places().find_map(|place| text(place.get("maximumAttendeeCapacity")?)),
         decimal_mark: Some('.'),
         fault: None,
         duration,

@@ -6,12 +6,12 @@ use knackmesh_protocol::{
     vocabulary::{Vocabulary, licence},
 };
 
-use crate::readers::{money::has, staff::naming::sure_skill};
+use crate::{
+    readers::{money::has, staff::naming::sure_skill},
+    taxonomies::relevance::DELIVERY,
+};
 
-/// How a course is delivered.
-const DELIVERY: &str = "elearning online classroom virtual blended hybrid remote distance asynchronous synchronous webinar \
-    webinars paced live onsite campus mooc zoom";
-/// Words that only complete those: `e-learning`, `self-paced`.
+/// Words that only complete those of [`DELIVERY`]: `e-learning`, `self-paced`.
 const OF_DELIVERY: &str = "e learning self and or";
 /// In a title with one of these, the delivery of courses is the subject.
 const TEACHING: &str = "teach teaching teacher teachers tutor tutors trainer trainers educators instructional design designing \
@@ -33,11 +33,11 @@ const ROOT_LETTERS: usize = 5;
 /// The cosine with the subject, in thousandths, from which a skill is guessed.
 const SAME_SUBJECT: i32 = 450;
 
-fn words(text: &str) -> impl Iterator<Item = &str> {
+pub(super) fn words(text: &str) -> impl Iterator<Item = &str> {
     text.split(|c: char| !c.is_alphanumeric() && !"+#".contains(c)).filter(|word| !word.is_empty())
 }
 
-fn is_in(list: &str, word: &str) -> bool {
+pub(super) fn is_in(list: &str, word: &str) -> bool {
     has(list, &word.to_lowercase())
 }
 

@@ -22,7 +22,7 @@ use crate::{
 };
 
 /// The headings of each field, best first.
-const HEADINGS: [(ColumnRole, &str); 11] = [
+const HEADINGS: [(ColumnRole, &str); 13] = [
     (
         ColumnRole::Title,
         "title|name|course|programme|program|training|module|titel|kurstitel|kursname|kurs|titre|curso|título|titulo|nombre|nome|titolo|intitulé",
@@ -37,8 +37,16 @@ const HEADINGS: [(ColumnRole, &str); 11] = [
         "needs|prerequisites|prerequisite|entry requirements|requirements|voraussetzungen",
     ),
     (
+        ColumnRole::PriceUnit,
+        "per|price unit|price basis|price type|pricing|priced per|charged per|preiseinheit|preisbasis",
+    ),
+    (
+        ColumnRole::GroupSize,
+        "group size|max group size|maximum group size|class size|max participants|maximum participants|max delegates|max people|capacity|gruppengröße|max teilnehmer",
+    ),
+    (
         ColumnRole::Price,
-        "cost|costs|price|fee|fees|tuition|tuition fee|preis|kosten|gebühr|kursgebühr|prix|tarif|precio",
+        "cost|costs|price|fee|fees|tuition|tuition fee|preis|kosten|group price|gruppenpreis|gebühr|kursgebühr|prix|tarif|precio",
     ),
     (ColumnRole::Currency, "currency|währung|devise"),
     (
@@ -70,7 +78,7 @@ impl Heading {
         });
         let text = shown(&spaced.collect::<String>()).to_lowercase();
         let words: Vec<&str> =
-            text.split(|c| " _-:*,()[]".contains(c)).filter(|word| !word.is_empty()).collect();
+            text.split(|c| " _-:*,.()[]".contains(c)).filter(|word| !word.is_empty()).collect();
         let plain = match words.as_slice() {
             ["course" | "programme" | "program" | "training" | "module" | "total", rest @ ..]
                 if !rest.is_empty() =>
@@ -81,6 +89,8 @@ impl Heading {
             | [rest @ .., "of" | "del" | "do", "course" | "curso" | "corso"] => rest.join(" "),
             all => all.join(" "),
         };
+        // `Price per`, whose cells say `person` or `group`.
+        let plain = if plain == "price per" { "per".to_owned() } else { plain };
         let read = |field: ColumnRole, rank: usize, name: &str| {
             let rest = plain
                 .strip_prefix(name)
@@ -88,13 +98,17 @@ impl Heading {
                 .filter(|rest| !rest.starts_with(char::is_alphabetic))?;
             let unit = rest.trim().trim_start_matches("in ");
             let is_unit = match field {
-                ColumnRole::Price => money::is_price_term(unit),
+                ColumnRole::Price => money::is_price_term(&money::per_group(unit).0),
                 ColumnRole::Duration => money::is_time_unit(unit),
                 _ => false,
             };
             let is_known = unit.is_empty() || is_unit || text.contains('(');
-            let unit = if unit.is_empty() && money::is_time_unit(name) { name } else { unit };
-            is_known.then(|| Heading { field, rank, unit: unit.to_owned() })
+            let unit = match name {
+                "group price" | "gruppenpreis" => format!("{unit} per group"),
+                _ if unit.is_empty() && money::is_time_unit(name) => name.to_owned(),
+                _ => unit.to_owned(),
+            };
+            is_known.then_some(Heading { field, rank, unit })
         };
         HEADINGS.iter().find_map(|(field, names)| {
             names.split('|').enumerate().find_map(|(rank, name)| read(*field, rank, name))
@@ -208,8 +222,14 @@ fn suggest(table: &mut Import) {
         let is_fit = match role {
             ColumnRole::TimeUnit => table.sample(at).all(|cell| money::is_time_unit(&cell.to_lowercase())),
             ColumnRole::Level => {
-                table.first(ColumnRole::Skill).is_some()
-                    && table.sample(at).all(|cell| matches!(cell.as_bytes(), [b'1'..=b'5']))
+                let is_level = |cell: &str| {
+                    matches!(cell.as_bytes(), [b'1'..=b'5']) || proficiency::word(cell).is_some()
+                };
+                table.first(ColumnRole::Skill).is_some() && table.sample(at).all(is_level)
+            }
+            ColumnRole::PriceUnit => {
+                let is_group = |cell: &str| matches!(money::per_group(&format!("per {cell}")), (rest, Some(_)) if rest.is_empty());
+                table.rows().any(|row| is_group(table.cell(row, at)))
             }
             ColumnRole::Price => !money::is_partial(&wordings[at]),
             ColumnRole::Duration => table.first(ColumnRole::Hours).is_none(),
@@ -299,8 +319,11 @@ fn rows(mut table: Import, choices: &TableChoices, notes: &mut Vec<String>) -> R
                 .collect()
         };
         let level = cell(row, ColumnRole::Level);
-        let price =
-            |price| format!("{price} {} {}", cell(row, ColumnRole::Currency), price_unit).trim().to_owned();
+        let per = given(ColumnRole::PriceUnit).map(|unit| format!("per {unit}")).unwrap_or_default();
+        let price = |price: String| {
+            let parts = [price.as_str(), cell(row, ColumnRole::Currency), price_unit.as_str(), per.as_str()];
+            Vec::from_iter(parts.into_iter().filter(|part| !part.is_empty())).join(" ")
+        };
         let duration =
             |time: String| if is_bare(&time) { format!("{time} {}", time_unit(row)) } else { time };
         let stray = |cell| {
@@ -318,6 +341,7 @@ fn rows(mut table: Import, choices: &TableChoices, notes: &mut Vec<String>) -> R
             description: cells(row, ColumnRole::Description),
             needs: several(ColumnRole::Prerequisites),
             price: given(ColumnRole::Price).map(price),
+            group_size: given(ColumnRole::GroupSize),
             decimal_mark: column(ColumnRole::Price).and_then(|at| table.stored_mark(row, at)),
             duration: given(ColumnRole::Duration).map(duration),
             url: given(ColumnRole::Url),
@@ -334,7 +358,11 @@ fn described(text: &str) -> Course {
     let is_fact = |heading: &Heading| {
         !matches!(
             heading.field,
-            ColumnRole::Description | ColumnRole::Skill | ColumnRole::TimeUnit | ColumnRole::Level
+            ColumnRole::Description
+                | ColumnRole::Skill
+                | ColumnRole::TimeUnit
+                | ColumnRole::Level
+                | ColumnRole::PriceUnit
         )
     };
     for sentence in text.lines().flat_map(sentences) {
@@ -366,6 +394,7 @@ fn described(text: &str) -> Course {
         description: prose.join("\n"),
         needs: stated(ColumnRole::Prerequisites).into_iter().collect(),
         price: stated(ColumnRole::Price),
+        group_size: stated(ColumnRole::GroupSize),
         duration: stated(ColumnRole::Duration),
         url: stated(ColumnRole::Url),
         ..Course::default()

@@ -91,7 +91,11 @@ fn screen(form: &Form, has_live: bool, found: &Markup) -> Outcome {
                     }
                 }
                 (picker(form, "role", "maps-role", labels::Wanted::Either))
-                (form.field("people", "maps-people").kind("number"))
+                @let people = form.field("people", "maps-people").kind("number");
+                @if form.sent.get("latest").is_empty() { (people) } @else {
+                    input type="hidden" name="latest" value=(form.sent.get("latest"));
+                    (people.hint("maps-people-hint"))
+                }
                 button.main-action { (language.say("maps-show")) }
             }
             p.soft { (language.say("maps-how")) }
@@ -180,7 +184,7 @@ fn carried(form: &Form) -> Markup {
 
 fn question(form: &Form) -> Markup {
     html! {
-        @for name in ["upload", "live", "people", "planned", "currency", "scale"] {
+        @for name in ["upload", "live", "people", "planned", "latest", "currency", "scale"] {
             @for value in form.sent.all(name) { input type="hidden" name=(name) value=(value); }
         }
     }
@@ -201,16 +205,24 @@ fn analysed(
         .chain(files.iter().map(|file| file.mapped(settled, vocabulary)))
         .collect::<Result<Vec<_>, Error>>();
     let maps = maps.map_err(|error| form.error("maps", &error)).ok()?;
-    let planned = form.sent.all("planned").filter_map(|text| {
+    let read = |text: &str| {
         let (name, people) = text.rsplit_once('=')?;
         Some((name.to_owned(), people.parse().ok()?))
-    });
-    let mut planned: Vec<(String, u32)> = planned.collect();
+    };
+    let mut planned: Vec<(String, u32)> = form.sent.all("planned").filter_map(read).collect();
+    let latest =
+        read(form.sent.get("latest")).and_then(|latest| planned.iter().position(|one| *one == latest));
     let currency: Option<Currency> =
         form.sent.parsed("currency").map_err(|error| form.error("currency", &error)).ok()?;
     let typed = form.sent.get("role").to_owned();
     match form.sent.parsed::<u32>("people") {
-        _ if typed.is_empty() => {}
+        _ if typed.is_empty() && latest.is_none() => {}
+        // Without a new name, the number is that of the latest one.
+        Ok(people @ (None | Some(1..))) if typed.is_empty() => {
+            if let Some((at, people)) = latest.zip(people) {
+                planned[at].1 = people;
+            }
+        }
         Ok(people @ (None | Some(1..))) => {
             // The export's own names come first, then those of the reader's language.
             let translated = Labels::new(site, form.language).resolve(&typed, labels::Wanted::Either);
@@ -218,7 +230,6 @@ fn analysed(
             let label = translated.as_ref().ok().map(|picked| picked.label.clone());
             match std::iter::once(typed).chain(label).find(is_known) {
                 Some(name) => {
-                    planned.retain(|(known, _)| *known != name);
                     form.sent.set("role", "");
                     planned.push((name, people.unwrap_or(1)));
                 }
@@ -229,14 +240,31 @@ fn analysed(
         }
         _ => form.fault("people", form.language.say("maps-people-invalid")),
     }
-    form.sent.remove("planned");
-    planned.iter().for_each(|(name, people)| form.sent.push("planned", format!("{name}={people}")));
+    keep_planned(form, planned.iter().map(|(name, people)| (name, *people)));
     let mut notes = Vec::new();
     let wanted = planned.into_iter().map(|(name, people)| (Wanted::Named(name), people)).collect();
     let question = Question { wanted, catalogues, posted, currency, ..Question::default() };
     let analysis = question.analyse(&maps, settled, vocabulary, |note| notes.push(note.to_owned()));
     let analysis = analysis.map_err(|error| form.error("catalogue", &error)).ok()?;
+    // Of two names for the same work, the analysis keeps the later one.
+    keep_planned(
+        form,
+        analysis.roles.iter().filter(|_| analysis.is_planned).map(|row| (&row.typed, row.wanted)),
+    );
     Some(Found { maps, analysis, notes })
+}
+
+/// Puts the planned work into the form. Its field for people then shows the number of the latest.
+fn keep_planned<'p>(form: &mut Form, planned: impl Iterator<Item = (&'p String, u32)>) {
+    form.sent.remove("planned");
+    form.sent.remove("latest");
+    for (name, people) in planned {
+        form.sent.push("planned", format!("{name}={people}"));
+        form.sent.set("latest", format!("{name}={people}"));
+        if form.sent.get("role").is_empty() && !form.is_faulty("people") {
+            form.sent.set("people", people.to_string());
+        }
+    }
 }
 
 /// The files of the form, and for a field without any those that it was sent with before. They are kept in memory, by account.

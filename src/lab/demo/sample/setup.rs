@@ -54,6 +54,7 @@ pub(super) async fn school(
     let (mut offers, mut done) = (Vec::new(), 0);
     for course in &school.courses {
         offers.push(OfferLine {
+            group: None,
             title: course.title.clone(),
             provider: None,
             gains: vec![GainLine { skill: course.skill.clone(), label: None, level, guessed: false }],

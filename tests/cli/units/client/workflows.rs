@@ -560,7 +560,7 @@ mod workforce_maps {
                 "title": title, "gains": [{"skill": id(gains), "level": 3}], "needs": needs,
                 "cost": {"amount": cost, "currency": "EUR"}, "days": 1, "terms": {},
             });
-            Offered { provider: None, offer: serde_json::from_value::<Offer>(offer).unwrap() }
+            Offered { provider: None, group: None, offer: serde_json::from_value::<Offer>(offer).unwrap() }
         };
         let offers = [offer("Nomad", "nomad", "java", 100), offer("Java", "java", "", 10)];
         let nothing = Cost { amount: 0, currency: "EUR".parse().unwrap() };

@@ -46,6 +46,7 @@ pub(super) async fn results_arrive(column: Column) -> Result<(), Error> {
     (profile.name, profile.contact) = ("Sample School".to_owned(), "office@example.org".to_owned());
     school.inquiry().set_organisation(profile).await?;
     let course = |skill: &str| OfferLine {
+        group: None,
         title: format!("Sample {skill}"),
         provider: None,
         gains: vec![GainLine { skill: skill.to_owned(), label: None, level, guessed: false }],

@@ -10,6 +10,7 @@ use crate::{
         census::{Side, Source},
         departments::StaffReport,
         sources::MapView,
+        training::{Booking, Optimality},
     },
     page::{
         dates,
@@ -125,6 +126,16 @@ pub(super) fn summary(language: Language, analysis: &Analysis) -> Markup {
     }
 }
 
+fn price(language: Language, booking: &Booking) -> String {
+    let price = cost_text(&booking.price, language);
+    match (booking.groups, booking.group_size) {
+        (None, _) => price,
+        (_, None) => language.with("maps-per-group", [("price", price.into())]),
+        (Some(groups), Some(size)) => language
+            .with("maps-per-groups", [("price", price.into()), ("n", groups.into()), ("size", size.into())]),
+    }
+}
+
 pub(super) fn plan(form: &Form, labels: Labels<'_>, analysis: &Analysis) -> Markup {
     let language = form.language;
     let roles = analysis.roles.iter().map(|row| {
@@ -142,11 +153,17 @@ pub(super) fn plan(form: &Form, labels: Labels<'_>, analysis: &Analysis) -> Mark
             }
             None => title,
         };
+        let title = match &row.level_doubt {
+            Some(word) => {
+                language.with("maps-level-doubt", [("course", title.into()), ("word", word.as_str().into())])
+            }
+            None => title,
+        };
         [
             title,
             row.roles.join(", "),
             range(row.places_at_least, row.places),
-            cost_text(&row.price, language),
+            price(language, row),
             cost_text(&row.cost, language),
         ]
     });
@@ -178,7 +195,11 @@ pub(super) fn plan(form: &Form, labels: Labels<'_>, analysis: &Analysis) -> Mark
                 ("n", row.in_job.unwrap_or(row.wanted).into()),
             ],
         );
-        let course = row.course.clone().unwrap_or_else(|| language.say("maps-no-course"));
+        let course = match (row.trained, row.uncovered) {
+            (0, 0) => "–".to_owned(),
+            (0, _) => language.say("maps-no-course"),
+            _ => row.courses.join(", "),
+        };
         [need, row.role.clone(), range(row.had, row.had_at_most), short, course]
     });
     let (covered, all) = analysis.coverage();
@@ -195,14 +216,29 @@ pub(super) fn plan(form: &Form, labels: Labels<'_>, analysis: &Analysis) -> Mark
                     h2 { (language.with(if is_range { "maps-plan-most" } else { "maps-plan" }, [("cost", cost_text(cost, language).into()), ("covered", covered.into()), ("n", all.into())])) }
                     (table(language, ["maps-course", "maps-for", "maps-places", "maps-price", "maps-cost"], courses))
                     @if is_range { p.soft { (language.say("maps-plan-upper")) } }
+                    @match analysis.optimality {
+                        Optimality::Proven => { p.soft { (language.say("maps-plan-proven")) } }
+                        Optimality::SearchLimit => { p.note { (language.say("maps-plan-search-limit")) } }
+                        Optimality::CountsOnly => { p.note { (language.say("maps-plan-counts-only")) } }
+                    }
                 } @else {
                     h2 { (language.say("maps-plan-title")) }
-                    p { (language.say("maps-plan-empty")) }
+                    @if all > 0 { p { (language.say("maps-plan-empty")) } }
+                }
+                @for row in analysis.roles.iter().filter(|row| row.hires > 0) {
+                    p.note.care { (language.with("maps-hires", [("role", row.role.as_str().into()), ("n", row.hires.into()), ("wanted", row.wanted.into())])) }
                 }
                 @if !analysis.unoffered.is_empty() {
                     div.note.care #uncovered {
                         p { (language.say("maps-unoffered")) }
-                        ul { @for row in analysis.uncovered() { li { (skill(&row.skill, row.level)) (row.remark) } } }
+                        ul {
+                            @for row in analysis.uncovered().into_iter().take(ROWS) {
+                                li {
+                                    (skill(&row.skill, row.level)) (row.remark) ": "
+                                    (language.with("maps-without-place", [("n", row.uncovered.into()), ("role", row.role.as_str().into())]))
+                                }
+                            }
+                        }
                     }
                 }
                 form method="post" action=(PLACE) {

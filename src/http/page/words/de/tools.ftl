@@ -184,6 +184,7 @@ evidence-none-ticked = Wählen Sie mindestens eine Kenntnis.
 evidence-changed = Der Ordner hat sich geändert. Prüfen Sie die neuen Zahlen und signieren Sie erneut.
 maps-files = Eine Übersichtsdatei oder ein HR-Export, oder zwei zum Vergleichen
 maps-one-or-two = Wählen Sie eine oder zwei Dateien.
+maps-people-hint = Wenn Sie keinen weiteren Beruf und keine Kenntnis eingeben, ändert diese Zahl den letzten Eintrag oben.
 maps-people-invalid = Geben Sie eine ganze Zahl ab 1 ein.
 maps-files-kept = Lassen Sie das Feld leer, um die gewählten Dateien zu behalten.
 maps-catalogue = Kurskatalog (optional)
@@ -267,6 +268,17 @@ maps-at-level = { $skill } (Stufe: { $level })
 maps-of-job = { $range } von { $n } in diesem Beruf
 maps-of-wanted = { $range } von { $n } benötigten
 maps-doubt = { $course }. Prüfen Sie, ob der Kurs zur Stelle passt: „{ $word }“ kann ein anderes Fachgebiet bezeichnen.
+maps-level-doubt = { $course }. Prüfen Sie, ob der Kurs das Niveau erreicht: Im Titel steht „{ $word }“.
+maps-per-group = { $price } für eine Gruppe
+maps-per-groups = { $price } pro Gruppe: { $n ->
+        [one] 1 Gruppe
+       *[other] { $n } Gruppen
+    } mit bis zu { $size } Personen
+maps-plan-proven = Mit den passenden Kursen gibt es keinen günstigeren Plan.
+maps-plan-search-limit = Es ist nicht bewiesen, dass dieser Plan der günstigste ist. Es gibt zu viele Kombinationen, um alle zu vergleichen; er ist der beste gefundene.
+maps-plan-counts-only = Es ist nicht bewiesen, dass dieser Plan der günstigste ist. Eine Übersicht enthält nur Zahlen und sagt nicht, wem mehrere Kenntnisse fehlen. Laden Sie für einen genauen Plan die Personaltabelle selbst hoch.
+maps-hires = { $role }: Die erfasste Belegschaft ist zu klein. Einzustellen sind { $n } von { $wanted } Personen. Der Plan enthält keine Plätze für sie.
+maps-without-place = { $n } ohne Platz, für { $role }
 maps-plan-title = Weiterbildungsplan
 maps-plan-upper = Die Summen gelten für die höhere Zahl an Plätzen.
 maps-plan-no-gap = Die Berufe zeigen keine Lücke, die eine Weiterbildung schließen würde. Geben Sie unten einen Beruf oder eine Kenntnis ein, um dafür zu planen.

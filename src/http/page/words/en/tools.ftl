@@ -184,6 +184,7 @@ evidence-none-ticked = Select at least one skill.
 evidence-changed = The folder has changed. Check the new counts, and sign again.
 maps-files = One map file or HR export, or two to compare
 maps-one-or-two = Choose one or two files.
+maps-people-hint = If you enter no other job title or skill, this number changes the last one above.
 maps-people-invalid = Enter a whole number, 1 or more.
 maps-files-kept = Leave this empty to keep the files that you chose.
 maps-catalogue = Course catalogue (optional)
@@ -267,6 +268,17 @@ maps-at-level = { $skill } (level: { $level })
 maps-of-job = { $range } of { $n } in this job
 maps-of-wanted = { $range } of { $n } needed
 maps-doubt = { $course }. Check that it suits the job: “{ $word }” may name another field.
+maps-level-doubt = { $course }. Check that it reaches the level: its title says “{ $word }”.
+maps-per-group = { $price } for one group
+maps-per-groups = { $price } per group: { $n ->
+        [one] 1 group
+       *[other] { $n } groups
+    } of up to { $size }
+maps-plan-proven = No cheaper plan exists with the courses that fit.
+maps-plan-search-limit = This plan is not proven to be the cheapest. There are too many combinations to compare, and it is the best that was found.
+maps-plan-counts-only = This plan is not proven to be the cheapest. A map has only counts, and does not say who lacks several skills. For an exact plan, upload the staff table itself.
+maps-hires = { $role }: the counted staff is too small, so { $n } of the { $wanted } people must be hired. The plan has no places for them.
+maps-without-place = { $n } without a place, for { $role }
 maps-plan-title = Training plan
 maps-plan-upper = The totals are for the higher number of places.
 maps-plan-no-gap = The occupations show no gap that training would close. To plan for a job title or a skill, enter it below.
