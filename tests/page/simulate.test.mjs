@@ -49,6 +49,8 @@ test("a researcher runs a scenario, leaves, comes back to its plots, and removes
   await page.getByRole("link", { name: "Save the report" }).click();
   assert.equal((await saving).suggestedFilename(), "report.html");
   await page.getByRole("button", { name: "Remove these results" }).click();
+  await page.getByRole("heading", { name: "Remove these results?" }).waitFor();
+  await page.getByRole("button", { name: "Remove these results" }).click();
   await page.getByRole("heading", { name: "New simulation" }).waitFor();
   assert.equal(await page.getByRole("heading", { name: "Results" }).count(), 0);
 });

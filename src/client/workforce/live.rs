@@ -89,6 +89,21 @@ pub struct StaffMapRow {
     pub expiring: u32,
 }
 
+/// What the employer has set up.
+pub struct StaffSettings {
+    pub link: Option<String>,
+    /// When the table was uploaded, and its people.
+    pub table: Option<(Timestamp, u32)>,
+    pub counts_issued: bool,
+}
+
+impl StaffMap {
+    pub fn settings(&self) -> StaffSettings {
+        let table = self.uploaded.map(|at| (at, self.in_table));
+        StaffSettings { link: self.link.clone(), table, counts_issued: self.counts_issued }
+    }
+}
+
 /// All that a map is computed from.
 pub struct StaffSources {
     link: Option<String>,
@@ -157,6 +172,13 @@ impl Workforce<'_> {
         let counts = self.client.call(CountStaff { pools: false }).await?;
         let (link, settled) = (self.staff_link().await?, self.settled_names().await?);
         Ok(StaffSources { link, counts, settled, is_status_current })
+    }
+
+    /// As [`StaffMap::settings`], without asking the hub or reading job titles.
+    pub async fn staff_settings(&self) -> Result<StaffSettings, Error> {
+        let counts = self.client.call(CountStaff { pools: false }).await?;
+        let table = table_of(&counts)?.map(|census| (census.side.issued, census.side.people));
+        Ok(StaffSettings { link: self.staff_link().await?, table, counts_issued: counts.counts_issued })
     }
 
     /// The map as an input of a what-if, with the lower end of each range. `None` while it counts nobody.

@@ -25,6 +25,7 @@ use crate::{
         labels::{Labels, Wanted, picker},
         parts::{self, Names},
         sent::Sent,
+        shown::Shown,
         site::{Answer, Outcome, Screen, Site},
     },
     words::{Language, Translate},
@@ -82,7 +83,8 @@ pub(super) async fn give(site: &Site, mut form: Form) -> Outcome {
         certificates: form.sent.all("listed").map(answer).collect(),
         left_out: BTreeSet::new(),
     };
-    if is_adding {
+    form.check(&shown(site, form.language, &invitation).await?);
+    if is_adding || form.is_faulty("") {
         form.sent.set("adding", "yes");
     } else {
         match site.client().call(GiveStaffConsent { code: code.clone(), selection: selection.clone() }).await
@@ -92,6 +94,15 @@ pub(super) async fn give(site: &Site, mut form: Form) -> Outcome {
         }
     }
     ask(site, form, &invitation, &selection, false).await
+}
+
+/// Her present consent, which a new list replaces.
+async fn shown(site: &Site, language: Language, invitation: &Invitation) -> Result<Shown, Error> {
+    let all = site.client().call(ListStaffConsents {}).await?;
+    Ok(all.iter().filter(|one| one.employer == invitation.key).fold(Shown::new(), |shown, one| {
+        let now = language.say(if one.is_ended { "counted-now-ended" } else { "counted-now-changed" });
+        shown.fact("consent", &(&one.selection, one.is_ended), now)
+    }))
 }
 
 pub(super) async fn end(site: &Site, sent: &Sent) -> Outcome {
@@ -146,12 +157,14 @@ async fn ask(
         form.sent.set("level", Level::UNSTATED.get().to_string());
     }
     let levels = (1..=5_u8).map(|number| (number.to_string(), language.say(&format!("level-{number}"))));
+    let shown = shown(site, language, invitation).await?;
     let body = html! {
         div.head { h1 { (title) } p { (badge(language, &party, did.as_str())) } p { (language.say("counted-why")) } }
         @if form.sent.all("adding").next().is_some() { p.note.care role="status" { (language.say("counted-unsent")) } }
         (form.summary())
         form.flow method="post" action=(CONSENT_PATH) {
             input type="hidden" name="link" value=(form.sent.get("link"));
+            (shown)
             section.panel.flow {
                 h2 { (language.say("counted-what")) }
                 (choices(site, language, &countable, selection, is_first))

@@ -1,6 +1,6 @@
 //! The employer's screen: the counts, the link for employees, and the staff table.
 
-use knackmesh_protocol::{limits::STAFF_CONSENTS_MIN, text::shown};
+use knackmesh_protocol::{limits::STAFF_CONSENTS_MIN, text};
 use maud::{Markup, html};
 
 use crate::{
@@ -8,7 +8,7 @@ use crate::{
     client::{
         jobs::Input,
         workforce::{
-            live::{StaffMap, StaffMapRow, StaffRowKind},
+            live::{StaffMap, StaffMapRow, StaffRowKind, StaffSettings},
             sources::{Mapped, StaffFile},
         },
     },
@@ -18,7 +18,9 @@ use crate::{
         labels::Labels,
         navigation::shared_place,
         parts,
+        question::Question,
         sent::Sent,
+        shown::Shown,
         site::{Answer, Outcome, Screen, Site},
         tools::organisation::names,
     },
@@ -40,6 +42,7 @@ const COLUMNS: [&str; 5] =
 /// `uploaded` is a table that was just read. Only then are its notes and the names of its skills at hand.
 pub(super) async fn show(site: &Site, form: Form, uploaded: Option<Mapped>) -> Outcome {
     let sources = site.client().workforce().staff_sources().await?;
+    let settled = site.client().workforce().settled_names().await?;
     site.work(move |site| {
         let (map, stored) = sources.map(site.vocabulary())?;
         let (language, labels) = (form.language, Labels::new(site, form.language));
@@ -53,19 +56,37 @@ pub(super) async fn show(site: &Site, form: Form, uploaded: Option<Mapped>) -> O
             @for (kind, heading) in KINDS { (counts(&form, labels, &map, kind, heading)) }
             (link_panel(language, &map))
             (table_panel(&form, &map))
-            (names::panel(&form, table.as_slice(), labels, site.vocabulary(), PLACE, &Markup::default()))
+            (names::panel(&form, table.as_slice(), &settled, labels, site.vocabulary(), PLACE, &Markup::default()))
         };
         Screen::with_form(title, shared_place(site, PLACE), &form, body)
     })
     .await?
 }
 
+fn shown(language: Language, settings: &StaffSettings) -> Shown {
+    let table = match settings.table {
+        Some((at, people)) => language
+            .with("staff-now-table", [("time", dates::moment(language, at).into()), ("n", people.into())]),
+        None => language.say("staff-now-no-table"),
+    };
+    let issued =
+        language.say(if settings.counts_issued { "staff-now-issued" } else { "staff-now-not-issued" });
+    Shown::new()
+        .fact("table", &settings.table, table)
+        .fact("link", &settings.link, language.say("staff-now-link"))
+        .fact("issued", &settings.counts_issued, issued)
+}
+
 pub(super) async fn upload(site: &Site, mut form: Form) -> Outcome {
+    form.check(&shown(form.language, &site.client().workforce().staff_settings().await?));
+    if form.has_faults() {
+        return show(site, form, None).await;
+    }
     let Some(file) = form.sent.files.pop() else {
         form.fault("table", form.language.say("choose-file"));
         return show(site, form, None).await;
     };
-    let stored = match Input::new(shown(&file.name), &*file.bytes) {
+    let stored = match Input::new(text::shown(&file.name), &*file.bytes) {
         Ok(input) => store(site, input, &form.sent).await,
         Err(error) => Err(error),
     };
@@ -89,16 +110,17 @@ async fn store(site: &Site, input: Input, sent: &Sent) -> Result<Mapped, Error> 
 
 /// Takes the answers about the table's job titles.
 pub(super) async fn settle(site: &Site, mut form: Form) -> Outcome {
+    let settled = site.client().workforce().settled_names().await?;
     let read = move |site: &Site| {
         let labels = Labels::new(site, form.language);
-        (names::answers(&mut form, labels, site.vocabulary()), form)
+        (names::answers(&mut form, &settled, labels, site.vocabulary()), form)
     };
     let (answers, form) = site.work(read).await?;
     site.client().workforce().settle(answers, Vec::new()).await?;
     show(site, form, None).await
 }
 
-pub(super) async fn change(site: &Site, sent: &Sent) -> Outcome {
+pub(super) async fn change(site: &Site, language: Language, sent: &Sent) -> Outcome {
     let change = match sent.get("do") {
         "replace" => StaffChange::ReplaceLink,
         "delete-table" => StaffChange::Table(None),
@@ -106,6 +128,16 @@ pub(super) async fn change(site: &Site, sent: &Sent) -> Outcome {
         "omit-issued" => StaffChange::CountIssued(false),
         _ => return Ok(Answer::Nothing),
     };
+    let settings = site.client().workforce().staff_settings().await?;
+    shown(language, &settings).check(sent, language)?;
+    if let (StaffChange::Table(None), Some((_, people))) = (&change, settings.table) {
+        let result = language.with("staff-table-delete-result", [("n", people.into())]);
+        let question =
+            Question::new(language.say("staff-table-delete-ask"), result, language.say("staff-table-delete"));
+        if let Some(asked) = question.back(PLACE).ask(language, sent, shared_place(site, PLACE)) {
+            return asked;
+        }
+    }
     site.client().workforce().change_staff_map(change).await?;
     Ok(Answer::Go(PLACE.to_owned()))
 }
@@ -114,6 +146,7 @@ fn sources_panel(language: Language, map: &StaffMap) -> Markup {
     let count = |id: &str, n: u32| language.with(id, [("n", n.into())]);
     html! {
         form.panel.flow #sources method="post" action="/staff/settings" {
+            (shown(language, &map.settings()))
             ul {
                 li { (count("staff-source-table", map.in_table)) }
                 li {
@@ -188,6 +221,7 @@ fn link_panel(language: Language, map: &StaffMap) -> Markup {
                 details {
                     summary { (language.say("staff-link-leaked")) }
                     form.flow method="post" action="/staff/settings" {
+                        (shown(language, &map.settings()))
                         p { (language.say("staff-link-replace-why")) }
                         button.grave name="do" value="replace" { (language.say("staff-link-replace")) }
                     }
@@ -207,11 +241,13 @@ fn table_panel(form: &Form, map: &StaffMap) -> Markup {
             p { (language.say("staff-table-why")) }
             @if let Some(at) = map.uploaded {
                 form method="post" action="/staff/settings" {
+                    (shown(language, &map.settings()))
                     (language.with("staff-table-of", [("day", dates::day(language, at).into())])) " "
                     button.as-link name="do" value="delete-table" { (language.say("staff-table-delete")) }
                 }
             }
             form.flow method="post" action="/staff/table" enctype="multipart/form-data" {
+                (shown(language, &map.settings()))
                 (parts::file_field(form, "table", "staff-table-file", "", false))
                 (form.field("scale", "maps-scale").hint("maps-scale-hint"))
                 button.main-action { (language.say("staff-table-upload")) }

@@ -9,10 +9,10 @@ use super::form::Form;
 screens! { v:
     get "/staff-consent" Local => consent::show(&v.site, Form::of(v.language, v.sent)).await,
     post "/staff-consent" Local [NotInSample] => consent::give(&v.site, Form::of(v.language, v.sent)).await,
-    post "/staff-consent/end" Local => consent::end(&v.site, &v.sent).await,
+    post "/staff-consent/end" Local [Independent] => consent::end(&v.site, &v.sent).await,
     ; computer:
     get "/staff" Recruiter => map::show(&v.site, Form::of(v.language, v.sent), None).await,
     post "/staff" Recruiter => map::settle(&v.site, Form::of(v.language, v.sent)).await,
     post "/staff/table" Recruiter => map::upload(&v.site, Form::of(v.language, v.sent)).await,
-    post "/staff/settings" Recruiter [Ending] => map::change(&v.site, &v.sent).await,
+    post "/staff/settings" Recruiter [Ending] => map::change(&v.site, v.language, &v.sent).await,
 }

@@ -21,6 +21,7 @@ use crate::{
         readers::evidence::{EvidenceRow, NAMED_IN, Rules, Scan, Selection, Unrated},
     },
     files::pack,
+    page::shown::Shown,
     words::{Language, Translate},
 };
 
@@ -123,13 +124,16 @@ fn read(site: &Site, form: &mut Form, choices: &TableChoices) -> Option<(Rules, 
 impl Counted {
     /// What is to be signed; else the form is marked.
     fn minting(&mut self, own: &str) -> Option<Minting> {
+        self.form.check(&self.shown());
+        if self.form.has_faults() {
+            return None;
+        }
         let sent = &self.form.sent;
         let skills: Vec<String> = sent.all("skill").map(str::to_owned).collect();
         let (field, message) = match sent.get("to").parse::<Did>().ok().filter(|to| did::check(to).is_ok()) {
             None => ("to", "evidence-no-id"),
             Some(to) if to.as_str() == own => ("to", "evidence-own-id"),
             Some(_) if skills.is_empty() => ("", "evidence-none-ticked"),
-            Some(_) if sent.get("seen") != self.digest() => ("", "evidence-changed"),
             Some(to) => {
                 let mut scan = self.scan.clone();
                 scan.confirm(&skills, &self.rules);
@@ -146,8 +150,8 @@ impl Counted {
         None
     }
 
-    fn digest(&self) -> String {
-        blake3::hash(&serde_json::to_vec(&self.scan).unwrap_or_default()).to_string()
+    fn shown(&self) -> Shown {
+        Shown::new().fact("counts", &self.scan, self.form.language.say("evidence-changed"))
     }
 
     fn show(&self, site: &Site) -> Outcome {
@@ -160,7 +164,7 @@ impl Counted {
                 form.panel method="post" action="/evidence/sign" {
                     h2 { (language.say("evidence-found")) }
                     (asked) (columns::carried(&self.form.sent))
-                    input type="hidden" name="seen" value=(self.digest());
+                    (self.shown())
                     div.choices { @for row in rows { (self.row(labels, row)) } }
                     @if let Some(model) = &self.scan.model {
                         h3 { (language.with("evidence-drafts", [("model", model.clone().into())])) }

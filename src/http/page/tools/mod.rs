@@ -39,12 +39,13 @@ const TOOLS: [(&str, &str); 11] = [
 #[cfg(not(target_os = "wasi"))]
 screens! { v:
     get "/evidence" Local => evidence::show(&v.site, &Form::new(v.language), &maud::Markup::default()),
-    post "/evidence" Local => evidence::count(&v.site, Form::of(v.language, v.sent)).await,
+    post "/evidence" Local [Independent] => evidence::count(&v.site, Form::of(v.language, v.sent)).await,
     post "/evidence/sign" Local => evidence::sign(&v.site, Form::of(v.language, v.sent)).await,
     get "/organisation" Recruiter => organisation::show(&v.site, Form::of(v.language, v.sent)).await,
-    post "/organisation" Recruiter => organisation::look(&v.site, Form::of(v.language, v.sent)).await,
+    post "/organisation" Recruiter [Independent] => organisation::look(&v.site, Form::of(v.language, v.sent)).await,
     get "/simulations" Local => simulating::show(&v.site, Form::of(v.language, v.sent)).await,
-    post "/simulations" Local => simulating::act(&v.site, Form::of(v.language, v.sent)).await,
+    post "/simulations" Local [Independent] => simulating::start(&v.site, Form::of(v.language, v.sent)).await,
+    post "/simulations/end" Local => simulating::end(&v.site, v.language, &v.sent),
     get "/simulations/{run}" Local => simulating::one(&v.site, v.language, v.number(1)).await,
     get "/simulations/{run}/{name}" Local => simulating::file(&v.site, v.number(1), v.segment(2)).await,
     get "/tools" Staff => list(&v.site, v.language),

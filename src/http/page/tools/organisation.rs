@@ -105,17 +105,20 @@ fn screen(form: &Form, has_live: bool, found: &Markup) -> Outcome {
 }
 
 /// Settles the names that the form answers, then shows the analysis or sends its training plan.
+///
+/// An analysis can take a minute, so it does not wait for other forms. Only the names are compared with what the page showed.
 pub(super) async fn look(site: &Site, mut form: Form) -> Outcome {
     let live = site.client().workforce().live_census().await?;
     let (has_live, live) = (live.is_some(), live.filter(|_| !form.sent.get("live").is_empty()));
     let upload = uploaded(site, &mut form, live.is_some());
     let choices = TableChoices { is_shared: true, ..columns::choices(site.client(), &form.sent).await? };
     let (kept, catalogues) = upload.map(|upload| (upload.files, upload.catalogues)).unzip();
-    let chosen = choices.clone();
+    let (chosen, settled) = (choices.clone(), site.client().workforce().settled_names().await?);
     let (mut form, answers, files, readings) = site
         .work(move |site| {
             let labels = Labels::new(site, form.language);
-            let (answers, mut readings) = (names::answers(&mut form, labels, site.vocabulary()), Vec::new());
+            let (answers, mut readings) =
+                (names::answers(&mut form, &settled, labels, site.vocabulary()), Vec::new());
             let files = kept.and_then(|inputs| read(site, &mut form, &inputs, &chosen, &mut readings));
             (form, answers, files, readings)
         })
@@ -144,7 +147,7 @@ pub(super) async fn look(site: &Site, mut form: Form) -> Outcome {
             return Ok(Answer::File("text/csv; charset=utf-8", "training-plan.csv".to_owned(), table));
         }
         let labels = Labels::new(site, form.language);
-        let names = names::panel(&form, &found.maps, labels, site.vocabulary(), PLACE, &carried(&form));
+        let names = names::panel(&form, &found.maps, &settled, labels, site.vocabulary(), PLACE, &carried(&form));
         let asks_first = found.analysis.titles.iter().any(|one| one.percent < SETTLED_PERCENT && one.unsettled > 0);
         let body = html! {
             @for (file, reading) in &readings {

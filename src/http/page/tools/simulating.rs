@@ -28,6 +28,7 @@ use super::{
 };
 use crate::{
     api::{Code, Error, Exit},
+    page::{question::Question, shown::Shown},
     sim::{
         self, Assignment, Folder, METRICS, Metric, Named, Plan, Plot, SHIPPED, Seeds, Shipped, TOPICS,
         metrics_of, scenario,
@@ -167,7 +168,8 @@ fn going_on(
                     h2 #at-work lang="en" { (going.title) }
                     progress max=(WHOLE) value=(done) aria-labelledby="at-work" {}
                     p { (language.with("sim-done", [("percent", (done * 100 / WHOLE).into())])) " " span.soft { (language.say("sim-leave")) } }
-                    form.actions method="post" action="/simulations" {
+                    form.actions method="post" action="/simulations/end" {
+                        (shown_going(language, Some(going)))
                         button.slim name="do" value="stop" { (language.say("sim-stop")) }
                         a href="/simulations" { (language.say("tools-refresh")) }
                     }
@@ -248,25 +250,48 @@ fn earlier(language: Language, rows: &[Row]) -> Markup {
     }
 }
 
-pub(super) async fn act(site: &Site, form: Form) -> Outcome {
-    match form.sent.get("do") {
-        "stop" => site.runs().stop(),
-        "remove" => {
-            let number = form.sent.get("number").parse().unwrap_or(0);
-            let is_going = site.runs().look(|going, _| going.is_some_and(|going| going.number == number));
-            if !is_going && numbers(site).contains(&number) {
-                let failed = |e: std::io::Error| {
-                    Error::new(Exit::Failed, e.to_string(), "look at the folder simulations")
-                };
-                fs::remove_dir_all(folder(site, number).path()).map_err(failed)?;
-            }
+fn shown_going(language: Language, going: Option<&Going>) -> Shown {
+    going.iter().fold(Shown::new(), |shown, going| {
+        let now = language.with("sim-now-going", [("title", going.title.as_str().into())]);
+        shown.fact("going", &(going.number, &going.title), now)
+    })
+}
+
+/// The number of a removed result is used again.
+fn shown_result(language: Language, row: Option<&Row>) -> Shown {
+    row.iter().fold(Shown::new(), |shown, row| {
+        shown.fact("result", &row.at, language.with("sim-now-result", [("title", row.title.as_str().into())]))
+    })
+}
+
+/// Stops the simulation at work, or removes a result.
+pub(super) fn end(site: &Site, language: Language, sent: &Sent) -> Outcome {
+    if sent.get("do") == "stop" {
+        // One that has ended by itself needs no stopping.
+        site.runs().look(|going, _| shown_going(language, going)).part().check(sent, language)?;
+        site.runs().stop();
+        return Ok(Answer::Go("/simulations".to_owned()));
+    }
+    let number = sent.get("number").parse().unwrap_or(0);
+    let is_going = site.runs().look(|going, _| going.is_some_and(|going| going.number == number));
+    let found = row(site, number).filter(|_| !is_going);
+    shown_result(language, found.as_ref()).check(sent, language)?;
+    if let Some(found) = found {
+        let result = language.with("sim-remove-result", [("title", found.title.into())]);
+        let question = Question::new(language.say("sim-remove-ask"), result, language.say("sim-remove"));
+        if let Some(asked) =
+            question.back(format!("/simulations/{number}")).ask(language, sent, "/simulations")
+        {
+            return asked;
         }
-        _ => return start(site, form).await,
+        let failed =
+            |e: std::io::Error| Error::new(Exit::Failed, e.to_string(), "look at the folder simulations");
+        fs::remove_dir_all(folder(site, number).path()).map_err(failed)?;
     }
     Ok(Answer::Go("/simulations".to_owned()))
 }
 
-async fn start(site: &Site, mut form: Form) -> Outcome {
+pub(super) async fn start(site: &Site, mut form: Form) -> Outcome {
     let language = form.language;
     match form.sent.get("runs").parse().ok().filter(|runs| (1..=PAGE_SEEDS_MAX).contains(runs)) {
         _ if site.runs().look(|going, _| going.is_some()) => form.fault("", language.say("sim-busy")),
@@ -455,7 +480,8 @@ pub(crate) async fn one(site: &Site, language: Language, number: u64) -> Outcome
                 }
             }
         }
-        form.actions method="post" action="/simulations" {
+        form.actions method="post" action="/simulations/end" {
+            (shown_result(language, Some(&row)))
             a.button href={ "/simulations/" (number) "/report.html" } download="report.html" { (language.say("sim-save")) }
             input type="hidden" name="number" value=(number);
             button.grave name="do" value="remove" { (language.say("sim-remove")) }

@@ -6,7 +6,7 @@ use knackmesh_protocol::vocabulary::Vocabulary;
 use maud::{Markup, html};
 
 use crate::{
-    api::workforce::{NameKind, Sense, SettledName},
+    api::workforce::{NameKind, Sense, SettledName, name_key},
     client::{
         readers::staff::naming::{self, NameRow, NameState},
         workforce::{
@@ -19,9 +19,10 @@ use crate::{
         form::Form,
         labels::{Labels, Wanted},
         parts,
+        shown::Shown,
     },
     taxonomies::job_titles,
-    words::Translate,
+    words::{Language, Translate},
 };
 
 /// The open questions of one round.
@@ -34,8 +35,14 @@ const FIELDS: usize = 350;
 
 const KINDS: [NameKind; 3] = [NameKind::Skill, NameKind::Title, NameKind::Level];
 
-/// The meanings that were chosen or typed, for the ticked names. One that cannot be read marks the form.
-pub(crate) fn answers(form: &mut Form, labels: Labels<'_>, vocabulary: &Vocabulary) -> Vec<SettledName> {
+/// The meanings that were chosen or typed, for the ticked names. There are none, and the form is marked, if one cannot be
+/// read or a colleague has `settled` its name meanwhile.
+pub(crate) fn answers(
+    form: &mut Form,
+    settled: &[SettledName],
+    labels: Labels<'_>,
+    vocabulary: &Vocabulary,
+) -> Vec<SettledName> {
     let mut answers = Vec::new();
     for at in 0..ASKED + LISTED {
         let [chosen, typed, department] =
@@ -64,7 +71,49 @@ pub(crate) fn answers(form: &mut Form, labels: Labels<'_>, vocabulary: &Vocabula
             Err(error) => form.error("", &error),
         }
     }
-    answers
+    let names = answers.iter().map(|one| (one.kind, one.name.as_str()));
+    form.check(&shown(form.language, names, settled, labels).part());
+    if form.is_faulty("") { Vec::new() } else { answers }
+}
+
+/// The settled meanings of some names.
+fn shown<'n>(
+    language: Language,
+    names: impl Iterator<Item = (NameKind, &'n str)>,
+    settled: &[SettledName],
+    labels: Labels<'_>,
+) -> Shown {
+    let key = |kind: NameKind, name: &str| format!("{}:{}", kind.name(), name_key(name));
+    let keys = BTreeSet::from_iter(names.map(|(kind, name)| key(kind, name)));
+    settled.iter().filter(|one| keys.contains(&key(one.kind, &one.name))).fold(Shown::new(), |shown, one| {
+        let means = meaning(language, one.kind, &one.means, labels);
+        let now =
+            language.with("maps-names-now", [("name", one.name.as_str().into()), ("means", means.into())]);
+        let department = one.department.as_deref().unwrap_or_default();
+        shown.fact(format!("{}:{department}", key(one.kind, &one.name)), &one.means, now)
+    })
+}
+
+fn meaning(language: Language, kind: NameKind, means: &Sense, labels: Labels<'_>) -> String {
+    match means {
+        Sense::Concept(id) => labels.of(id),
+        Sense::Level(level) => parts::level(language, *level),
+        Sense::Own if kind == NameKind::Title => language.say("maps-names-no-occupation"),
+        Sense::Own => language.say("maps-names-own"),
+        Sense::Omit => language.say("maps-names-omit"),
+    }
+}
+
+/// What a refused form had in a field of a question, whose position may have changed since.
+fn typed<'f>(form: &'f Form, question: &NameQuestion, field: &str) -> &'f str {
+    let keys = Vec::from_iter(question.names.iter().map(|row| format!("{}:{}", row.kind.name(), row.name)));
+    let is_it = |at: &usize| {
+        let name = format!("name-{at}");
+        let mut sent = form.sent.all(&name);
+        sent.any(|key| keys.iter().any(|own| own == key))
+    };
+    let at = (0..ASKED + LISTED).filter(|_| form.is_faulty("")).find(is_it);
+    at.map_or("", |at| form.sent.get(&format!("{field}-{at}")))
 }
 
 /// The URI of a typed meaning. A title means what it would in the export.
@@ -88,6 +137,7 @@ fn resolved(
 pub(crate) fn panel(
     form: &Form,
     maps: &[Mapped],
+    settled: &[SettledName],
     labels: Labels<'_>,
     vocabulary: &Vocabulary,
     action: &str,
@@ -123,6 +173,8 @@ pub(crate) fn panel(
                 }
                 form.flow method="post" action=(action) {
                     (hidden)
+                    @let names = asked.iter().chain(listed).flat_map(|question| &question.names);
+                    (shown(language, names.map(|row| (row.kind, row.name.as_str())), settled, labels))
                     @if !asked.is_empty() {
                         p { (language.say("maps-names-why")) }
                         (table(form, asked, 0, labels))
@@ -182,15 +234,9 @@ fn fitting(questions: &[NameQuestion], most: usize) -> &[NameQuestion] {
 fn table(form: &Form, questions: &[NameQuestion], first: usize, labels: Labels<'_>) -> Markup {
     let language = form.language;
     let [means, other] = ["maps-names-means", "maps-names-other"].map(|name| language.say(name));
-    let own = |row: &NameRow| {
-        language.say(if row.kind == NameKind::Title { "maps-names-no-occupation" } else { "maps-names-own" })
-    };
-    let present = |row: &NameRow| match &row.means {
-        _ if row.state == NameState::Open => language.say("maps-names-later"),
-        Sense::Concept(id) => labels.of(id),
-        Sense::Level(level) => parts::level(language, *level),
-        Sense::Own => own(row),
-        Sense::Omit => language.say("maps-names-omit"),
+    let present = |row: &NameRow| match row.state {
+        NameState::Open => language.say("maps-names-later"),
+        _ => meaning(language, row.kind, &row.means, labels),
     };
     html! {
         table.table.name-questions {
@@ -199,22 +245,23 @@ fn table(form: &Form, questions: &[NameQuestion], first: usize, labels: Labels<'
                 @for (at, question) in (first..).zip(questions) {
                     @let row = &question.names[0];
                     @let name = row.department.as_ref().map_or_else(|| row.name.clone(), |department| format!("{}, {department}", row.name));
+                    @let chosen = typed(form, question, "means");
                     tr {
                         th scope="row" { (subject(form, question, &name, at)) }
                         td data-name=(means) {
                             select name={ "means-" (at) } aria-label={ (name) ": " (means) } {
                                 option value="" { (present(row)) }
-                                @for label in &question.suggestions { option value=(label) { (labels.named(label)) } }
-                                @if row.kind == NameKind::Level { (parts::levels(language, 0)) }
-                                @else { option value="own" { (own(row)) } }
-                                option value="omit" { (language.say("maps-names-omit")) }
+                                @for label in &question.suggestions { option value=(label) selected[chosen == label] { (labels.named(label)) } }
+                                @if row.kind == NameKind::Level { (parts::levels(language, chosen.parse().unwrap_or(0))) }
+                                @else { option value="own" selected[chosen == "own"] { (meaning(language, row.kind, &Sense::Own, labels)) } }
+                                option value="omit" selected[chosen == "omit"] { (language.say("maps-names-omit")) }
                             }
                             (scope(form, question, &name, at))
                         }
                         td data-name=(other) {
                             @if row.kind != NameKind::Level {
                                 input type="text" id={ "other-" (at) } name={ "other-" (at) } aria-label={ (name) ": " (other) }
-                                    autocomplete="off" data-suggest=(if row.kind == NameKind::Title { "/suggest?jobs=1" } else { "/suggest" });
+                                    value=(typed(form, question, "other")) autocomplete="off" data-suggest=(if row.kind == NameKind::Title { "/suggest?jobs=1" } else { "/suggest" });
                             }
                         }
                     }
@@ -259,7 +306,7 @@ fn subject(form: &Form, question: &NameQuestion, name: &str, at: usize) -> Marku
 
 /// The department to which an answer is limited.
 fn scope(form: &Form, question: &NameQuestion, name: &str, at: usize) -> Markup {
-    let (language, departments) = (form.language, departments(question));
+    let (language, departments, chosen) = (form.language, departments(question), typed(form, question, "in"));
     html! {
         @if let Some(department) = &question.names[0].department {
             input type="hidden" name={ "in-" (at) } value=(department);
@@ -267,7 +314,7 @@ fn scope(form: &Form, question: &NameQuestion, name: &str, at: usize) -> Markup 
             select name={ "in-" (at) } aria-label={ (name) ": " (language.say("columns-role-department")) } {
                 option value="" { (language.say("maps-names-everywhere")) }
                 @for department in departments {
-                    option value=(department) { (language.with("maps-names-only", [("department", department.into())])) }
+                    option value=(department) selected[chosen == department] { (language.with("maps-names-only", [("department", department.into())])) }
                 }
             }
         }
