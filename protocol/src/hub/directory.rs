@@ -90,7 +90,8 @@ pub enum Kind {
 pub struct Blocklist {
     /// Barred organisations and senders.
     pub barred: BTreeSet<Did>,
-    /// The [digests](Blocklist::digests) of postings that were taken down, and those of hidden profiles.
+    /// The [digests](Blocklist::digests) of postings that were taken down, and those of hidden profiles and of
+    /// barred names and domains.
     pub removed: BTreeSet<Id>,
 }
 
@@ -101,6 +102,28 @@ impl Blocklist {
         let title = format!("{} {}", notice.by(), notice.content().title().to_lowercase());
         let by_title = notice.is_vouched().then(|| Id::of(title.as_bytes()));
         [Id::of(notice.view().as_bytes())].into_iter().chain(by_title).collect()
+    }
+
+    /// What names a barred organisation's name here. Only its letters and digits count.
+    pub fn name_digest(name: &str) -> Id {
+        let letters: String = name.to_lowercase().chars().filter(|c| c.is_alphanumeric()).collect();
+        Id::of(format!("name {letters}").as_bytes())
+    }
+
+    /// What names a barred organisation's domain here.
+    pub fn domain_digest(domain: &str) -> Id {
+        let domain = domain.to_lowercase();
+        Id::of(format!("domain {}", domain.strip_prefix("www.").unwrap_or(&domain)).as_bytes())
+    }
+
+    /// The digests of the name that a posting states, and of each domain that its page is under.
+    pub fn stated_digests(notice: &Notice) -> Vec<Id> {
+        let address = notice.content().page().and_then(|page| page.split_once("://")).map_or("", |(_, rest)| rest);
+        let authority = address.split(['/', '?', '#']).next().and_then(|all| all.rsplit('@').next());
+        let host = authority.and_then(|host| host.split(':').next()).map(|host| host.trim_end_matches('.'));
+        let domains = std::iter::successors(host, |host| host.split_once('.').map(|(_, parent)| parent));
+        let name = notice.details().organisation.as_deref().map(Self::name_digest);
+        name.into_iter().chain(domains.map(Self::domain_digest)).collect()
     }
 
     /// What names a hidden profile here.
@@ -115,8 +138,13 @@ impl Blocklist {
 
     /// Whether a posting is hidden.
     pub fn blocks(&self, notice: &Notice) -> bool {
+        let has_any = |digests: fn(&Notice) -> Vec<Id>| {
+            !self.removed.is_empty() && digests(notice).iter().any(|id| self.removed.contains(id))
+        };
+        // The DID of an outside job's employer is made by a hub, so a barred organisation has another one there.
         self.barred.contains(notice.by())
-            || (!self.removed.is_empty() && Self::digests(notice).iter().any(|id| self.removed.contains(id)))
+            || has_any(Self::digests)
+            || (notice.details().source.is_some() && has_any(Self::stated_digests))
     }
 }
 

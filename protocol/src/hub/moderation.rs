@@ -67,9 +67,12 @@ pub struct OrganisationRecord {
     /// The domains that it has once proven.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub proven: Vec<String>,
-    /// The status that it had before it proved a barred organisation's domain.
+    /// The status that it would have without a barred organisation's domain or name.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub held: Option<Status>,
+    /// Whether it was declined or barred before the hub ever showed its name. The name may then be another's.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub only_states_name: bool,
 }
 
 impl OrganisationRecord {
@@ -81,6 +84,22 @@ impl OrganisationRecord {
     /// Whether the hub treats it as barred until the operator decides.
     pub fn is_held(&self) -> bool {
         self.status == Status::Waiting && self.held.is_some()
+    }
+
+    /// Whether its bar also covers others who use its name.
+    pub fn bars_name(&self) -> bool {
+        self.status == Status::Barred && !self.only_states_name && self.name.contains(char::is_alphanumeric)
+    }
+
+    /// As it is after the operator has given it a status.
+    pub(super) fn decided(self, status: Status, now: Timestamp) -> Self {
+        let only_states_name = match self.held.unwrap_or(self.status) {
+            _ if status == Status::Confirmed => false,
+            Status::Waiting => true,
+            Status::Invited | Status::Confirmed => false,
+            Status::Declined | Status::Barred => self.only_states_name,
+        };
+        OrganisationRecord { status, since: now, held: None, only_states_name, ..self }
     }
 
     pub fn is_stopped(&self) -> bool {
@@ -120,6 +139,8 @@ pub struct PostingRecord {
     pub is_hosted: bool,
     pub is_on_board: bool,
     pub awaits_approval: bool,
+    /// The digest of all that a reader sees of it. A renewal or a later closing date keeps it.
+    pub revision: Id,
 }
 
 /// What a hub holds for a user of the phone app, without contents and keys.
@@ -347,8 +368,11 @@ pub enum Measure {
     ReplaceKey(super::succession::Succession),
     Decline(Did),
     Bar(Did),
+    /// Ends a bar. The organisation is then not confirmed.
+    Lift(Did),
     Warn(Target),
-    Approve(PublicKey),
+    /// With a [revision](PostingRecord::revision), only that one is approved.
+    Approve(PublicKey, Option<Id>),
     TakeDown(PublicKey),
     EndInvitation(String),
     /// Hides a member's profile and closes her mailbox. Her vault and links stay.
@@ -424,4 +448,8 @@ pub enum Objection {
     Illegal,
     /// The directory is full.
     Full,
+    /// The organisation is barred, and only [`Measure::Lift`] or an undo ends that.
+    Barred,
+    /// The posting has another revision than the one that was read.
+    Changed,
 }

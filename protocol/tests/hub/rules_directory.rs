@@ -118,7 +118,7 @@ fn a_members_job_waits_for_approval_and_again_when_it_is_changed() {
     let mut bench = Bench::with_member(&key(NURSE));
     assert_eq!(bench.post(NURSE, &job(0)), DONE);
     assert_eq!((bench.board().len(), bench.decided(&key(NURSE)).held), (0, vec![job(0).key.public()]));
-    bench.rule(Measure::Approve(job(0).key.public())).unwrap();
+    bench.rule(Measure::Approve(job(0).key.public(), None)).unwrap();
     assert_eq!((bench.board().len(), bench.outcomes(&key(NURSE))), (1, vec![Outcome::Approved]));
     bench.wait(HOUR_MS);
     let mut changed = job(0);

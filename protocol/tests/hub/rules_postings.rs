@@ -30,7 +30,7 @@ pub const TEXT: &str = "We need a cook.";
 pub struct Job {
     pub key: SecretKey,
     pub title: &'static str,
-    region: &'static str,
+    pub region: &'static str,
     days: u64,
     pub hub: Option<NodeId>,
     text: &'static str,
@@ -75,7 +75,7 @@ impl Bench {
     /// The operator approves a job that waits.
     pub fn host(&mut self, owner: &SecretKey, job: &Job, board: bool) -> Response {
         let response = self.order(owner, Action::Host(Box::new(job.hosting(self.now, owner, board))));
-        let _ = self.rule(Measure::Approve(job.key.public()));
+        let _ = self.rule(Measure::Approve(job.key.public(), None));
         response
     }
 
@@ -335,7 +335,7 @@ fn the_board_shows_what_was_opted_in_and_never_what_the_operator_removed() {
 
     assert_eq!(bench.hub.remove_posting(&mut bench.storage, bench.now, &cook.key.public()), Ok(true));
     bench.wait(DAY_MS);
-    for again in [Job { title: "Chef", ..job(0) }, Job { title: "COOK", ..job(4) }] {
+    for again in [Job { title: "Chef", ..job(0) }, Job { title: "COOK", text: "Another text.", ..job(4) }, Job { title: "Chef", ..job(5) }] {
         assert_eq!(bench.host(&owner, &again, true), denied(Denial::Unsupported));
         bench.see(&NoticeItem::Notice(again.lease(bench.now)));
     }

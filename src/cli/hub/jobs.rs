@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeMap, process::ExitCode};
 
-use knackmesh_protocol::{hub::moderation::Measure, key::PublicKey, text::shown};
+use knackmesh_protocol::{hub::moderation::Measure, id::Id, key::PublicKey, text::shown};
 use serde::{Serialize, Serializer};
 use serde_json::json;
 
@@ -18,12 +18,13 @@ use crate::{
 
 /// List the postings that your hub hosts or passes on, and approve or remove one
 ///
-/// The hub does not host, list or pass on a removed posting, or one with its title from the same organisation, and
-/// nodes that follow its directory hide them. Other nodes keep it for up to a week.
+/// The hub does not host, list or pass on a removed posting, or one with its title or advert from the same organisation,
+/// and nodes that follow its directory hide them. Other nodes keep it for up to a week.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
   knack hub jobs
+  knack hub jobs --show did:key:z6Mk...
   knack hub jobs --remove did:key:z6Mk...")]
 pub struct Hosted {
     /// The key of a posting, as the list shows it; it is also the end of its page's address
@@ -34,6 +35,14 @@ pub struct Hosted {
     #[arg(long, value_name = "KEY", conflicts_with = "remove")]
     approve: Option<PublicKey>,
 
+    /// Approve it only if it is still as --show printed it
+    #[arg(long, value_name = "DIGEST", requires = "approve")]
+    revision: Option<Id>,
+
+    /// Print a posting with its advert, and the command that approves this revision
+    #[arg(long, value_name = "KEY", conflicts_with_all = ["remove", "approve"])]
+    show: Option<PublicKey>,
+
     #[command(flatten)]
     why: Reason,
 }
@@ -42,9 +51,14 @@ impl Hosted {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let knack = client(home);
         let console = knack.console(BY);
+        if let Some(key) = self.show {
+            let (posting, text) = console.posting(key).await?;
+            show(&posting, &text, screen);
+            return Ok(ExitCode::SUCCESS);
+        }
         let measure = self.remove.map(|key| (Measure::TakeDown(key), "removed", key));
         if let Some((measure, done, key)) =
-            measure.or(self.approve.map(|key| (Measure::Approve(key), "approved", key)))
+            measure.or(self.approve.map(|key| (Measure::Approve(key, self.revision), "approved", key)))
         {
             let decided = console.decide_plainly(measure, &self.why.reason, "").await.map_err(|error| {
                 match error.code {
@@ -97,6 +111,18 @@ impl Hosted {
         });
         Ok(ExitCode::SUCCESS)
     }
+}
+
+fn show(posting: &PassedPosting, text: &str, screen: &Screen) {
+    let PassedPosting { listing, party, revision, .. } = posting;
+    screen.show(&json!({ "posting": posting, "text": text }), || {
+        data!("{}\n{party}", shown(listing.row.content.title()));
+        posting.facts(Language::English).iter().for_each(|fact| data!("{fact}"));
+        knackmesh_protocol::letter::lines(text).iter().for_each(|line| data!("  {line}"));
+        if posting.awaits_approval {
+            screen.say(&format!("to approve it: `knack hub jobs --approve {} --revision {revision}`", listing.key));
+        }
+    });
 }
 
 /// A posting of either list.

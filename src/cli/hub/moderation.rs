@@ -3,7 +3,7 @@
 use std::{path::PathBuf, process::ExitCode};
 
 use knackmesh_protocol::{
-    hub::moderation::{Entry, Measure, Objection, Target},
+    hub::moderation::{Entry, Measure, Objection, Status, Target},
     letter::lines,
     limits::ROLL_UNDATED_MONTHS,
     skill::SkillId,
@@ -87,7 +87,7 @@ pub(super) fn conclude(decided: &Decided, screen: &Screen) -> Outcome {
 /// List the organisations that your hub knows, or confirm, decline, warn or bar one
 ///
 /// A confirmed one is shown to members under the name that you give. A bar hides its jobs and requests, and stops new ones.
-/// It covers every DID that has proven the same website.
+/// It covers every DID that has proven the same website, and jobs from feeds under its name or website.
 #[derive(Debug, clap::Args)]
 #[command(group = clap::ArgGroup::new("action").requires("which"), after_help = "\
 Examples:
@@ -132,6 +132,10 @@ pub struct Organisation {
     #[arg(long, group = "action")]
     bar: bool,
 
+    /// End its bar; it is then not confirmed
+    #[arg(long, group = "action")]
+    lift: bool,
+
     #[command(flatten)]
     why: Reason,
 }
@@ -160,7 +164,9 @@ impl Organisation {
         if self.no_licences || !self.licence.is_empty() {
             return conclude(&console.authorise(did, self.licence.clone(), reason).await?, screen);
         }
+        let is_barred = known.as_ref().is_some_and(|one| one.status == Status::Barred);
         let measure = match (self.confirm, self.decline, self.warn) {
+            _ if self.lift || (self.decline && is_barred) => Measure::Lift(did),
             (true, ..) => {
                 let was_school = known.as_ref().is_some_and(|one| word(&one.kind) == "school");
                 Measure::Confirm(
@@ -199,7 +205,7 @@ async fn list_organisations(home: &Home, screen: &Screen) -> Outcome {
             rows.add_row([
                 one.name.clone(),
                 word(&one.kind),
-if one.is_held() { "held: its website is barred".to_owned() } else { word(&one.status) },
+if one.is_held() { "held: its website or name is barred".to_owned() } else { word(&one.status) },
                 one.domain.clone().unwrap_or_default(),
                 one.did.to_string(),
             ]);

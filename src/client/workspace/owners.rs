@@ -63,6 +63,7 @@ impl Hosting<'_> {
         let (Measure::Confirm(did, _)
         | Measure::Decline(did)
         | Measure::Bar(did)
+        | Measure::Lift(did)
         | Measure::Warn(Target::Organisation(did))) = measure
         else {
             return Ok(());

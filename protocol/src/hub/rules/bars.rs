@@ -1,11 +1,14 @@
-//! How far a bar reaches: over the DIDs of one organisation, and from partners to this hub.
+//! How far a bar reaches: over the DIDs, the name and the domains of one organisation, and from partners to this hub.
 //!
 //! Specification: `spec/hub-directory.md`, "Bars".
 
+use std::collections::BTreeSet;
+
 use super::{
     Hub, Result, issuers,
-    organisations::{self, load, save},
+    organisations::{self, load, removed_key, save},
     partners, succession,
+    tables::Table,
 };
 use crate::{
     hub::{
@@ -13,7 +16,7 @@ use crate::{
         moderation::{OrganisationRecord, Status},
         storage::Storage,
     },
-    id::NodeId,
+    id::{Id, NodeId},
     key::{Did, PublicKey},
     notice::Notice,
     time::Timestamp,
@@ -28,6 +31,48 @@ pub(super) fn covers(storage: &dyn Storage, did: &Did) -> Result<bool> {
             || (!partners::barring(storage, did)?.is_empty()
                 && issuers::own(storage)?.get(did).is_none_or(|entry| entry.distrusted))),
     }
+}
+
+/// Whether a posting has a barred DID, name or domain. An organisation that the hub has confirmed is judged by its DID alone.
+pub(super) fn covers_posting(storage: &dyn Storage, notice: &Notice) -> Result<bool> {
+    for digest in Blocklist::stated_digests(notice) {
+        if storage.contains(&removed_key(digest))? {
+            let status = organisations::status_of(storage, notice.by())?;
+            return Ok(!notice.is_vouched() || status != Some(Status::Confirmed));
+        }
+    }
+    covers(storage, notice.by())
+}
+
+pub(super) fn covers_name(storage: &dyn Storage, name: &str) -> Result<bool> {
+    storage.contains(&removed_key(Blocklist::name_digest(name)))
+}
+
+/// The digests of the barred names and domains, without those that a confirmed organisation has too.
+fn reach(all: &[OrganisationRecord]) -> BTreeSet<Id> {
+    let digests = |one: &OrganisationRecord, has_name: bool| {
+        let name = has_name.then(|| Blocklist::name_digest(&one.name));
+        Vec::from_iter(one.domains().map(|domain| Blocklist::domain_digest(domain)).chain(name))
+    };
+    let with = |status: Status| all.iter().filter(move |one| one.status == status);
+    let mut barred = BTreeSet::from_iter(with(Status::Barred).flat_map(|one| digests(one, one.bars_name())));
+    for digest in with(Status::Confirmed).flat_map(|one| digests(one, true)) {
+        barred.remove(&digest);
+    }
+    barred
+}
+
+/// Brings the barred names and domains in the blocklist in line with `all`, the hub's organisations.
+pub(super) fn note_reach(storage: &mut dyn Storage, now: Timestamp, all: &[OrganisationRecord]) -> Result<()> {
+    let (key, present) = (Table::State.key(&[b"reach of bars"]), reach(all));
+    let earlier: BTreeSet<Id> = storage.read(&key)?.unwrap_or_default();
+    for digest in earlier.difference(&present) {
+        storage.remove(&removed_key(*digest))?;
+    }
+    for digest in present.difference(&earlier) {
+        storage.write(&removed_key(*digest), &(now, digest), None)?;
+    }
+    if earlier == present { Ok(()) } else { storage.write(&key, &present, None) }
 }
 
 fn share_domain(one: &OrganisationRecord, other: &OrganisationRecord) -> bool {
@@ -55,11 +100,14 @@ impl Hub {
         Ok(joined)
     }
 
-    /// Gives held organisations their status back once none of their domains is barred.
+    /// Gives held organisations their status back once neither their name nor one of their domains is barred.
     pub(super) fn release_held(&self, storage: &mut dyn Storage) -> Result<()> {
         let all = self.organisations(storage)?;
+        let barred = reach(&all);
         for one in all.iter().filter(|one| one.is_held()) {
-            if !one.domains().any(|domain| is_barred_domain(&all, domain)) {
+            if !barred.contains(&Blocklist::name_digest(&one.name))
+                && !one.domains().any(|domain| is_barred_domain(&all, domain))
+            {
                 let has_place = self.has_place_in_directory(storage)?;
                 let status = one.held.filter(|_| has_place).unwrap_or(Status::Waiting);
                 save(storage, &OrganisationRecord { status, held: None, ..one.clone() })?;

@@ -141,8 +141,13 @@ fn approval_key(posting: &PublicKey) -> Vec<u8> {
 }
 
 /// What an approval covers: a job that is edited waits again, and one that is only renewed or extended does not.
-///
-/// Approvals are stored as this digest, so its input must stay the same for a notice of either format.
+pub(super) fn revision(notice: &Notice) -> Id {
+    let details = notice.details();
+    let facts = (details.town_id, &details.hours, &details.pay_wording);
+    Id::of(&wire::encode(&(wording(notice), notice.content(), facts)))
+}
+
+/// Approvals before home format 11 are stored as this digest, so its input must stay the same for a notice of either format.
 fn wording(notice: &Notice) -> Id {
     let (content, details) = (notice.content(), notice.details());
     let contact = details.contact.as_ref().map(|contact| contact_line(contact, details.host.as_deref()));
@@ -151,7 +156,12 @@ fn wording(notice: &Notice) -> Id {
 }
 
 pub(super) fn approve(storage: &mut dyn Storage, notice: &Notice, ends: Timestamp) -> Result<()> {
-    storage.write(&approval_key(&notice.view()), &wording(notice), Some(ends.plus_ms(MAILBOX_IDLE_MS)))
+    storage.write(&approval_key(&notice.view()), &revision(notice), Some(ends.plus_ms(MAILBOX_IDLE_MS)))
+}
+
+pub(super) fn has_approval(storage: &dyn Storage, notice: &Notice) -> Result<bool> {
+    let stored = storage.read::<Id>(&approval_key(&notice.view()))?;
+    Ok(stored.is_some_and(|stored| stored == revision(notice) || stored == wording(notice)))
 }
 
 pub(super) fn disapprove(storage: &mut dyn Storage, posting: &PublicKey) -> Result<()> {
@@ -274,6 +284,10 @@ impl Hub {
         let is_barred = organisations::is_barred(storage, &NodeId::of(&owner))?;
         require(!is_barred && !self.is_removed(storage, first)?, Denial::Unsupported)?;
         let earlier = load(storage, &posting)?;
+        // Jobs that were open already stay, since an employer may use one text for several.
+        if let Some(mark) = self.advert_mark(first).filter(|_| earlier.is_none()) {
+            require(storage.read::<u64>(&mark)? != Some(0), Denial::Unsupported)?;
+        }
         let is_outdated = earlier.as_ref().is_some_and(|earlier| earlier.hosted.last > last.sequence())
             || listing::supersedes(storage, &posting, first.sequence(), last.sequence())?;
         require(!is_outdated, Denial::Illegal)?;
@@ -437,7 +451,7 @@ impl Hub {
         };
         // Until the first directory, the board is that of an earlier release.
         Ok(is_exempt
-            || storage.read(&approval_key(&notice.view()))? == Some(wording(notice))
+            || has_approval(storage, notice)?
             || self.directory_issued(storage)?.is_none())
     }
 
@@ -481,7 +495,7 @@ impl Hub {
             hosted.map_or_else(|| listing::lease_of(storage, key), |hosted| Ok(Some(hosted.lease)))?;
         let is_on_board = is_on_board || (!is_hosted && self.partner_job(storage, now, key)?.is_some());
         let awaits_approval = self.awaits_approval(storage, now, key)?;
-        Ok(lease.map(|lease| PostingRecord { lease, is_hosted, is_on_board, awaits_approval }))
+        Ok(lease.map(|lease| PostingRecord { revision: revision(lease.body()), lease, is_hosted, is_on_board, awaits_approval }))
     }
 
     /// The mandate and the posting's own signature show that its owner acts for its DID.
@@ -521,10 +535,11 @@ impl Hub {
         notice: &Notice,
         is_removed: bool,
     ) -> Result<()> {
-        let digests = Blocklist::digests(notice);
-        for (mark, digest) in self.removal_marks(notice).iter().zip(digests) {
-            storage.write(mark, &u64::from(!is_removed), None)?;
-            restoration::record(storage, mark, u64::from(!is_removed), u64::MAX)?;
+        for mark in self.removal_marks(notice).into_iter().chain(self.advert_mark(notice)) {
+            storage.write(&mark, &u64::from(!is_removed), None)?;
+            restoration::record(storage, &mark, u64::from(!is_removed), u64::MAX)?;
+        }
+        for digest in Blocklist::digests(notice) {
             match is_removed {
                 true => storage.write(&organisations::removed_key(digest), &(now, digest), None)?,
                 false => _ = storage.remove(&organisations::removed_key(digest))?,
@@ -538,6 +553,8 @@ impl Hub {
 
     /// Has each hosted posting listed and announced again, unless it is removed. Its advert stays for as long as it is hosted.
     pub(super) fn relist(&self, storage: &mut dyn Storage, now: Timestamp) -> Result<()> {
+        let all = self.organisations(storage)?;
+        bars::note_reach(storage, now, &all)?;
         for (key, record) in storage.rows::<Record>(&Table::Posting.key(&[]), ALL)? {
             let lease = record.lease_at(storage, now)?;
             self.note_takedown(storage, lease.body(), record.ends)?;
@@ -600,7 +617,7 @@ impl Hub {
     }
 
     /// Removes a hosted posting for the operator, and says whether it existed. The hub never again hosts or lists its key, or
-    /// its title from the same organisation.
+    /// its title or advert from the same organisation.
     pub fn remove_posting(
         &self,
         storage: &mut dyn Storage,
@@ -625,14 +642,20 @@ impl Hub {
                 return Ok(true);
             }
         }
-        Ok(storage.contains(&self.takedown_key(notice))? || bars::covers(storage, notice.by())?)
+        Ok(storage.contains(&self.takedown_key(notice))? || bars::covers_posting(storage, notice)?)
     }
 
-    fn removal_marks(&self, notice: &Notice) -> [Vec<u8>; 2] {
-        let title = Id::of(notice.content().title().to_lowercase().as_bytes());
-        [
-            self.mark("removed posting", &[notice.view().as_bytes()]),
-            self.mark("removed title", &[&title.0, notice.by().as_str().as_bytes()]),
-        ]
+    /// Anybody can state a DID that is no `did:key`, so such a posting has only the first.
+    fn removal_marks(&self, notice: &Notice) -> Vec<Vec<u8>> {
+        let (title, by) = (notice.content().title(), notice.by().as_str().as_bytes());
+        let title = Id::of(title.to_lowercase().as_bytes());
+        let by_title = notice.is_vouched().then(|| self.mark("removed title", &[&title.0, by]));
+        [self.mark("removed posting", &[notice.view().as_bytes()])].into_iter().chain(by_title).collect()
+    }
+
+    /// Keeps a posting that was taken down from returning with a new key and title.
+    fn advert_mark(&self, notice: &Notice) -> Option<Vec<u8>> {
+        let text = notice.details().text.filter(|_| notice.is_vouched())?;
+        Some(self.mark("removed advert", &[&text.0, notice.by().as_str().as_bytes()]))
     }
 }

@@ -95,6 +95,7 @@ pub(super) fn blank(did: Did, now: Timestamp) -> OrganisationRecord {
         licences: None,
         proven: Vec::new(),
         held: None,
+        only_states_name: false,
     }
 }
 
@@ -188,6 +189,14 @@ impl Hub {
             if let Some(Named { name, kind }) = named {
                 (record.status, record.name, record.kind) = (Status::Confirmed, name, kind);
                 storage.remove(&expected)?;
+            }
+            // The invitation may be older than the bar, or from a colleague who does not know of it.
+            if record.kind != Kind::Association && bars::covers_name(storage, &record.name)? {
+                (record.held, record.status) = (Some(record.status), Status::Waiting);
+                save(storage, &record)?;
+                rulings::log_own(storage, now, "hold", &record)?;
+                self.relist(storage, now)?;
+                return self.publish(storage, now);
             }
         }
         if before.as_ref() != Some(&record) {
@@ -302,7 +311,7 @@ impl Hub {
         if is_barred && is_new && !record.is_stopped() && record.kind != Kind::Association {
             (record.held, record.status, record.since) = (Some(record.status), Status::Waiting, now);
             save(storage, &record)?;
-            rulings::log_domain(storage, now, "hold", &record)?;
+            rulings::log_own(storage, now, "hold", &record)?;
             self.relist(storage, now)?;
         } else if record.domain.is_some()
             && !is_barred
@@ -313,7 +322,7 @@ impl Hub {
         {
             (record.status, record.since, record.name, record.kind) =
                 (Status::Confirmed, now, first.name, first.kind);
-            rulings::log_domain(storage, now, "confirm_by_website", &record)?;
+            rulings::log_own(storage, now, "confirm_by_website", &record)?;
         }
         save(storage, &record)?;
         self.publish(storage, now)
@@ -342,6 +351,7 @@ impl Hub {
         self.publish_manifest(storage, now)?;
         let (hub, mut records) = (self.node.public(), self.organisations(storage)?);
         records.sort_by_key(|record| Reverse(record.since));
+        bars::note_reach(storage, now, &records)?;
         let mut removed = storage.rows::<(Timestamp, Id)>(&Table::Removed.key(&[]), ALL)?;
         removed.sort_by_key(|(_, row)| Reverse(*row));
         let barred = records.iter().filter(|record| record.status == Status::Barred);

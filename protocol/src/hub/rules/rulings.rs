@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{
     Effect, Hub, Result, admission, cases, hosting, issuers, mailboxes::Account, organisations, succession,
-    tables::Table,
+    tables::{ALL, Table},
 };
 use crate::{
     hub::{
@@ -17,7 +17,7 @@ use crate::{
         },
         storage::{Storage, StorageError},
     },
-    id::NodeId,
+    id::{Id, NodeId},
     key::{Did, PublicKey},
     limits::{DIRECTORY_ORGANISATIONS_MAX, HEADER_VALUE_BYTES_MAX, MODERATION_LOG_TTL_MS, REASON_BYTES_MAX},
     notice::Notice,
@@ -49,6 +49,8 @@ enum Reversal {
     Member(PublicKey, Option<Status>),
     /// Each DID that it covered, as it was.
     Bar(Vec<OrganisationRecord>),
+    /// The same for a bar that was lifted.
+    Lift(Vec<OrganisationRecord>),
     Profile(PublicKey),
 }
 
@@ -115,8 +117,8 @@ fn keep(storage: &mut dyn Storage, logged: &Logged) -> Result<()> {
     )
 }
 
-/// Logs what the hub has done by itself when an organisation proved its domain.
-pub(super) fn log_domain(
+/// Logs what the hub has done by itself about an organisation.
+pub(super) fn log_own(
     storage: &mut dyn Storage,
     at: Timestamp,
     action: &str,
@@ -127,13 +129,45 @@ pub(super) fn log_domain(
         at,
         by: String::new(),
         action: action.to_owned(),
-        subject: shown(&format!("{} ({})", record.name, record.domain.as_deref().unwrap_or_default())),
+        subject: shown(&record.domain.as_ref().map_or(record.name.clone(), |domain| format!("{} ({domain})", record.name))),
         reason: String::new(),
         recipients: Vec::new(),
         can_be_undone: false,
         undone_by: None,
     };
     keep(storage, &Logged { entry, reversal: Reversal::Impossible, parties: Vec::new(), cases: Vec::new() })
+}
+
+/// The present record of an organisation, if it still has the status that it got `at` that time.
+fn unchanged(
+    storage: &dyn Storage,
+    did: &Did,
+    (given, at): (Status, Timestamp),
+) -> Result<Option<OrganisationRecord>> {
+    let did = succession::lineage(storage, did)?.swap_remove(0);
+    Ok(organisations::load(storage, &did)?.filter(|record| (record.status, record.since) == (given, at)))
+}
+
+/// Whether an entry can be undone now. One that a later decision has replaced cannot.
+fn is_reversible(storage: &dyn Storage, Logged { entry, reversal, .. }: &Logged) -> Result<bool> {
+    let any_has = |all: &[OrganisationRecord], given: Status| -> Result<bool> {
+        all.iter().try_fold(false, |any, one| Ok(any || unchanged(storage, &one.did, (given, entry.at))?.is_some()))
+    };
+    let is_removed = |digest| storage.contains(&organisations::removed_key(digest));
+    Ok(entry.can_be_undone
+        && match reversal {
+            Reversal::Impossible => false,
+            Reversal::Words | Reversal::Invitation(_) | Reversal::Member(..) => true,
+            Reversal::Organisation(before, given) => unchanged(storage, &before.did, (*given, entry.at))?.is_some(),
+            Reversal::Bar(all) => any_has(all, Status::Barred)?,
+            Reversal::Lift(all) => any_has(all, Status::Declined)?,
+            Reversal::Licences(did, _, given) => {
+                organisations::load(storage, did)?.is_some_and(|one| one.licences.as_ref() == Some(given))
+            }
+            Reversal::Approval(key) => hosting::ends(storage, key)?.is_some(),
+            Reversal::Posting(lease) => is_removed(Id::of(lease.body().view().as_bytes()))?,
+            Reversal::Profile(view) => is_removed(Blocklist::profile_digest(view))?,
+        })
 }
 
 /// Whether a measure answers a report, also one that it was not made for.
@@ -180,7 +214,10 @@ impl Hub {
     pub fn log(&self, storage: &dyn Storage, before: Option<u64>, limit: usize) -> Result<Vec<Entry>> {
         let rows =
             storage.rows_after::<Logged>(&Table::Log.key(&[]), before.map(entry_key).as_deref(), limit)?;
-        Ok(rows.into_iter().map(|(_, logged)| logged.entry).collect())
+        let present = |logged: Logged| -> Result<Entry> {
+            Ok(Entry { can_be_undone: is_reversible(storage, &logged)?, ..logged.entry })
+        };
+        rows.into_iter().map(|(_, logged)| present(logged)).collect()
     }
 
     fn try_ruling(
@@ -269,6 +306,7 @@ impl Hub {
             Measure::Confirm(did, named) => self.set_status(storage, now, (did, Status::Confirmed), named)?,
             Measure::Authorise(did, licences) => self.authorise(storage, did, licences.clone())?,
             Measure::Bar(did) => self.bar(storage, now, did, &ruling.subject)?,
+            Measure::Lift(did) => self.lift(storage, now, did)?,
             Measure::Decline(did) => self.set_status(
                 storage,
                 now,
@@ -286,8 +324,10 @@ impl Hub {
                 Done::new("warn", "", Reversal::Words).telling(Outcome::Warned, vec![*view])
             }
             Measure::Warn(Target::Link(_)) => return Err(Objection::Unknown.into()),
-            Measure::Approve(key) => {
+            Measure::Approve(key, read) => {
                 let hosted = self.hosted_posting(storage, now, key)?.ok_or(Objection::Unknown)?;
+                let present = hosting::revision(hosted.lease.body());
+                require(read.is_none_or(|read| read == present), Objection::Changed)?;
                 require(self.awaits_approval(storage, now, key)?, Objection::Settled)?;
                 hosting::approve(storage, hosted.lease.body(), hosted.ends)?;
                 let done =
@@ -320,11 +360,8 @@ impl Hub {
                 };
                 // Her postings would return from the network.
                 let posted_as = organisations::of_node(storage, &NodeId::of(view))?;
-                if let Some(record) = posted_as.clone() {
-                    organisations::save(
-                        storage,
-                        &OrganisationRecord { status: Status::Barred, since: now, ..record },
-                    )?;
+                if let Some(record) = posted_as.clone().filter(|record| record.status != Status::Barred) {
+                    organisations::save(storage, &record.decided(Status::Barred, now))?;
                 }
                 let done =
                     Done::new(action, "", Reversal::Member(*view, posted_as.map(|record| record.status)))
@@ -381,7 +418,8 @@ impl Hub {
             ..organisations::blank(did.clone(), now)
         });
         require(before.kind != Kind::Association && named.kind != Kind::Association, Objection::Illegal)?;
-        let mut record = OrganisationRecord { status, since: now, held: None, ..before.clone() };
+        require(before.status != Status::Barred, Objection::Barred)?;
+        let mut record = before.clone().decided(status, now);
         if status == Status::Confirmed {
             require((1..=HEADER_VALUE_BYTES_MAX).contains(&name.len()), Objection::Illegal)?;
             require(before.is_listed() || self.has_place_in_directory(storage)?, Objection::Full)?;
@@ -413,45 +451,78 @@ impl Hub {
         let is_stolen = succession::all(storage)?.iter().any(|one| one.old == *did && !one.is_lost);
         require(!is_stolen, Objection::Settled)?;
         let did = succession::lineage(storage, did)?.swap_remove(0);
-        let first = organisations::load(storage, &did)?
-            .unwrap_or_else(|| OrganisationRecord { name: shown(stated), ..organisations::blank(did, now) });
+        let outside = self.outside_name(storage, now, &did)?;
+        let first = organisations::load(storage, &did)?.unwrap_or_else(|| OrganisationRecord {
+            name: shown(outside.as_deref().unwrap_or(stated)),
+            ..organisations::blank(did, now)
+        });
         require(first.kind != Kind::Association, Objection::Illegal)?;
         let mut all = self.whole_organisation(storage, first)?;
         all.retain(|one| one.status != Status::Barred);
         require(!all.is_empty(), Objection::Settled)?;
         for one in all.iter().cloned() {
-            organisations::save(storage, &OrganisationRecord { status: Status::Barred, since: now, ..one })?;
+            let mut barred = one.decided(Status::Barred, now);
+            barred.only_states_name &= outside.is_none();
+            organisations::save(storage, &barred)?;
         }
         self.relist(storage, now)?;
         // The log must not read as if its namesake were barred.
-        let action =
-            if all.iter().any(|one| one.status == Status::Confirmed) { "bar" } else { "bar_unconfirmed" };
+        let is_known = outside.is_some() || all.iter().any(|one| one.status == Status::Confirmed);
+        let action = if is_known { "bar" } else { "bar_unconfirmed" };
         let names = Vec::from_iter(BTreeSet::from_iter(all.iter().map(|one| one.name.as_str()))).join(", ");
         let addresses = all.iter().flat_map(address_of).collect();
         let keys = all.iter().flat_map(|one| one.keys.clone()).collect();
         Ok(Done { addresses, ..Done::new(action, &names, Reversal::Bar(all)).telling(Outcome::Barred, keys) })
     }
 
-    /// Puts back the records that still have the `given` status: a later decision stands. Returns their addresses.
+    /// The name of an employer whose jobs the hub itself lists under this DID.
+    fn outside_name(&self, storage: &dyn Storage, now: Timestamp, did: &Did) -> Result<Option<String>> {
+        for key in self.hosted_postings(storage, None, ALL)? {
+            if let Some(hosted) = self.hosted_posting(storage, now, &key)?
+                && let notice = hosted.lease.body()
+                && notice.by() == did
+                && notice.details().is_endorsed(did)
+            {
+                return Ok(notice.details().organisation.clone());
+            }
+        }
+        Ok(None)
+    }
+
+    /// Ends the bar of every DID of an organisation.
+    fn lift(&self, storage: &mut dyn Storage, now: Timestamp, did: &Did) -> Result<Done, Failure> {
+        let first = organisations::load(storage, did)?.ok_or(Objection::Unknown)?;
+        require(first.status == Status::Barred, Objection::Settled)?;
+        let name = first.name.clone();
+        let mut all = self.whole_organisation(storage, first)?;
+        all.retain(|one| one.status == Status::Barred);
+        for one in all.iter().cloned() {
+            organisations::save(storage, &one.decided(Status::Declined, now))?;
+        }
+        self.release_held(storage)?;
+        self.relist(storage, now)?;
+        let addresses = all.iter().flat_map(address_of).collect();
+        let keys = all.iter().flat_map(|one| one.keys.clone()).collect();
+        Ok(Done { addresses, ..Done::new("lift", &name, Reversal::Lift(all)).telling(Outcome::Reversed, keys) })
+    }
+
+    /// Puts back the records that still have the status that they were `given` then: a later decision stands. Returns their addresses.
     fn revert(
         &self,
         storage: &mut dyn Storage,
         now: Timestamp,
         earlier: Vec<OrganisationRecord>,
-        given: Status,
+        given: (Status, Timestamp),
     ) -> Result<BTreeSet<String>, Failure> {
         let mut listed = self.organisations(storage)?.iter().filter(|one| one.is_listed()).count();
         let mut reverted = Vec::new();
         for before in earlier {
-            let did = succession::lineage(storage, &before.did)?.swap_remove(0);
-            if let Some(record) = organisations::load(storage, &did)?.filter(|record| record.status == given)
-            {
+            if let Some(record) = unchanged(storage, &before.did, given)? {
                 listed += usize::from(before.is_listed() && !record.is_listed());
-                let OrganisationRecord { name, kind, status, since, held, .. } = before;
-                reverted.push(OrganisationRecord { name, kind, status, since, held, ..record });
+                let OrganisationRecord { name, kind, status, since, held, only_states_name, .. } = before;
+                reverted.push(OrganisationRecord { name, kind, status, since, held, only_states_name, ..record });
             }
         }
-        require(!reverted.is_empty(), Objection::Settled)?;
         require(listed <= DIRECTORY_ORGANISATIONS_MAX, Objection::Full)?;
         reverted.iter().try_for_each(|record| organisations::save(storage, record))?;
         self.release_held(storage)?;
@@ -524,12 +595,14 @@ impl Hub {
         let notice = lease.body();
         let known = organisations::load(storage, notice.by())?.filter(|_| notice.is_vouched());
         let owner = self.hosted_posting(storage, now, &notice.view())?.map(|hosted| hosted.owner);
+        // Only the undo of the first decision brings it back.
+        let is_down = storage.contains(&organisations::removed_key(Id::of(notice.view().as_bytes())))?;
         self.set_removed(storage, now, notice, true)?;
         let by = notice.details().organisation.as_ref().map(|name| format!(" ({name})")).unwrap_or_default();
         let done = Done::new(
             "take_down",
             &format!("{}{by}", notice.content().title()),
-            Reversal::Posting(Box::new(lease)),
+            if is_down { Reversal::Impossible } else { Reversal::Posting(Box::new(lease)) },
         );
         let addresses = known.iter().flat_map(address_of).collect();
         let parties = owner.map(|owner| vec![owner]).or(known.map(|record| record.keys)).unwrap_or_default();
@@ -537,23 +610,26 @@ impl Hub {
     }
 
     fn undo(&self, storage: &mut dyn Storage, now: Timestamp, number: u64) -> Result<Done, Failure> {
-        let Logged { entry, reversal, parties, cases } =
-            storage.read(&entry_key(number))?.ok_or(Objection::Unknown)?;
-        require(entry.can_be_undone, Objection::Settled)?;
+        let logged: Logged = storage.read(&entry_key(number))?.ok_or(Objection::Unknown)?;
+        require(is_reversible(storage, &logged)?, Objection::Settled)?;
+        let Logged { entry, reversal, parties, cases } = logged;
         let mut done =
             Done::new("undo", &entry.subject, Reversal::Impossible).telling(Outcome::Reversed, parties);
         match reversal {
             Reversal::Impossible | Reversal::Words => {}
             Reversal::Organisation(before, given) => {
-                done.addresses = self.revert(storage, now, vec![*before], given)?
+                done.addresses = self.revert(storage, now, vec![*before], (given, entry.at))?
             }
-            Reversal::Bar(all) => done.addresses = self.revert(storage, now, all, Status::Barred)?,
+            Reversal::Bar(all) => done.addresses = self.revert(storage, now, all, (Status::Barred, entry.at))?,
+            Reversal::Lift(all) => {
+                done.addresses = self.revert(storage, now, all, (Status::Declined, entry.at))?;
+                done.outcome = Some(Outcome::Barred);
+            }
             Reversal::Profile(view) => {
                 storage.remove(&organisations::removed_key(Blocklist::profile_digest(&view)))?;
             }
-            Reversal::Licences(did, licences, given) => {
-                let record =
-                    organisations::load(storage, &did)?.filter(|one| one.licences.as_ref() == Some(&given));
+            Reversal::Licences(did, licences, _) => {
+                let record = organisations::load(storage, &did)?;
                 self.save_licences(
                     storage,
                     &OrganisationRecord { licences, ..record.ok_or(Objection::Settled)? },
@@ -566,8 +642,9 @@ impl Hub {
             }
             Reversal::Invitation(ended) => self.reopen_invitation(storage, ended)?,
             Reversal::Member(view, status) => {
-                if let Some((record, status)) =
-                    organisations::of_node(storage, &NodeId::of(&view))?.zip(status)
+                // A bar that the operator has decided apart from the removal stays.
+                if let Some((record, status)) = organisations::of_node(storage, &NodeId::of(&view))?.zip(status)
+                    && (record.status, record.since) == (Status::Barred, entry.at)
                 {
                     organisations::save(storage, &OrganisationRecord { status, ..record })?;
                 }

@@ -81,6 +81,79 @@ fn a_bar_covers_once_proven_domains_and_a_further_key_waits() {
 }
 
 #[test]
+fn only_lifting_ends_a_bar_and_an_older_entry_undoes_no_later_one() {
+    let (mut bench, did) = (Bench::new(), key(ROOT).did());
+    bench.invite_employer(Some(hospital()));
+    bench.post(NODE, &job(0));
+    let first = bench.rule(Measure::Bar(did.clone())).unwrap();
+    for measure in [Measure::Confirm(did.clone(), hospital()), Measure::Decline(did.clone())] {
+        assert_eq!(bench.rule(measure), Err(Objection::Barred));
+    }
+    bench.wait(1000);
+    let lifted = bench.rule(Measure::Lift(did.clone())).unwrap();
+    assert_eq!((bench.statuses([ROOT]), bench.shown().1), ([Status::Declined], 1));
+    bench.wait(1000);
+    bench.rule(Measure::Bar(did)).unwrap();
+    let log = bench.hub.log(&bench.storage, None, 3).unwrap();
+    assert_eq!(Vec::from_iter(log.iter().map(|one| one.can_be_undone)), [true, false, false]);
+    assert_eq!([bench.undo(&first), bench.undo(&lifted)], [Err(Objection::Settled), Err(Objection::Settled)]);
+    assert_eq!(bench.shown(), (0, 0));
+}
+
+#[test]
+fn an_invitation_under_a_barred_name_waits_for_the_operator() {
+    let inn = Named { name: "SAMPLE inn.".to_owned(), ..hospital() };
+    for (named, status) in [(Some(inn.clone()), Status::Confirmed), (None, Status::Invited)] {
+        let mut bench = Bench::new();
+        bench.rule(Measure::Confirm(key(20).did(), inn.clone())).unwrap();
+        let barred = bench.rule(Measure::Bar(key(20).did())).unwrap();
+        bench.invite_employer(named);
+        assert_eq!((bench.listed(), bench.post(NODE, &job(0))), (vec![], denied(Denial::Unsupported)));
+        bench.undo(&barred).unwrap();
+        assert_eq!((bench.statuses([ROOT]), bench.post(NODE, &job(0))), ([status], DONE));
+    }
+}
+
+#[test]
+fn a_bar_covers_jobs_under_its_name_or_domain_unless_the_name_was_only_stated() {
+    for (name, domain, is_confirmed, shown) in [
+        ("Sample Inn", "other.example", true, 0),
+        ("Sample Hospital", "www.inn.example", true, 0),
+        ("Sample Hospital", "other.example", true, 1),
+        ("Sample Inn", "other.example", false, 1),
+    ] {
+        let mut bench = Bench::with_member(&key(NURSE));
+        bench.introduce(20, NURSE, name);
+        if is_confirmed {
+            bench.rule(Measure::Confirm(key(20).did(), Named { name: name.to_owned(), ..hospital() })).unwrap();
+        }
+        bench.proves(20, domain);
+        bench.rule(Measure::Bar(key(20).did())).unwrap();
+        bench.partner_decides(nothing());
+        bench.see(&NoticeItem::Notice(job(0).lease(bench.now)));
+        assert_eq!(bench.shown().1, shown, "{name} at {domain}");
+    }
+}
+
+#[test]
+fn an_approval_is_for_the_revision_that_was_read() {
+    let (mut bench, posting) = (Bench::with_member(&key(NURSE)), job(0).key.public());
+    let revision = |bench: &Bench| bench.hub.posting(&bench.storage, bench.now, &posting).unwrap().map(|one| one.revision);
+    bench.post(NURSE, &job(0));
+    let read = revision(&bench);
+    bench.wait(HOUR_MS);
+    let mut moved = job(0);
+    moved.region = "DE";
+    bench.post(NURSE, &moved);
+    assert_eq!(bench.rule(Measure::Approve(posting, read)), Err(Objection::Changed));
+    bench.rule(Measure::Approve(posting, revision(&bench))).unwrap();
+    for (job, on_board) in [(moved, 1), (job(0), 0)] {
+        bench.wait(HOUR_MS);
+        assert_eq!((bench.post(NURSE, &job), bench.board().len()), (DONE, on_board));
+    }
+}
+
+#[test]
 fn a_bar_reaches_the_successor_of_a_lost_key_but_not_of_a_stolen_one() {
     for (is_lost, status) in [(true, Status::Barred), (false, Status::Confirmed)] {
         let mut bench = Bench::new();

@@ -79,7 +79,7 @@ pub(super) async fn decide(page: Page, mut form: Form) -> Outcome {
     let (console, key) = (page.console(), form.sent.parsed("key")?.ok_or(Objection::Unknown)?);
     let (one, _) = console.posting(key).await?;
     let measure = match form.sent.get("do") {
-        "approve" => Measure::Approve(key),
+        "approve" => Measure::Approve(key, Some(one.revision)),
         "take_down" => Measure::TakeDown(key),
         "bar" if one.listing.row.vouched => Measure::Bar(one.listing.row.by),
         _ => return Ok(Answer::Nothing),

@@ -10,6 +10,7 @@ use knackmesh_protocol::{
         },
         sealed::Sealed,
     },
+    id::Id,
     key::PublicKey,
     letter::Tidings,
     signed::Signed,
@@ -28,8 +29,18 @@ impl Code {
     pub const MODERATION_SETTLED: Code = Code::new("moderation_settled");
     /// A decision lacks its reason or a name, or is against the association itself.
     pub const MODERATION_INVALID: Code = Code::new("moderation_invalid");
+    /// The organisation is barred, so it cannot be confirmed or declined.
+    pub const ORGANISATION_BARRED: Code = Code::new("organisation_barred");
+    /// The posting has changed since it was read, so it was not approved.
+    pub const POSTING_CHANGED: Code = Code::new("posting_changed");
     /// Several members have that label or address.
     pub const MEMBER_AMBIGUOUS: Code = Code::new("member_ambiguous");
+    /// The association's name is empty or too long.
+    pub const SITE_NAME_INVALID: Code = Code::new("site_name_invalid");
+    /// The site's headline, imprint or rules are too long.
+    pub const SITE_TEXT_TOO_LONG: Code = Code::new("site_text_too_long");
+    /// The address of the public register is no https URL, or is too long.
+    pub const REGISTER_LINK_INVALID: Code = Code::new("register_link_invalid");
     /// The site's colour has too little contrast, or looks like a warning.
     pub const COLOUR_UNFIT: Code = Code::new("colour_unfit");
 }
@@ -51,6 +62,16 @@ impl From<Objection> for Error {
                 Code::MODERATION_INVALID,
                 "a name or a reason is missing or too long, or this would act on the association itself",
                 "correct it; nothing was changed",
+            ),
+            Objection::Barred => (
+                Code::ORGANISATION_BARRED,
+                "that organisation is barred",
+                "read why in `knack hub log`; `knack hub organisation NAME --lift` ends the bar",
+            ),
+            Objection::Changed => (
+                Code::POSTING_CHANGED,
+                "the advert has changed",
+                "read it again: `knack hub jobs --show KEY`",
             ),
             Objection::Full => (
                 Code::HUB_FULL,
@@ -242,6 +263,8 @@ pub struct PassedPosting {
     pub is_hosted: bool,
     pub is_on_board: bool,
     pub awaits_approval: bool,
+    /// What an approval names.
+    pub revision: Id,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]

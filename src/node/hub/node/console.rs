@@ -173,10 +173,10 @@ impl Node {
 
     pub(super) fn passed(
         &self,
-        PostingRecord { lease, is_hosted, is_on_board, awaits_approval }: PostingRecord,
+        PostingRecord { lease, is_hosted, is_on_board, awaits_approval, revision }: PostingRecord,
     ) -> PassedPosting {
         let listing = Listing::new(&lease, false);
-        PassedPosting { party: self.own.poster(&listing), listing, is_hosted, is_on_board, awaits_approval }
+        PassedPosting { party: self.own.poster(&listing), listing, is_hosted, is_on_board, awaits_approval, revision }
     }
 
     /// A page, and where the next begins.
