@@ -36,7 +36,7 @@ use tracing::debug;
 pub use self::{
     badges::{BadgeCheck, Obstacle},
     licences::{LicenceFile, Method},
-    site::check_colour,
+    site::{SiteFault, check_colour},
 };
 pub use crate::api::hub::console::{Appearance, CaseFile, CaseKind, CaseRow, Desk, PassedPosting, Visit};
 use crate::{

@@ -118,7 +118,8 @@ impl Blocklist {
 
     /// The digests of the name that a posting states, and of each domain that its page is under.
     pub fn stated_digests(notice: &Notice) -> Vec<Id> {
-        let address = notice.content().page().and_then(|page| page.split_once("://")).map_or("", |(_, rest)| rest);
+        let address =
+            notice.content().page().and_then(|page| page.split_once("://")).map_or("", |(_, rest)| rest);
         let authority = address.split(['/', '?', '#']).next().and_then(|all| all.rsplit('@').next());
         let host = authority.and_then(|host| host.split(':').next()).map(|host| host.trim_end_matches('.'));
         let domains = std::iter::successors(host, |host| host.split_once('.').map(|(_, parent)| parent));

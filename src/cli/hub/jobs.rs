@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeMap, process::ExitCode};
 
-use knackmesh_protocol::{hub::moderation::Measure, id::Id, key::PublicKey, text::shown};
+use knackmesh_protocol::{hub::moderation::Measure, id::Id, key::PublicKey, notice::Announced, text::shown};
 use serde::{Serialize, Serializer};
 use serde_json::json;
 
@@ -117,10 +117,18 @@ fn show(posting: &PassedPosting, text: &str, screen: &Screen) {
     let PassedPosting { listing, party, revision, .. } = posting;
     screen.show(&json!({ "posting": posting, "text": text }), || {
         data!("{}\n{party}", shown(listing.row.content.title()));
-        posting.facts(Language::English).iter().for_each(|fact| data!("{fact}"));
+        if let Announced::Role(role) = &listing.row.content {
+            role.pay().iter().for_each(|pay| data!("{pay}"));
+        }
+        let (details, town) = (&listing.details, listing.details.town().map(|town| town.name(false)));
+        let facts = [details.pay_wording.as_deref(), town, listing.row.page(), details.contact.as_deref()];
+        facts.into_iter().flatten().for_each(|fact| data!("{}", shown(fact)));
         knackmesh_protocol::letter::lines(text).iter().for_each(|line| data!("  {line}"));
         if posting.awaits_approval {
-            screen.say(&format!("to approve it: `knack hub jobs --approve {} --revision {revision}`", listing.key));
+            screen.say(&format!(
+                "to approve it: `knack hub jobs --approve {} --revision {revision}`",
+                listing.key
+            ));
         }
     });
 }

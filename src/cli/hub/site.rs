@@ -98,19 +98,18 @@ impl Site {
             (&mut look.register, self.register),
         ];
         texts.into_iter().for_each(|(kept, new)| new.into_iter().for_each(|new| *kept = new));
-        let look = console
-            .set_appearance(look, self.logo.map(File::read).transpose()?.map(|file| file.bytes))
-            .await?;
+        let logo = self.logo.map(File::read).transpose()?.map(|file| file.bytes);
         let approve = self.approve.and_then(|name| serde_json::from_value::<Approval>(json!(name)).ok());
         let senders = self.senders.and_then(|name| serde_json::from_value::<Senders>(json!(name)).ok());
-        console
-            .change_settings(|hub| {
+        let look = console
+            .save_site(look, logo, |hub| {
                 self.name.into_iter().for_each(|name| hub.name = name);
                 hub.time_zone = self.time_zone.or(hub.time_zone.take());
                 (hub.moderation.approve, hub.moderation.senders) =
                     (approve.unwrap_or(hub.moderation.approve), senders.unwrap_or(hub.moderation.senders));
             })
-            .await?;
+            .await
+            .map_err(|fault| fault.error)?;
         let policy = console.settings()?.moderation;
         let shown = json!({
             "headline": look.headline, "colour": look.colour, "logo": !look.logo.is_empty(), "imprint": look.imprint,

@@ -145,7 +145,8 @@ impl Console<'_> {
                 self.client.call(CloseOutsideJob { id: job.origin.id }).await?;
             }
         }
-        self.record("remove_feed", &links::domain(&list_url(&feed.url)?)).await
+        // With its address, the operator can add it again.
+        self.record("remove_feed", &feed.url).await
     }
 
     /// Posts a job. It replaces one with the same title and link that the operator has posted, unless that is in another town.
@@ -310,6 +311,9 @@ fn refusal(reason: SkipReason) -> Error {
         SkipReason::Link => usage("give a short https URL", Code::APPLY_LINK_INVALID),
         SkipReason::Expired => usage("choose today or a later day", Code::CLOSING_DATE_PASSED),
         SkipReason::Invalid => usage("put the title on the first line", Code::INVALID_ROLE),
+        SkipReason::Removed => {
+            Error::new(Exit::Refused, message.clone(), "see `knack hub log`").with_code(Code::JOB_BLOCKED)
+        }
         _ => Error::new(Exit::Refused, message.clone(), "see `knack hub log` and `knack hub status`"),
     }
 }

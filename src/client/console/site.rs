@@ -2,8 +2,7 @@
 
 use base64::{Engine, engine::general_purpose::STANDARD};
 use knackmesh_protocol::{
-    hub::moderation::Objection,
-    limits::{HEADER_VALUE_BYTES_MAX, LETTER_TEXT_BYTES_MAX},
+    limits::{HEADER_VALUE_BYTES_MAX, LETTER_TEXT_BYTES_MAX, SHOWN_TEXT_BYTES_MAX},
     text::shown,
 };
 
@@ -46,35 +45,83 @@ pub fn check_colour(text: &str) -> Result<String, Error> {
     Ok(format!("#{digits}"))
 }
 
+/// Why the site was not saved.
+#[derive(Debug)]
+pub struct SiteFault {
+    /// `name`, a field of [`Appearance`], or empty.
+    pub field: &'static str,
+    pub error: Error,
+}
+
+impl From<Error> for SiteFault {
+    fn from(error: Error) -> Self {
+        SiteFault { field: "", error }
+    }
+}
+
+fn require(is_fit: bool, field: &'static str, code: Code, rule: String) -> Result<(), SiteFault> {
+    let error = Error::new(Exit::Usage, format!("the {field} {rule}"), "correct it; nothing was changed");
+    if is_fit { Ok(()) } else { Err(SiteFault { field, error: error.with_code(code) }) }
+}
+
+/// The look as it is stored. A new `logo` is encoded anew.
+async fn checked(mut look: Appearance, logo: Option<Vec<u8>>) -> Result<Appearance, SiteFault> {
+    if let Some(bytes) = logo {
+        let encoded = crate::system::spawn_blocking(move || picture::logo(&bytes)).await;
+        let png = encoded.unwrap_or(Err(picture::PictureError::Format));
+        look.logo =
+            STANDARD.encode(png.map_err(|e| SiteFault { field: "logo", error: unreadable_picture(e) })?);
+    }
+    if !look.colour.is_empty() {
+        look.colour = check_colour(&look.colour).map_err(|error| SiteFault { field: "colour", error })?;
+    }
+    (look.imprint, look.rules) = (normalised(&look.imprint), normalised(&look.rules));
+    for (field, text, most) in [
+        ("headline", &look.headline, SHOWN_TEXT_BYTES_MAX),
+        ("imprint", &look.imprint, LETTER_TEXT_BYTES_MAX),
+        ("rules", &look.rules, LETTER_TEXT_BYTES_MAX),
+    ] {
+        require(
+            text.len() <= most,
+            field,
+            Code::SITE_TEXT_TOO_LONG,
+            format!("can have at most {most} bytes"),
+        )?;
+    }
+    look.headline = shown(&look.headline);
+    let is_link = look.register.starts_with("https://")
+        && !look.register.contains(char::is_whitespace)
+        && look.register.len() <= HEADER_VALUE_BYTES_MAX;
+    let rule = format!("must be an https URL of at most {HEADER_VALUE_BYTES_MAX} bytes");
+    require(is_link || look.register.is_empty(), "register", Code::REGISTER_LINK_INVALID, rule)?;
+    Ok(look)
+}
+
 #[knackmesh_macros::boxed]
 impl Console<'_> {
-    /// Saves the site's look. A new `logo` is encoded anew.
-    pub async fn set_appearance(
+    /// Saves the site's look and a change of `hub.toml`, or neither if one is refused.
+    pub async fn save_site(
         &self,
-        mut new: Appearance,
+        look: Appearance,
         logo: Option<Vec<u8>>,
-    ) -> Result<Appearance, Error> {
-        self.settings()?;
-        if let Some(bytes) = logo {
-            let encoded = crate::system::spawn_blocking(move || picture::logo(&bytes)).await;
-            let png = encoded.unwrap_or(Err(picture::PictureError::Format)).map_err(unreadable_picture)?;
-            new.logo = STANDARD.encode(png);
-        }
-        if !new.colour.is_empty() {
-            new.colour = check_colour(&new.colour)?;
-        }
-        (new.headline, new.imprint, new.rules) =
-            (shown(&new.headline), normalised(&new.imprint), normalised(&new.rules));
-        let is_link = new.register.is_empty()
-            || (new.register.starts_with("https://") && !new.register.contains(char::is_whitespace));
-        let fits = new.register.len() <= HEADER_VALUE_BYTES_MAX
-            && new.imprint.len().max(new.rules.len()) <= LETTER_TEXT_BYTES_MAX;
-        (is_link && fits).then_some(()).ok_or(Objection::Illegal)?;
-        if new != self.client.call(GetAppearance {}).await? {
-            self.client.call(SetAppearance { appearance: new.clone() }).await?;
+        change: impl FnOnce(&mut HubSettings) + Send,
+    ) -> Result<Appearance, SiteFault> {
+        let before = self.settings()?;
+        let mut settings = before.clone();
+        change(&mut settings);
+        let name = &settings.name;
+        let is_name = !shown(name).is_empty()
+            && name.len() <= HEADER_VALUE_BYTES_MAX
+            && !name.contains(char::is_control);
+        let rule = format!("must be one line of 1 to {HEADER_VALUE_BYTES_MAX} bytes");
+        require(is_name || *name == before.name, "name", Code::SITE_NAME_INVALID, rule)?;
+        let look = checked(look, logo).await?;
+        self.change_settings(move |hub| *hub = settings).await?;
+        if look != self.client.call(GetAppearance {}).await? {
+            self.client.call(SetAppearance { appearance: look.clone() }).await?;
             self.record("site", "").await?;
         }
-        Ok(new)
+        Ok(look)
     }
 
     /// Gives a hub without a time zone its machine's, so that a restore elsewhere keeps it. A server in UTC tells nothing

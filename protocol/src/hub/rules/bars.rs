@@ -63,7 +63,11 @@ fn reach(all: &[OrganisationRecord]) -> BTreeSet<Id> {
 }
 
 /// Brings the barred names and domains in the blocklist in line with `all`, the hub's organisations.
-pub(super) fn note_reach(storage: &mut dyn Storage, now: Timestamp, all: &[OrganisationRecord]) -> Result<()> {
+pub(super) fn note_reach(
+    storage: &mut dyn Storage,
+    now: Timestamp,
+    all: &[OrganisationRecord],
+) -> Result<()> {
     let (key, present) = (Table::State.key(&[b"reach of bars"]), reach(all));
     let earlier: BTreeSet<Id> = storage.read(&key)?.unwrap_or_default();
     for digest in earlier.difference(&present) {

@@ -450,9 +450,7 @@ impl Hub {
             _ => false,
         };
         // Until the first directory, the board is that of an earlier release.
-        Ok(is_exempt
-            || has_approval(storage, notice)?
-            || self.directory_issued(storage)?.is_none())
+        Ok(is_exempt || has_approval(storage, notice)? || self.directory_issued(storage)?.is_none())
     }
 
     pub(super) fn awaits_approval(
@@ -495,7 +493,13 @@ impl Hub {
             hosted.map_or_else(|| listing::lease_of(storage, key), |hosted| Ok(Some(hosted.lease)))?;
         let is_on_board = is_on_board || (!is_hosted && self.partner_job(storage, now, key)?.is_some());
         let awaits_approval = self.awaits_approval(storage, now, key)?;
-        Ok(lease.map(|lease| PostingRecord { revision: revision(lease.body()), lease, is_hosted, is_on_board, awaits_approval }))
+        Ok(lease.map(|lease| PostingRecord {
+            revision: revision(lease.body()),
+            lease,
+            is_hosted,
+            is_on_board,
+            awaits_approval,
+        }))
     }
 
     /// The mandate and the posting's own signature show that its owner acts for its DID.

@@ -5,7 +5,9 @@ use std::collections::BTreeSet;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Effect, Hub, Result, admission, cases, hosting, issuers, mailboxes::Account, organisations, succession,
+    Effect, Hub, Result, admission, cases, hosting, issuers,
+    mailboxes::Account,
+    organisations, succession,
     tables::{ALL, Table},
 };
 use crate::{
@@ -129,7 +131,12 @@ pub(super) fn log_own(
         at,
         by: String::new(),
         action: action.to_owned(),
-        subject: shown(&record.domain.as_ref().map_or(record.name.clone(), |domain| format!("{} ({domain})", record.name))),
+        subject: shown(
+            &record
+                .domain
+                .as_ref()
+                .map_or(record.name.clone(), |domain| format!("{} ({domain})", record.name)),
+        ),
         reason: String::new(),
         recipients: Vec::new(),
         can_be_undone: false,
@@ -151,14 +158,17 @@ fn unchanged(
 /// Whether an entry can be undone now. One that a later decision has replaced cannot.
 fn is_reversible(storage: &dyn Storage, Logged { entry, reversal, .. }: &Logged) -> Result<bool> {
     let any_has = |all: &[OrganisationRecord], given: Status| -> Result<bool> {
-        all.iter().try_fold(false, |any, one| Ok(any || unchanged(storage, &one.did, (given, entry.at))?.is_some()))
+        all.iter()
+            .try_fold(false, |any, one| Ok(any || unchanged(storage, &one.did, (given, entry.at))?.is_some()))
     };
     let is_removed = |digest| storage.contains(&organisations::removed_key(digest));
     Ok(entry.can_be_undone
         && match reversal {
             Reversal::Impossible => false,
             Reversal::Words | Reversal::Invitation(_) | Reversal::Member(..) => true,
-            Reversal::Organisation(before, given) => unchanged(storage, &before.did, (*given, entry.at))?.is_some(),
+            Reversal::Organisation(before, given) => {
+                unchanged(storage, &before.did, (*given, entry.at))?.is_some()
+            }
             Reversal::Bar(all) => any_has(all, Status::Barred)?,
             Reversal::Lift(all) => any_has(all, Status::Declined)?,
             Reversal::Licences(did, _, given) => {
@@ -503,7 +513,10 @@ impl Hub {
         self.relist(storage, now)?;
         let addresses = all.iter().flat_map(address_of).collect();
         let keys = all.iter().flat_map(|one| one.keys.clone()).collect();
-        Ok(Done { addresses, ..Done::new("lift", &name, Reversal::Lift(all)).telling(Outcome::Reversed, keys) })
+        Ok(Done {
+            addresses,
+            ..Done::new("lift", &name, Reversal::Lift(all)).telling(Outcome::Reversed, keys)
+        })
     }
 
     /// Puts back the records that still have the status that they were `given` then: a later decision stands. Returns their addresses.
@@ -520,7 +533,15 @@ impl Hub {
             if let Some(record) = unchanged(storage, &before.did, given)? {
                 listed += usize::from(before.is_listed() && !record.is_listed());
                 let OrganisationRecord { name, kind, status, since, held, only_states_name, .. } = before;
-                reverted.push(OrganisationRecord { name, kind, status, since, held, only_states_name, ..record });
+                reverted.push(OrganisationRecord {
+                    name,
+                    kind,
+                    status,
+                    since,
+                    held,
+                    only_states_name,
+                    ..record
+                });
             }
         }
         require(listed <= DIRECTORY_ORGANISATIONS_MAX, Objection::Full)?;
@@ -620,7 +641,9 @@ impl Hub {
             Reversal::Organisation(before, given) => {
                 done.addresses = self.revert(storage, now, vec![*before], (given, entry.at))?
             }
-            Reversal::Bar(all) => done.addresses = self.revert(storage, now, all, (Status::Barred, entry.at))?,
+            Reversal::Bar(all) => {
+                done.addresses = self.revert(storage, now, all, (Status::Barred, entry.at))?
+            }
             Reversal::Lift(all) => {
                 done.addresses = self.revert(storage, now, all, (Status::Declined, entry.at))?;
                 done.outcome = Some(Outcome::Barred);
@@ -643,7 +666,8 @@ impl Hub {
             Reversal::Invitation(ended) => self.reopen_invitation(storage, ended)?,
             Reversal::Member(view, status) => {
                 // A bar that the operator has decided apart from the removal stays.
-                if let Some((record, status)) = organisations::of_node(storage, &NodeId::of(&view))?.zip(status)
+                if let Some((record, status)) =
+                    organisations::of_node(storage, &NodeId::of(&view))?.zip(status)
                     && (record.status, record.since) == (Status::Barred, entry.at)
                 {
                     organisations::save(storage, &OrganisationRecord { status, ..record })?;

@@ -125,7 +125,9 @@ fn a_bar_covers_jobs_under_its_name_or_domain_unless_the_name_was_only_stated() 
         let mut bench = Bench::with_member(&key(NURSE));
         bench.introduce(20, NURSE, name);
         if is_confirmed {
-            bench.rule(Measure::Confirm(key(20).did(), Named { name: name.to_owned(), ..hospital() })).unwrap();
+            bench
+                .rule(Measure::Confirm(key(20).did(), Named { name: name.to_owned(), ..hospital() }))
+                .unwrap();
         }
         bench.proves(20, domain);
         bench.rule(Measure::Bar(key(20).did())).unwrap();
@@ -138,7 +140,9 @@ fn a_bar_covers_jobs_under_its_name_or_domain_unless_the_name_was_only_stated() 
 #[test]
 fn an_approval_is_for_the_revision_that_was_read() {
     let (mut bench, posting) = (Bench::with_member(&key(NURSE)), job(0).key.public());
-    let revision = |bench: &Bench| bench.hub.posting(&bench.storage, bench.now, &posting).unwrap().map(|one| one.revision);
+    let revision = |bench: &Bench| {
+        bench.hub.posting(&bench.storage, bench.now, &posting).unwrap().map(|one| one.revision)
+    };
     bench.post(NURSE, &job(0));
     let read = revision(&bench);
     bench.wait(HOUR_MS);

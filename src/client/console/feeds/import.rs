@@ -18,7 +18,7 @@ use crate::{
         Code, Error, Exit,
         hub::{
             CloseOutsideJob, PutOutsideJob, SaveFeed,
-            feeds::{Feed, FeedFailure, OutsideJob, SkipReason, SkippedJob},
+            feeds::{Feed, FeedFailure, OutsideJob, SkipReason},
         },
     },
     clock::now,
@@ -29,8 +29,6 @@ use crate::{
 
 /// Adverts that are read in one blocking task.
 const READ_AT_ONCE: usize = 20;
-/// Skipped jobs whose titles are kept.
-const SKIPPED_NAMED: usize = 20;
 
 #[knackmesh_macros::boxed]
 impl Console<'_> {
@@ -145,8 +143,5 @@ fn select_changed(feed: &mut Feed, entries: Vec<Identified>, known: &[OutsideJob
 
 fn skip(feed: &mut Feed, title: String, reason: SkipReason) {
     feed.skipped += 1;
-    let is_named = feed.skipped_jobs.iter().any(|job| job.title == title && job.reason == reason);
-    if !is_named && feed.skipped_jobs.len() < SKIPPED_NAMED {
-        feed.skipped_jobs.push(SkippedJob { title, reason });
-    }
+    feed.name_skipped(title, reason);
 }

@@ -3,7 +3,7 @@
 use knackmesh_protocol::hub::moderation::Target;
 use maud::{Markup, html};
 
-use super::{Answer, Form, Outcome, Page, Translate, concluded, organisations, part, quoted};
+use super::{Answer, Form, Outcome, Page, Translate, concluded, organisations, part, quoted, shown_case};
 use crate::{
     api::{Error, hub::GetDesk},
     client::console::{CaseFile, CaseKind, CaseRow, Desk},
@@ -104,7 +104,7 @@ pub(super) async fn show(page: Page, number: u64, form: Form) -> Outcome {
                 (sender(&page, &case).await?)
             }
             @match &case.closed {
-                None => { (page.decision(&form, &here, &actions, Markup::default())) }
+                None => { (page.decision(&form, &here, &actions, html! { (shown_case(&page, &case)) })) }
                 Some((entry, decision)) => {
                     section.box {
                         h2 { (page.say("console-closed")) }
@@ -124,6 +124,10 @@ async fn sender(page: &Page, case: &CaseRow) -> Result<Markup, Error> {
 }
 
 pub(super) async fn decide(page: Page, number: u64, mut form: Form) -> Outcome {
+    form.check(&shown_case(&page, &page.console().case(number).await?.row));
+    if form.has_faults() {
+        return show(page, number, form).await;
+    }
     let decided = page.console().decide_report(number, form.sent.get("do"), form.sent.get("reason")).await;
     match concluded(decided, PLACE, &mut form) {
         Some(answer) => Ok(answer),

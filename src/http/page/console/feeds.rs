@@ -1,13 +1,23 @@
 //! Job feeds, and posting a job for an employer.
 
-use knackmesh_protocol::{hub::moderation::Objection, notice::Announced, terms::WorkMode};
+use knackmesh_protocol::{hub::directory::Blocklist, notice::Announced, terms::WorkMode};
 use maud::{Markup, html};
 
-use super::{Answer, Form, Outcome, Page, Translate, jobs::PLACE};
+use super::{
+    Answer, Form, Outcome, Page, Question, Shown, Translate,
+    jobs::{self, PLACE},
+    organisations,
+};
 use crate::{
-    api::{Code, Error, Exit, hub::ListFeeds, jobs::postings::Listing},
+    api::{
+        Code, Error, Exit,
+        hub::{GetDesk, ListFeeds},
+    },
     client::{
-        console::feeds::{EmployerJob, FIRST_JOBS, Feed},
+        console::{
+            PassedPosting,
+            feeds::{EmployerJob, FIRST_JOBS, Feed},
+        },
         jobs::Input,
     },
     page::{dates, frame, places},
@@ -82,9 +92,14 @@ fn row(page: &Page, feed: &Feed) -> Markup {
                     @for job in &feed.skipped_jobs { p { bdi { (job.title) } ": " (page.say(job.reason.wording())) } }
                 }
             }
-            form.actions method="post" action=(FEEDS) {
-                button.slim name="read" value=(feed.id) { (page.say("feeds-read")) span.quiet { ": " (feed.url) } }
-                button.slim.grave name="remove" value=(feed.id) { (page.say("feeds-remove")) span.quiet { ": " (feed.url) } }
+            div.actions {
+                form method="post" action=(FEEDS) {
+                    button.slim name="read" value=(feed.id) { (page.say("feeds-read")) span.quiet { ": " (feed.url) } }
+                }
+                form method="post" action={ (FEEDS) "/remove" } {
+                    (shown_feed(page, Some(feed)))
+                    button.slim.grave name="remove" value=(feed.id) { (page.say("feeds-remove")) span.quiet { ": " (feed.url) } }
+                }
             }
         }
     }
@@ -92,20 +107,42 @@ fn row(page: &Page, feed: &Feed) -> Markup {
 
 pub(super) async fn change(page: Page, mut form: Form) -> Outcome {
     let (console, sent) = (page.console(), &form.sent);
-    let (field, changed) = match (sent.get("read"), sent.get("remove")) {
-        ("", "") => {
+    let (field, changed) = match sent.get("read") {
+        "" => {
             let remote = !sent.get("remote").is_empty();
             (
                 "url",
                 console.add_feed(sent.get("url"), sent.get("employer"), remote, FIRST_JOBS).await.map(drop),
             )
         }
-        ("", id) => ("", console.remove_feed(id).await),
-        (id, _) => ("", console.read_feed(id, FIRST_JOBS).await.map(drop)),
+        id => ("", console.read_feed(id, FIRST_JOBS).await.map(drop)),
     };
     let Err(error) = changed else { return Ok(Answer::Go(FEEDS.to_owned())) };
     form.error(field, &error);
     list(page, form).await
+}
+
+fn shown_feed(page: &Page, feed: Option<&Feed>) -> Shown {
+    let now = match feed {
+        Some(feed) => page.language.with("feeds-jobs", [("n", feed.jobs.into())]),
+        None => page.say("feeds-gone"),
+    };
+    Shown::new().fact("feed", &feed.map(|feed| feed.jobs), now)
+}
+
+pub(super) async fn remove(page: Page, mut form: Form) -> Outcome {
+    let feed = page.hub.call(ListFeeds {}).await?.into_iter().find(|feed| feed.id == form.sent.get("remove"));
+    form.check(&shown_feed(&page, feed.as_ref()));
+    let Some(feed) = feed.filter(|_| !form.has_faults()) else { return list(page, form).await };
+    let result = page
+        .language
+        .with("feeds-remove-result", [("url", feed.url.as_str().into()), ("n", feed.jobs.into())]);
+    let question = Question::new(page.say("feeds-remove-title"), result, page.say("feeds-remove"));
+    if let Some(asked) = question.back(FEEDS).ask(page.language, &form.sent, PLACE) {
+        return asked;
+    }
+    page.console().remove_feed(&feed.id).await?;
+    Ok(Answer::Go(FEEDS.to_owned()))
 }
 
 pub(super) async fn new_job(page: Page, form: Form) -> Outcome {
@@ -132,11 +169,17 @@ pub(super) async fn post(page: Page, mut form: Form) -> Outcome {
         town: places::read_town(&mut form, "town"),
         closes: form.sent.parsed("closes")?,
     };
+    // The hub refuses the barred name itself.
+    let barred = organisations::barred_namesake(&page.hub.call(GetDesk {}).await?, &job.employer);
+    let barred = barred.filter(|name| Blocklist::name_digest(name) != Blocklist::name_digest(&job.employer));
+    organisations::caution(&page, &mut form, "employer", barred);
     if !form.has_faults() {
         match page.console().post_for_employer(job).await {
             Ok(posted) => return Ok(Answer::Go(format!("/console/job?key={}", posted.key))),
             Err(error) if error.code == Code::APPLY_LINK_INVALID => form.error("apply", &error),
             Err(error) if error.code == Code::CLOSING_DATE_PASSED => form.error("closes", &error),
+            Err(error) if error.code == Code::JOB_BLOCKED => form.error("employer", &error),
+            Err(error) if error.code == Code::INVALID_ROLE => form.error("text", &error),
             Err(error) => form.error("", &error),
         }
     }
@@ -144,8 +187,8 @@ pub(super) async fn post(page: Page, mut form: Form) -> Outcome {
 }
 
 /// For a job that the operator has posted: its town and closing date, and the button that closes it.
-pub(super) async fn own_job(page: &Page, listing: &Listing) -> Result<Markup, Error> {
-    let details = &listing.details;
+pub(super) async fn own_job(page: &Page, one: &PassedPosting) -> Result<Markup, Error> {
+    let (listing, details) = (&one.listing, &one.listing.details);
     if details.source.is_none() || page.console().posted_job(listing.key).await?.is_none() {
         return Ok(Markup::default());
     }
@@ -157,6 +200,7 @@ pub(super) async fn own_job(page: &Page, listing: &Listing) -> Result<Markup, Er
     Ok(html! {
         @if !has_pay { p.note { (page.say("feeds-no-pay")) } }
         form.actions method="post" action="/console/post/close" {
+            (jobs::shown_posting(page, one))
             span {
                 (details.town().map_or_else(|| page.say(no_town), |town| places::town(page.language, town)))
                 " · " (page.language.with("announce-until", [("day", until.into())]))
@@ -166,7 +210,19 @@ pub(super) async fn own_job(page: &Page, listing: &Listing) -> Result<Markup, Er
     })
 }
 
-pub(super) async fn close(page: Page, form: Form) -> Outcome {
-    page.console().close_posted_job(form.sent.parsed("key")?.ok_or(Objection::Unknown)?).await?;
+pub(super) async fn close(page: Page, mut form: Form) -> Outcome {
+    let one = jobs::checked(&page, &mut form).await?;
+    if form.has_faults() {
+        return jobs::show(page, form).await;
+    }
+    let (key, title) = (one.listing.key, knackmesh_protocol::text::shown(one.listing.row.content.title()));
+    let result = page.language.with("feeds-close-result", [("title", title.into())]);
+    let question = Question::new(page.say("feeds-close-title"), result, page.say("feeds-close"));
+    if let Some(asked) =
+        question.back(format!("/console/job?key={key}")).ask(page.language, &form.sent, PLACE)
+    {
+        return asked;
+    }
+    page.console().close_posted_job(key).await?;
     Ok(Answer::Go(PLACE.to_owned()))
 }

@@ -3,7 +3,7 @@
 use knackmesh_protocol::hub::moderation::InvitationRecord;
 use maud::{Markup, html};
 
-use super::{Form, Outcome, Page, Translate, concluded};
+use super::{Form, Outcome, Page, Shown, Translate, concluded, organisations, refuse};
 use crate::{
     api::hub::GetDesk,
     client::console::{INVITATION_TIME, named},
@@ -23,13 +23,18 @@ pub(super) fn link(page: &Page, link: &str) -> Markup {
     }
 }
 
+/// Its remaining uses are left out, so that a link that is spreading can be ended.
+fn shown(page: &Page, is_valid: bool) -> Shown {
+    Shown::new().fact("valid", &is_valid, page.say("console-invitation-gone"))
+}
+
 fn row(page: &Page, one: &InvitationRecord) -> Markup {
     let shared = page.say(if one.for_employers { "console-for-employers" } else { "console-for-members" });
     let name = one.named.as_ref().map_or(shared, |named| named.name.clone());
     let values = [("n", one.uses_left.into()), ("day", dates::day(page.language, one.expires).into())];
     html! {
         p.grow { b { bdi { (name) } } small { (page.language.with("console-uses", values)) " · " (one.id) } }
-        form method="post" action=(PLACE) { button.slim.grave name="end" value=(one.id) { (page.say("console-end")) span.quiet { ": " (name) " " (one.id) } } }
+        form method="post" action={ (PLACE) "/end" } { (shown(page, true)) button.slim.grave name="end" value=(one.id) { (page.say("console-end")) span.quiet { ": " (name) " " (one.id) } } }
     }
 }
 
@@ -71,38 +76,41 @@ async fn draw(page: &Page, mut form: Form, made: Markup) -> Outcome {
     page.screen(page.say("console-invitations"), PLACE, &form, body).await
 }
 
-pub(super) async fn change(page: Page, mut form: Form) -> Outcome {
-    let (console, sent) = (page.console(), &form.sent);
-    let made = match sent.get("for") {
-        "organisation" => {
-            async {
-                console
-                    .invite(
-                        1,
-                        INVITATION_TIME,
-                        true,
-                        Some(named(sent.get("name"), sent.get("kind") == "school")?),
-                    )
-                    .await
-            }
-            .await
+pub(super) async fn invite(page: Page, mut form: Form) -> Outcome {
+    let console = page.console();
+    let made = if form.sent.get("for") == "organisation" {
+        let barred = organisations::barred_namesake(&page.hub.call(GetDesk {}).await?, form.sent.get("name"));
+        organisations::caution(&page, &mut form, "name", barred);
+        if form.has_faults() {
+            return list(page, form).await;
         }
-        "members" => {
-            console.invite(sent.get("uses").parse().unwrap_or(0), INVITATION_TIME, false, None).await
-        }
-        _ => {
-            let decided = console.end_invitation(sent.get("end"), "").await;
-            return match concluded(decided, PLACE, &mut form) {
-                Some(answer) => Ok(answer),
-                None => list(page, form).await,
-            };
-        }
+        let named = named(form.sent.get("name"), form.sent.get("kind") == "school");
+        async { console.invite(1, INVITATION_TIME, true, Some(named?)).await }.await
+    } else {
+        let Some(uses) = form.sent.get("uses").parse::<u32>().ok().filter(|uses| *uses > 0) else {
+            form.fault("uses", page.say("console-invite-uses-needed"));
+            return list(page, form).await;
+        };
+        console.invite(uses, INVITATION_TIME, false, None).await
     };
     match made {
         Ok(made) => draw(&page, Form::new(page.language), link(&page, &made.link)).await,
         Err(error) => {
-            form.error("", &error);
+            refuse(&mut form, &error);
             list(page, form).await
         }
     }
+}
+
+pub(super) async fn end(page: Page, mut form: Form) -> Outcome {
+    let is_valid =
+        page.hub.call(GetDesk {}).await?.invitations.iter().any(|one| one.id == form.sent.get("end"));
+    form.check(&shown(&page, is_valid));
+    if !form.has_faults() {
+        let decided = page.console().end_invitation(form.sent.get("end"), "").await;
+        if let Some(answer) = concluded(decided, PLACE, &mut form) {
+            return Ok(answer);
+        }
+    }
+    list(page, form).await
 }

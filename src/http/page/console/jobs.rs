@@ -2,12 +2,20 @@
 
 use knackmesh_protocol::{
     hub::moderation::{Measure, Objection},
+    notice::Announced,
     text::shown,
 };
 use maud::{Markup, html};
 
-use super::{Answer, Form, Outcome, Page, concluded, feeds, matches, organisations, part, quoted, search};
-use crate::client::console::PassedPosting;
+use super::{
+    Answer, Form, Outcome, Page, Shown, Translate, concluded, feeds, matches, organisations, part, quoted,
+    search,
+};
+use crate::{
+    api::{Code, Error},
+    client::console::PassedPosting,
+    page::{jobs::facts::stated_pay, places},
+};
 
 pub(super) const PLACE: &str = "/console/jobs";
 
@@ -47,16 +55,22 @@ pub(super) async fn list(page: Page, form: Form) -> Outcome {
 pub(super) async fn show(page: Page, form: Form) -> Outcome {
     let (one, text) = page.console().posting(form.sent.parsed("key")?.ok_or(Objection::Unknown)?).await?;
     let (row, details) = (&one.listing.row, &one.listing.details);
+    let pay = if let Announced::Role(role) = &row.content { role.pay() } else { None };
+    let facts = [
+        stated_pay(pay, details.pay_wording.as_deref(), page.language),
+        details.town().map(|town| places::town(page.language, town)),
+    ];
     let offered = [("approve", one.awaits_approval), ("take_down", true), ("bar", row.vouched)];
     let actions: Vec<&str> =
         offered.into_iter().filter(|(_, is_offered)| *is_offered).map(|(name, _)| name).collect();
     let body = html! {
-        (feeds::own_job(&page, &one.listing).await?)
+        (feeds::own_job(&page, &one).await?)
         div.cols {
             div.pile {
                 section.box {
                     h2 { (state(&page, &one)) }
                     div.pad.flow {
+                        @for fact in facts.iter().flatten() { p { b { bdi { (fact) } } } }
                         @if text.is_empty() { p.soft { (page.say("console-no-advert")) } } @else { blockquote { (quoted(&text)) } }
                         @for line in row.page().map(str::to_owned).into_iter().chain(details.contact.as_deref().map(shown)) { p { code { (line) } } }
                     }
@@ -69,15 +83,41 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
                     }
                 }
             }
-            (page.decision(&form, "/console/job", &actions, html! { input type="hidden" name="key" value=(one.listing.key); }))
+            (page.decision(&form, "/console/job", &actions, html! { input type="hidden" name="key" value=(one.listing.key); (shown_posting(&page, &one)) }))
         }
     };
     page.screen(shown(row.content.title()), PLACE, &form, body).await
 }
 
+pub(super) fn shown_posting(page: &Page, one: &PassedPosting) -> Shown {
+    let now = page.language.with("console-job-now", [("state", state(page, one).into())]);
+    Shown::new().fact("revision", &one.revision, page.say("error-posting-changed")).fact(
+        "waits",
+        &one.awaits_approval,
+        now,
+    )
+}
+
+/// The posting that a form is about. If it is not as the form showed it, the form is marked.
+pub(super) async fn checked(page: &Page, form: &mut Form) -> Result<PassedPosting, Error> {
+    let found = page.console().posting(form.sent.parsed("key")?.ok_or(Objection::Unknown)?).await;
+    if found.as_ref().is_err_and(|error| error.code == Code::MODERATION_UNKNOWN) {
+        Shown::new()
+            .fact("revision", &(), page.say("console-job-gone"))
+            .part()
+            .check(&form.sent, page.language)?;
+    }
+    let (one, _) = found?;
+    form.check(&shown_posting(page, &one));
+    Ok(one)
+}
+
 pub(super) async fn decide(page: Page, mut form: Form) -> Outcome {
-    let (console, key) = (page.console(), form.sent.parsed("key")?.ok_or(Objection::Unknown)?);
-    let (one, _) = console.posting(key).await?;
+    let one = checked(&page, &mut form).await?;
+    if form.has_faults() {
+        return show(page, form).await;
+    }
+    let (console, key) = (page.console(), one.listing.key);
     let measure = match form.sent.get("do") {
         "approve" => Measure::Approve(key, Some(one.revision)),
         "take_down" => Measure::TakeDown(key),

@@ -1,10 +1,10 @@
 //! Approving the replacement of an organisation's key.
 
 use axum::response::IntoResponse;
-use knackmesh_protocol::key::Did;
+use knackmesh_protocol::{hub::moderation::OrganisationRecord, key::Did};
 use maud::{Markup, html};
 
-use super::{Answer, Form, Outcome, Page, Screen, Translate, concluded, organisations};
+use super::{Answer, Form, Outcome, Page, Screen, Shown, Translate, concluded, organisations};
 use crate::{
     api::Error,
     client::key_replacement::{KEY_PATH, KeyRequest},
@@ -37,6 +37,19 @@ pub(super) async fn rows(page: &Page) -> Result<Vec<Markup>, Error> {
     Ok(rows)
 }
 
+fn shown(page: &Page, known: Option<&OrganisationRecord>, request: Option<&KeyRequest>) -> Shown {
+    let now = page.say(match request {
+        Some(_) => "console-key-now-asked",
+        None if known.is_some() => "console-key-now-unasked",
+        None => "console-did-replace_key",
+    });
+    organisations::shown_organisation(page, known, "").fact(
+        "request",
+        &request.map(|one| (one.at, one.is_lost)),
+        now,
+    )
+}
+
 pub(super) async fn show(page: Page, form: Form) -> Outcome {
     let Some(known) = page.console().organisation(form.sent.get("did")).await? else {
         return Ok(Answer::Go(organisations::PLACE.to_owned()));
@@ -48,6 +61,7 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
     let actions = &["key_stolen", "key_lost", "key_keep"][..2 + usize::from(request.is_some())];
     let fields = html! {
         input type="hidden" name="did" value=(known.did);
+        (shown(&page, Some(&known), request))
         @if hosted.as_ref().is_none_or(|one| one.leaving.is_some()) { (form.field("code", "console-key-code").secret().hint("console-key-code-hint")) }
     };
     let body = html! { div.cols {
@@ -69,8 +83,12 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
 }
 
 pub(super) async fn decide(page: Page, mut form: Form) -> Outcome {
-    let (hosting, sent) = (page.hub.hosting(), &form.sent);
-    let (did, reason) = (page.console().did_of(sent.get("did")).await?, sent.get("reason"));
+    let (hosting, did) = (page.hub.hosting(), page.console().did_of(form.sent.get("did")).await?);
+    let known = page.console().organisation(did.as_str()).await?;
+    let request = hosting.workspace_of(&did).await?.and_then(|(hosted, _)| hosted.key_request);
+    // A replaced key has no screen.
+    shown(&page, known.as_ref(), request.as_ref()).check(&form.sent, page.language)?;
+    let (sent, reason) = (&form.sent, form.sent.get("reason"));
     let signs_out = page.site.home().keys()?.root.did() == did && sent.get("do") != "key_keep";
     let decided = match sent.get("do") {
         "key_keep" => hosting.decline_key(&page.by, &did, reason).await,
@@ -89,7 +107,7 @@ pub(super) async fn decide(page: Page, mut form: Form) -> Outcome {
         }
         Ok(_) => Ok(concluded(decided, organisations::PLACE, &mut form).unwrap_or(Answer::Nothing)),
         Err(error) => {
-            form.error("", &error);
+            super::refuse(&mut form, &error);
             show(page, form).await
         }
     }

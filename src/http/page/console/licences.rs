@@ -1,10 +1,10 @@
 //! Members' licences that wait for a person to look at them.
 
 use axum::{http::header, response::IntoResponse};
-use knackmesh_protocol::{text::shown, time::Timestamp};
+use knackmesh_protocol::{hub::cases::Decision, text::shown, time::Timestamp};
 use maud::{Markup, html};
 
-use super::{Answer, Form, Outcome, Page, Translate, concluded, part};
+use super::{Answer, Form, Outcome, Page, Question, Shown, Translate, concluded, part, quoted, shown_case};
 use crate::{
     api::{
         Code, Error, VerificationReport,
@@ -61,7 +61,7 @@ async fn issuers(page: &Page, form: &Form) -> Result<Markup, Error> {
                 ul.lines { @for one in &all { li {
                     p.grow { b { bdi { (one.name) } } small { (one.id) } }
                     @if may_change {
-                        form method="post" action=(ISSUERS) { button.slim name="remove" value=(one.id) { (page.say("profile-remove")) span.quiet { ": " (one.name) } } }
+                        form method="post" action={ (ISSUERS) "/remove" } { (shown_issuer(page, true)) button.slim name="remove" value=(one.id) { (page.say("profile-remove")) span.quiet { ": " (one.name) } } }
                     }
                 } } }
             }
@@ -75,30 +75,40 @@ async fn issuers(page: &Page, form: &Form) -> Result<Markup, Error> {
     })
 }
 
-pub(super) async fn change_issuers(page: Page, mut form: Form) -> Outcome {
+pub(super) async fn accept_issuer(page: Page, mut form: Form) -> Outcome {
     let (trust, sent) = (page.hub.trust(), &form.sent);
-    let change = async {
+    let accepted = async {
         if let Some(number) = sent.parsed("case")? {
             return page.console().accept_issuer_of(number).await.map(drop);
         }
-        match page.hub.call(ListBadgeIssuers {}).await?.into_iter().find(|one| one.id == sent.get("remove")) {
-            Some(issuer) => trust.set_badge_issuer(&issuer, false, &page.by).await,
-            None if sent.get("url").is_empty() => Ok(()),
-            None => {
-                trust.set_badge_issuer(&trust.find_badge_issuer(sent.get("url")).await?, true, &page.by).await
-            }
-        }
+        trust.set_badge_issuer(&trust.find_badge_issuer(sent.get("url")).await?, true, &page.by).await
     };
-    let is_removal = !sent.get("remove").is_empty();
-    match change.await {
-        Ok(()) if !is_removal => return Ok(Answer::Go(format!("{PLACE}?accepted=yes"))),
-        Ok(()) => return Ok(Answer::Go(PLACE.to_owned())),
+    match accepted.await {
+        Ok(()) => return Ok(Answer::Go(format!("{PLACE}?accepted=yes"))),
         Err(error) if error.code == Code::BADGE_LINK => {
             form.fault("url", page.say("console-badge-url-wrong"))
         }
         Err(error) => form.error("url", &error),
     }
     list(page, form).await
+}
+
+fn shown_issuer(page: &Page, is_accepted: bool) -> Shown {
+    Shown::new().fact("accepted", &is_accepted, page.say("console-badge-gone"))
+}
+
+pub(super) async fn remove_issuer(page: Page, mut form: Form) -> Outcome {
+    let issuer =
+        page.hub.call(ListBadgeIssuers {}).await?.into_iter().find(|one| one.id == form.sent.get("remove"));
+    form.check(&shown_issuer(&page, issuer.is_some()));
+    let Some(issuer) = issuer else { return list(page, form).await };
+    let result = page.language.with("console-badge-remove-result", [("name", issuer.name.as_str().into())]);
+    let question = Question::new(page.say("console-badge-remove-title"), result, page.say("profile-remove"));
+    if let Some(asked) = question.ask(page.language, &form.sent, PLACE) {
+        return asked;
+    }
+    page.hub.trust().set_badge_issuer(&issuer, false, &page.by).await?;
+    Ok(Answer::Go(PLACE.to_owned()))
 }
 
 /// For how long a confirmation holds.
@@ -183,6 +193,12 @@ async fn evidence(page: &Page, number: u64, file: &LicenceFile) -> Result<Markup
 }
 
 pub(super) async fn show(page: Page, number: u64, form: Form) -> Outcome {
+    let case = page.console().case(number).await?.row;
+    match &case.closed {
+        _ if case.kind != CaseKind::Licence => return Ok(Answer::Nothing),
+        Some((_, decision)) => return show_decided(page, number, decision, form).await,
+        None => {}
+    }
     let (language, opened) = (page.language, page.console().licence(number).await);
     let is_offered = |method: Method, file: &LicenceFile, is_known: bool| match method {
         Method::Register => is_known && !file.check.number.is_empty(),
@@ -219,10 +235,20 @@ pub(super) async fn show(page: Page, number: u64, form: Form) -> Outcome {
     let body = html! {
         div.cols {
             section.box { h2 { (page.say(heading)) } div.pad.flow { (shown) p.soft { (page.say("console-sent-deleted")) } } }
-            (page.decision(&form, &format!("{PLACE}/{number}"), actions, fields))
+            (page.decision(&form, &format!("{PLACE}/{number}"), actions, html! { (shown_case(&page, &case)) (fields) }))
         }
     };
     page.screen(title, PLACE, &form, body).await
+}
+
+async fn show_decided(page: Page, number: u64, decision: &Decision, form: Form) -> Outcome {
+    let body = html! {
+        section.box {
+            h2 { (page.say(&format!("console-did-{}", decision.outcome.name()))) }
+            div.pad.flow { p.soft { (dates::moment(page.language, decision.at)) } (quoted(&decision.reason)) }
+        }
+    };
+    page.screen(page.language.with("console-check", [("n", number.into())]), PLACE, &form, body).await
 }
 
 pub(super) async fn photo(page: Page, number: u64, _: Form) -> Outcome {
@@ -234,6 +260,10 @@ pub(super) async fn photo(page: Page, number: u64, _: Form) -> Outcome {
 }
 
 pub(super) async fn decide(page: Page, number: u64, mut form: Form) -> Outcome {
+    form.check(&shown_case(&page, &page.console().case(number).await?.row));
+    if form.has_faults() {
+        return show(page, number, form).await;
+    }
     let decided = match (form.sent.get("do"), Method::named(form.sent.get("method"))) {
         ("accept", Some(method)) => {
             page.console().confirm_licence(number, method, until(&form), page.language).await

@@ -10,8 +10,25 @@ use knackmesh_protocol::{
 };
 use maud::{Markup, html};
 
-use super::{AT_ONCE, Answer, Form, Outcome, Page, concluded, organisations};
-use crate::{client::console::Desk, page::labels::Labels};
+use super::{AT_ONCE, Answer, Form, Outcome, Page, Shown, Translate, concluded, organisations};
+use crate::{api::hub::GetDesk, client::console::Desk, page::labels::Labels};
+
+/// The licences of these organisations, and whether each is confirmed.
+fn shown<'o>(page: &Page, all: impl IntoIterator<Item = &'o OrganisationRecord>) -> Shown {
+    let labels = Labels::new(&page.site, page.language);
+    all.into_iter().fold(Shown::new(), |shown, one| {
+        let named = Vec::from_iter(one.licences.iter().flatten().map(|id| labels.of(id)));
+        let id = match one.status {
+            Status::Confirmed if named.is_empty() => "console-licensing-now-none",
+            Status::Confirmed => "console-licensing-now",
+            _ => "console-licensing-now-unconfirmed",
+        };
+        let now = page
+            .language
+            .with(id, [("name", one.name.as_str().into()), ("licences", named.join("; ").into())]);
+        shown.fact(&one.did, &(one.status, &one.licences), now)
+    })
+}
 
 /// Lists the confirmed schools that the operator has not answered for. Until then, none of their licences counts.
 pub(super) fn question(page: &Page, desk: &Desk) -> Markup {
@@ -22,6 +39,7 @@ pub(super) fn question(page: &Page, desk: &Desk) -> Markup {
                 h2 { (page.say("console-licensing-question")) }
                 div.pad.flow {
                     p { (page.say("console-licensing-why")) " " (page.say("console-licensing-open")) }
+                    (shown(page, schools.iter().copied()))
                     @for one in &schools {
                         input type="hidden" name="did" value=(one.did);
                         p { a href={ (organisations::address(&one.did)) "#licensing" } { bdi { (one.name) } } }
@@ -52,6 +70,7 @@ pub(super) fn panel(page: &Page, form: &Form, one: &OrganisationRecord) -> Marku
             div.pad.flow {
                 p { (page.say("console-licensing-why")) }
                 input type="hidden" name="did" value=(one.did);
+                (shown(page, [one]))
                 @for id in named {
                     label.pick { input type="checkbox" name="licence" value=(id.as_str()) checked; (labels.of(id)) }
                 }
@@ -64,6 +83,11 @@ pub(super) fn panel(page: &Page, form: &Form, one: &OrganisationRecord) -> Marku
 
 pub(super) async fn save(page: Page, mut form: Form) -> Outcome {
     let did = page.console().did_of(form.sent.get("did")).await?;
+    let known = page.console().organisation(did.as_str()).await?;
+    form.check(&shown(&page, &known));
+    if form.has_faults() {
+        return organisations::show(page, form).await;
+    }
     let licences = form.sent.all("licence").filter_map(|id| id.parse().ok()).collect();
     let decided = page.console().authorise(did, licences, "").await;
     match concluded(decided, organisations::PLACE, &mut form) {
@@ -72,8 +96,13 @@ pub(super) async fn save(page: Page, mut form: Form) -> Outcome {
     }
 }
 
-pub(super) async fn none(page: Page, form: Form) -> Outcome {
+pub(super) async fn none(page: Page, mut form: Form) -> Outcome {
     let schools: Vec<Did> = form.sent.all("did").filter_map(|did| did.parse().ok()).collect();
+    let desk = page.hub.call(GetDesk {}).await?;
+    form.check(&shown(&page, desk.organisations.iter().filter(|one| schools.contains(&one.did))));
+    if form.has_faults() {
+        return organisations::list(page, form).await;
+    }
     page.console().authorise_none(&schools).await?;
     Ok(Answer::Go(organisations::PLACE.to_owned()))
 }

@@ -3,7 +3,7 @@
 use knackmesh_protocol::hub::moderation::{Entry, Measure};
 use maud::{Markup, html};
 
-use super::{AT_ONCE, Answer, Form, Outcome, Page, Sent, concluded};
+use super::{AT_ONCE, Answer, Form, Outcome, Page, Sent, Shown, concluded};
 use crate::{
     api::{Error, hub::GetLog},
     page::dates,
@@ -15,11 +15,17 @@ fn words(page: &Page, entry: &Entry) -> Markup {
     html! { b { (page.say(&format!("console-did-{}", entry.action))) @if !entry.subject.is_empty() { ": " bdi { (entry.subject) } } } }
 }
 
+fn shown(page: &Page, entry: &Entry) -> Shown {
+    let now = if entry.undone_by.is_some() { "console-undo-done" } else { "console-undo-outdated" };
+    Shown::new().fact("entry", &entry.can_be_undone, page.say(now))
+}
+
 fn undo_button(page: &Page, entry: &Entry, back: &str) -> Markup {
     html! {
         @if entry.can_be_undone && page.site.allows(crate::page::access::Access::Owner) {
             form method="post" action="/console/undo" {
                 input type="hidden" name="back" value=(back);
+                (shown(page, entry))
                 button.slim name="entry" value=(entry.number) { (page.say("console-undo")) span.quiet { " " (entry.number) } }
             }
         } @else if entry.undone_by.is_some() { span.pill { (page.say("console-undone")) } }
@@ -62,7 +68,13 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
 }
 
 pub(super) async fn undo(page: Page, mut form: Form) -> Outcome {
-    let Some(number) = form.sent.parsed("entry")? else { return Ok(Answer::Nothing) };
+    let Some(number) = form.sent.parsed::<u64>("entry")? else { return Ok(Answer::Nothing) };
+    for entry in page.hub.call(GetLog { before: Some(number.saturating_add(1)), most: 1 }).await? {
+        form.check(&shown(&page, &entry));
+    }
+    if form.has_faults() {
+        return show(page, form).await;
+    }
     let (decided, back) = (
         page.console().decide(Measure::Undo(number), "", "", None).await,
         form.sent.local_path("back").unwrap_or(PLACE).to_owned(),

@@ -18,19 +18,22 @@ mod site;
 mod statistics;
 mod trial;
 
+use knackmesh_protocol::limits::REASON_BYTES_MAX;
 use maud::{Markup, html};
 
 use super::{
     form::Form,
+    question::Question,
     sent::Sent,
+    shown::Shown,
     site::{Answer, Outcome, Screen, Site},
     words::{Language, Translate},
 };
 use crate::{
-    api::Error,
+    api::{Code, Error, Exit},
     client::{
         Client,
-        console::{Console, Decided},
+        console::{CaseRow, Console, Decided, named},
     },
     hub_settings::HubSettings,
 };
@@ -49,10 +52,10 @@ macro_rules! page {
 
 screens! { v:
     get "/console" Owner => page!(v, overview::show),
-    post "/console/test-mail" Owner [Fetches] => page!(v, overview::test_mail),
-    post "/console/trial" Owner => page!(v, trial::confirm),
+    post "/console/test-mail" Owner [Fetches, Independent] => page!(v, overview::test_mail),
+    post "/console/trial" Owner [Independent] => page!(v, trial::confirm),
     post "/console/clock" Owner => page!(v, overview::confirm_clock),
-    post "/console/skip" Owner => page!(v, checklist::skip),
+    post "/console/skip" Owner [Independent] => page!(v, checklist::skip),
     get "/console/statistics" Owner => page!(v, statistics::show),
     get "/console/statistics/csv" Owner => page!(v, statistics::download),
     get "/console/trends" Owner => page!(v, trends),
@@ -72,9 +75,10 @@ screens! { v:
     get "/console/job" Owner => page!(v, jobs::show),
     post "/console/job" Owner [Ending] => page!(v, jobs::decide),
     get "/console/feeds" Owner => page!(v, feeds::list),
-    post "/console/feeds" Owner [Fetches, NotInSample] => page!(v, feeds::change),
+    post "/console/feeds" Owner [Fetches, NotInSample, Independent] => page!(v, feeds::change),
+    post "/console/feeds/remove" Owner [Ending] => page!(v, feeds::remove),
     get "/console/post" Owner => page!(v, feeds::new_job),
-    post "/console/post" Owner => page!(v, feeds::post),
+    post "/console/post" Owner [Independent] => page!(v, feeds::post),
     post "/console/post/close" Owner [Ending] => page!(v, feeds::close),
     get "/console/members" Owner => page!(v, members::show),
     post "/console/members" Owner [Independent, Ending] => page!(v, members::find),
@@ -86,13 +90,16 @@ screens! { v:
     get "/console/licences/{case}" Issuer => page!(v, licences::show, v.number(2)),
     post "/console/licences/{case}" Issuer => page!(v, licences::decide, v.number(2)),
     get "/console/licences/{case}/photo" Issuer => page!(v, licences::photo, v.number(2)),
-    post "/console/badge-issuers" Owner [Fetches, NotInSample] => page!(v, licences::change_issuers),
+    post "/console/badge-issuers" Owner [Fetches, NotInSample, Independent] => page!(v, licences::accept_issuer),
+    post "/console/badge-issuers/remove" Owner [Ending] => page!(v, licences::remove_issuer),
     get "/console/invitations" Owner => page!(v, invitations::list),
-    post "/console/invitations" Owner [Ending] => page!(v, invitations::change),
+    post "/console/invitations" Owner [Independent] => page!(v, invitations::invite),
+    post "/console/invitations/end" Owner [Ending] => page!(v, invitations::end),
     get "/console/site" Owner => page!(v, site::show),
     post "/console/site" Owner => page!(v, site::save),
     get "/console/partners" Owner => page!(v, partners::show),
     post "/console/partners" Owner [Fetches, NotInSample] => page!(v, partners::change),
+    post "/console/partners/add" Owner [Fetches, NotInSample, Independent] => page!(v, partners::add),
     get "/console/log" Owner => page!(v, log::show),
     post "/console/undo" Owner [Ending] => page!(v, log::undo),
 }
@@ -194,10 +201,30 @@ async fn trends(page: Page, form: Form) -> Outcome {
 
 /// Leads to a list, which says what was decided. A refusal marks the form instead.
 fn concluded(decided: Result<Decided, Error>, place: &str, form: &mut Form) -> Option<Answer> {
-    let field =
-        if form.sent.get("reason").is_empty() && !form.sent.get("do").is_empty() { "reason" } else { "" };
-    let decided = decided.inspect_err(|error| form.error(field, error)).ok()?;
+    let decided = decided.inspect_err(|error| refuse(form, error)).ok()?;
     Some(Answer::Go(format!("{place}?done={}&unsent={}", decided.entry.number, decided.unsent)))
+}
+
+/// Marks the field for which a decision was refused, or else the whole form.
+fn refuse(form: &mut Form, error: &Error) {
+    let (action, reason) = (form.sent.get("do"), form.sent.get("reason"));
+    let names = action == "confirm" || form.sent.get("for") == "organisation";
+    let (field, sentence) = match () {
+        () if error.code != Code::MODERATION_INVALID => return form.error("", error),
+        () if names && named(form.sent.get("name"), false).is_err() => ("name", "console-name-needed"),
+        () if reason.len() > REASON_BYTES_MAX => ("reason", "error-site-text-too-long"),
+        () if reason.is_empty() && !action.is_empty() && error.exit == Exit::Usage => {
+            ("reason", "console-reason-needed")
+        }
+        () => return form.error("", error),
+    };
+    form.fault(field, form.language.say(sentence));
+}
+
+/// Whether a report, a request or a licence still waits.
+fn shown_case(page: &Page, case: &CaseRow) -> Shown {
+    let now = page.say(if case.closed.is_some() { "console-case-decided" } else { "console-case-open" });
+    Shown::new().fact("case", &case.closed.as_ref().map(|(entry, _)| entry), now)
 }
 
 /// One screen of a long list, and the link to the next.

@@ -3,22 +3,29 @@
 use knackmesh_protocol::{
     hub::{
         directory::Kind,
-        moderation::{Measure, OrganisationRecord, Status, Target},
+        moderation::{Entry, Measure, OrganisationRecord, Status, Target},
     },
     key::Did,
 };
 use maud::{Markup, html};
 
 use super::{
-    Answer, Form, Outcome, Page, Translate, concluded, invitations, licensing, matches, part, search,
+    Answer, Form, Outcome, Page, Shown, Translate, concluded, invitations, licensing, matches, part, search,
+    shown_case,
 };
 use crate::{
-    api::{Error, hub::GetDesk, party::resembles},
+    api::{
+        Error,
+        hub::{GetDesk, GetLog},
+        party::resembles,
+    },
     client::console::{CaseKind, Desk, named},
     page::{dates, inquiry::names, parts},
 };
 
 pub(super) const PLACE: &str = "/console/organisations";
+/// The latest entries of the log in which a bar's reason is looked for.
+const REASONS_SEARCHED: usize = 1000;
 
 pub(super) fn address(did: &Did) -> String {
     format!(
@@ -61,6 +68,43 @@ fn namesake(desk: &Desk, one: &OrganisationRecord) -> Option<String> {
     alike.next().map(|other| other.name.clone())
 }
 
+/// The barred organisation that a name could be taken for.
+pub(super) fn barred_namesake(desk: &Desk, name: &str) -> Option<String> {
+    let mut barred = desk.organisations.iter().filter(|one| one.bars_name());
+    barred.find(|one| resembles(name, &one.name)).map(|one| one.name.clone())
+}
+
+fn barred_note(page: &Page, barred: String) -> Markup {
+    html! { p.note.care { (page.language.with("console-barred-lookalike", [("other", barred.into())])) } }
+}
+
+/// Holds a form back once if the name in `field` resembles a `barred` one.
+pub(super) fn caution(page: &Page, form: &mut Form, field: &str, barred: Option<String>) {
+    if let Some(barred) = barred.filter(|_| !form.is_heeded(field)) {
+        form.caution(field, html! { (barred_note(page, barred)) p { (page.say("console-barred-another")) } });
+    }
+}
+
+/// The reason in the log for which it is barred, or nothing.
+async fn reason_of_bar(page: &Page, known: Option<&OrganisationRecord>) -> Result<String, Error> {
+    let Some(one) = known.filter(|one| one.status == Status::Barred) else { return Ok(String::new()) };
+    let log = page.hub.call(GetLog { before: None, most: REASONS_SEARCHED }).await?;
+    let is_its_bar = |entry: &Entry| {
+        entry.at == one.since && entry.action.starts_with("bar") && entry.subject.contains(&one.name)
+    };
+    Ok(log.into_iter().find(is_its_bar).map(|entry| entry.reason).unwrap_or_default())
+}
+
+/// An organisation's name and status. `reason` is that of its bar, which only a refusal shows.
+pub(super) fn shown_organisation(page: &Page, known: Option<&OrganisationRecord>, reason: &str) -> Shown {
+    let now = match known {
+        Some(one) if reason.is_empty() => format!("{}: {}", name(page, one), status(page, one)),
+        Some(one) => format!("{}: {} ({reason})", name(page, one), status(page, one)),
+        None => page.say("console-status-stranger"),
+    };
+    Shown::new().fact("organisation", &known.map(|one| (&one.name, one.kind, one.status, one.held)), now)
+}
+
 fn row(page: &Page, desk: &Desk, one: &OrganisationRecord) -> Markup {
     let detail = html! {
         (kind(page, one.kind)) " · " (status(page, one)) @if let Some(domain) = &one.domain { " · " (domain) }
@@ -98,6 +142,7 @@ pub(super) async fn school_requests(page: &Page) -> Result<Vec<Markup>, Error> {
                 input type="hidden" name="did" value=(one.did);
                 input type="hidden" name="name" value=(one.name);
                 input type="hidden" name="kind" value="school";
+                (shown_organisation(page, Some(one), ""))
                 p.actions {
                     button.slim name="do" value="confirm" { (page.say("console-school-confirm")) }
                     button.slim name="do" value="keep" { (page.say("console-school-dismiss")) }
@@ -140,12 +185,14 @@ pub(super) async fn about(page: &Page, did: &Did, stated: Option<&str>) -> Resul
     let reports =
         desk.cases.iter().filter(|case| case.target == Some(Target::Organisation(did.clone()))).count();
     let jobs = page.console().postings().await?.iter().filter(|one| one.listing.row.by == *did).count();
+    let reason = reason_of_bar(page, known).await?;
     let fact = |id: &str, value: &str| html! { @if !value.is_empty() { dt { (page.say(id)) } dd { bdi { (value) } } } };
     Ok(html! {
         p { a href=(address(did)) { (names::badge(language, &party, did.as_str())) } }
         dl.known {
             (fact("console-status", &known.map_or_else(|| page.say("console-status-stranger"), |one| status(page, one))))
             @if let Some(one) = known {
+                (fact("console-bar-reason", &reason))
                 (fact("console-since", &dates::day(language, one.since)))
                 (fact("console-contact", &one.contact))
                 (fact(if one.domain.is_some() { "console-website-proven" } else { "console-website-stated" }, &one.website))
@@ -180,12 +227,16 @@ pub(super) async fn show(page: Page, mut form: Form) -> Outcome {
     });
     let actions: &[&str] = match known.as_ref().map(|one| (one.status, one.keys.is_empty())) {
         None => &["confirm", "bar"],
-        Some((Status::Barred, _)) => &["confirm", "decline"],
+        Some((Status::Barred, _)) => &["lift"],
         Some((Status::Declined, _)) => &["confirm", "bar"],
         Some((_, true)) => &["confirm", "decline", "bar"],
         Some(_) => &["confirm", "warn", "decline", "bar"],
     };
-    let fields = html! { input type="hidden" name="did" value=(did); (name_fields(&form)) };
+    let fields = html! {
+        input type="hidden" name="did" value=(did);
+        (shown_organisation(&page, known.as_ref(), ""))
+        @if actions.contains(&"confirm") { (name_fields(&form)) }
+    };
     let body = html! {
         div.cols {
             section.box { h2 { (page.say("console-known")) } div.pad.flow { (about(&page, &did, None).await?) } }
@@ -199,8 +250,15 @@ pub(super) async fn show(page: Page, mut form: Form) -> Outcome {
 }
 
 pub(super) async fn decide(page: Page, mut form: Form) -> Outcome {
-    let (console, sent) = (page.console(), &form.sent);
-    let did = console.did_of(sent.get("did")).await?;
+    let console = page.console();
+    let did = console.did_of(form.sent.get("did")).await?;
+    let known = console.organisation(did.as_str()).await?;
+    let reason = reason_of_bar(&page, known.as_ref()).await?;
+    form.check(&shown_organisation(&page, known.as_ref(), &reason));
+    if form.has_faults() {
+        return show(page, form).await;
+    }
+    let sent = &form.sent;
     let measure = match sent.get("do") {
         "confirm" => {
             named(sent.get("name"), sent.get("kind") == "school").map(|named| Measure::Confirm(did, named))
@@ -212,6 +270,7 @@ pub(super) async fn decide(page: Page, mut form: Form) -> Outcome {
         "warn" => Ok(Measure::Warn(Target::Organisation(did))),
         "decline" => Ok(Measure::Decline(did)),
         "bar" => Ok(Measure::Bar(did)),
+        "lift" => Ok(Measure::Lift(did)),
         _ => return Ok(Answer::Nothing),
     };
     let decided = async { console.decide(measure?, sent.get("reason"), sent.get("name"), None).await }.await;
@@ -227,6 +286,8 @@ pub(super) async fn show_request(page: Page, number: u64, mut form: Form) -> Out
         return Ok(Answer::Go(PLACE.to_owned()));
     };
     fill(&mut form, &case.title, asked.kind);
+    let barred = barred_namesake(&page.hub.call(GetDesk {}).await?, &case.title);
+    let fields = html! { (shown_case(&page, &case)) (name_fields(&form)) };
     let lookalike = page.hub.inquiry().directory().await?.vouching.resembled(&case.title);
     let body = html! {
         div.cols {
@@ -238,10 +299,11 @@ pub(super) async fn show_request(page: Page, number: u64, mut form: Form) -> Out
                         dt { (page.say("console-contact")) } dd { bdi { (case.email) } }
                     }
                     @if let Some(other) = lookalike { p.note.care { (page.language.with("console-lookalike", [("other", other.into())])) } }
+                    @if let Some(barred) = barred { (barred_note(&page, barred)) }
                     p.soft { (page.say("console-request-how")) }
                 }
             }
-            (page.decision(&form, &format!("/console/requests/{number}"), &["confirm", "decline"], name_fields(&form)))
+            (page.decision(&form, &format!("/console/requests/{number}"), &["confirm", "decline"], fields))
         }
     };
     page.screen(case.title.clone(), PLACE, &form, body).await
@@ -249,6 +311,7 @@ pub(super) async fn show_request(page: Page, number: u64, mut form: Form) -> Out
 
 pub(super) async fn decide_request(page: Page, number: u64, mut form: Form) -> Outcome {
     let (console, sent) = (page.console(), &form.sent);
+    shown_case(&page, &console.case(number).await?.row).check(sent, page.language)?;
     let decided = match sent.get("do") {
         "confirm" => {
             async {
@@ -262,7 +325,8 @@ pub(super) async fn decide_request(page: Page, number: u64, mut form: Form) -> O
             }
             .await
         }
-        _ => console.decline_request(number, sent.get("reason")).await,
+        "decline" => console.decline_request(number, sent.get("reason")).await,
+        _ => return Ok(Answer::Nothing),
     };
     // Without an e-mail, the operator passes the link on.
     if let Some(link) =

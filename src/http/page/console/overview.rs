@@ -6,7 +6,9 @@ use knackmesh_protocol::{
 };
 use maud::{Markup, html};
 
-use super::{Form, Outcome, Page, Translate, cases, checklist, jobs, licences, organisations, trial};
+use super::{
+    Form, Language, Outcome, Page, Shown, Translate, cases, checklist, jobs, licences, organisations, trial,
+};
 use crate::{
     api::{
         CheckRow, State,
@@ -24,8 +26,6 @@ use crate::{
 
 /// Rows of each kind that the overview shows.
 const SHOWN: usize = 5;
-/// How long the question about the clock can be answered.
-const CLOCK_QUESTION_MS: u64 = 3_600_000;
 /// The checks of `knack doctor` that an operator looks at. Others appear when they fail.
 const HEALTH: [&str; 12] = [
     "mail",
@@ -118,24 +118,29 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
     page.screen(title, "/console", &form, body).await
 }
 
-/// The form carries the time that it shows, so that an old page confirms no later jump.
+/// The date that the operator reads, so that an old page confirms no later jump.
+fn shown_date(page: &Page) -> Shown {
+    let now = crate::clock::shown();
+    let sentence = page.language.with("console-clock-now", [("day", page.language.day(now).into())]);
+    Shown::new().fact("day", &Language::English.day(now), sentence)
+}
+
 fn clock_question(page: &Page) -> Markup {
-    let shown = crate::clock::shown();
     html! {
         section.box #clock {
             h2 { (page.say("doctor-hub-clock")) }
             form.pad method="post" action="/console/clock" {
-                p { (page.language.with("console-clock", [("day", page.language.day(shown).into())])) }
-                input type="hidden" name="shown" value=(shown.unix_ms());
+                p { (page.language.with("console-clock", [("day", page.language.day(crate::clock::shown()).into())])) }
+                (shown_date(page))
                 button { (page.say("console-clock-confirm")) }
             }
         }
     }
 }
 
-pub(super) async fn confirm_clock(page: Page, form: Form) -> Outcome {
-    let is_current = |ms: u64| ms.abs_diff(crate::clock::shown().unix_ms()) < CLOCK_QUESTION_MS;
-    if form.sent.get("shown").parse().is_ok_and(is_current) {
+pub(super) async fn confirm_clock(page: Page, mut form: Form) -> Outcome {
+    form.check(&shown_date(&page));
+    if !form.has_faults() {
         page.hub.call(ConfirmClock {}).await?;
     }
     show(page, form).await

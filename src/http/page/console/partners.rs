@@ -7,7 +7,7 @@ use knackmesh_protocol::{
 };
 use maud::{Markup, html};
 
-use super::{Answer, Form, Outcome, Page, Sent, Translate};
+use super::{Answer, Form, Outcome, Page, Sent, Shown, Translate};
 use crate::{
     api::{Code, Error},
     client::console::partners::StatedTerms,
@@ -30,7 +30,7 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
             @if let Some(one) = leaving { (removal(&page, one, &all)) } @else {
                 @for one in requests { (request(&page, one)) }
                 @if all.iter().any(Partner::is_followed) { (table(&page, &all)) }
-                form.box method="post" action=(PLACE) {
+                form.box method="post" action={ (PLACE) "/add" } {
                     h2 { (page.say("console-partner-new")) }
                     div.pad.flow {
                         (form.field("partner", "console-partner").hint("console-partner-hint").required())
@@ -61,6 +61,26 @@ pub(super) async fn rows(page: &Page) -> Result<Vec<Markup>, Error> {
     Ok(page.console().known_hubs().await?.iter().filter_map(row).collect())
 }
 
+/// How this hub is related to these, and what it takes from them.
+fn shown<'p>(page: &Page, hubs: impl IntoIterator<Item = &'p Partner>) -> Shown {
+    hubs.into_iter().fold(Shown::new(), |shown, one| {
+        let ticks = TERMS.iter().zip([one.terms.partners, one.terms.jobs, one.terms.licences]);
+        let taken = ticks
+            .filter(|(_, is_on)| *is_on)
+            .map(|((name, _), _)| page.say(&format!("console-terms-{name}-short")));
+        let state = match one.relation {
+            Relation::Requested => page.say("console-partner-asks"),
+            Relation::Excluded => page.say("console-partners-removed"),
+            _ => Vec::from_iter([page.say("console-partner-followed")].into_iter().chain(taken)).join(" · "),
+        };
+        shown.fact(
+            &one.address.node,
+            &(one.relation, one.terms, &one.address.url),
+            format!("{}: {state}", one.label()),
+        )
+    })
+}
+
 fn site(one: &Partner) -> String {
     let host = one.address.url.as_deref().map(|url| url.trim_start_matches("https://"));
     host.map_or_else(|| one.address.node.to_string(), knackmesh_protocol::text::shown)
@@ -83,6 +103,7 @@ fn request(page: &Page, one: &Partner) -> Markup {
             h2 { bdi { (one.label()) } }
             div.pad.flow {
                 p { (page.language.with("console-partner-request", [("site", site(one).into())])) }
+                (shown(page, [one]))
                 (terms(page, None))
                 div.actions {
                     button name="admit" value=(one.address.node) { (page.say("console-partner-agree")) }
@@ -100,6 +121,7 @@ fn table(page: &Page, all: &[Partner]) -> Markup {
     );
     html! {
         form.panel.flow method="post" action=(PLACE) {
+            (shown(page, all.iter().filter(|one| one.is_followed())))
             table.table.long-labels {
                 caption { (page.say("console-partners-followed")) }
                 thead { tr {
@@ -169,6 +191,7 @@ fn removal(page: &Page, one: &Partner, all: &[Partner]) -> Markup {
         form.box method="post" action=(PLACE) {
             h2 { bdi { (one.label()) } }
             div.pad.flow {
+                (shown(page, [one]))
                 p { (page.say("console-partner-removal")) }
                 p { b { (page.say("console-partner-graduates")) } }
                 @if !behind.is_empty() {
@@ -190,6 +213,7 @@ fn exception(page: &Page, one: &Partner) -> Markup {
     html! {
         p.grow { b { bdi { (one.label()) } } small { (site(one)) } }
         form method="post" action=(PLACE) {
+            (shown(page, [one]))
             button.slim name="undo" value=(one.address.node) { (page.say("console-partner-again")) span.quiet { ": " (one.label()) } }
         }
     }
@@ -205,10 +229,6 @@ async fn apply(page: &Page, sent: &Sent) -> Result<(), Error> {
     let (console, stated) = (page.console(), ticked(sent, "yes"));
     match (sent.get("remove"), sent.get("admit"), sent.get("listed")) {
         _ if !sent.get("undo").is_empty() => console.readmit_partner(sent.get("undo")).await,
-        ("", "", "") if page.site.seat().is_some() => {
-            console.add_public_partner(sent.get("partner"), stated).await
-        }
-        ("", "", "") => console.add_partner(sent.get("partner"), stated).await,
         ("", "", _) => {
             // Direct partners come last, since their terms decide which others stay.
             for one in console.partners().await?.iter().rev() {
@@ -227,7 +247,32 @@ async fn apply(page: &Page, sent: &Sent) -> Result<(), Error> {
 }
 
 pub(super) async fn change(page: Page, mut form: Form) -> Outcome {
-    match apply(&page, &form.sent).await {
+    let mut hubs = page.console().known_hubs().await?;
+    hubs.retain(|one| {
+        let id = one.address.node.to_string();
+        ["remove", "admit", "undo", "listed"]
+            .into_iter()
+            .any(|field| form.sent.all(field).any(|named| named == id))
+    });
+    form.check(&shown(&page, &hubs));
+    if form.has_faults() {
+        return show(page, form).await;
+    }
+    let changed = apply(&page, &form.sent).await;
+    conclude(page, form, changed).await
+}
+
+pub(super) async fn add(page: Page, form: Form) -> Outcome {
+    let (console, domain, stated) = (page.console(), form.sent.get("partner"), ticked(&form.sent, "yes"));
+    let added = match page.site.seat() {
+        Some(_) => console.add_public_partner(domain, stated).await,
+        None => console.add_partner(domain, stated).await,
+    };
+    conclude(page, form, added).await
+}
+
+async fn conclude(page: Page, mut form: Form, changed: Result<(), Error>) -> Outcome {
+    match changed {
         Ok(()) => Ok(Answer::Go(format!("{PLACE}?saved=yes"))),
         Err(error) if error.code == Code::HUB_IDENTITY => {
             form.fault("", page.say("console-partner-other"));

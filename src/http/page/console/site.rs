@@ -3,38 +3,49 @@
 use knackmesh_protocol::hub::moderation::Approval;
 use maud::html;
 
-use super::{Answer, Form, Outcome, Page};
+use super::{Answer, Form, Outcome, Page, Sent};
 use crate::{
-    api::{Code, hub::GetAppearance},
-    client::console::Appearance,
-    hub_settings::Senders,
-    page::parts::tag,
+    api::{Error, hub::GetAppearance},
+    client::console::{Appearance, SiteFault},
+    hub_settings::{HubSettings, Senders},
+    page::{parts::tag, revision},
 };
 
 const PLACE: &str = "/console/site";
 const APPROVALS: [(Approval, &str); 3] =
     [(Approval::Uninvited, "uninvited"), (Approval::Unconfirmed, "unconfirmed"), (Approval::All, "all")];
 
-pub(super) async fn show(page: Page, mut form: Form) -> Outcome {
+const FIELDS: [&str; 8] =
+    ["name", "headline", "colour", "imprint", "rules", "register", "approve", "senders"];
+
+/// The form's fields as they are saved.
+async fn stored(page: &Page) -> Result<Sent, Error> {
     let (look, settings) = (page.hub.call(GetAppearance {}).await?, page.console().settings()?);
-    if form.sent.get("name").is_empty() {
-        let approve = APPROVALS
-            .iter()
-            .find(|(approval, _)| *approval == settings.moderation.approve)
-            .map_or("", |(_, name)| name);
-        let senders = if settings.moderation.senders == Senders::Listed { "listed" } else { "anybody" };
-        let values = [
-            ("name", settings.name.as_str()),
-            ("headline", &look.headline),
-            ("colour", &look.colour),
-            ("imprint", &look.imprint),
-            ("rules", &look.rules),
-            ("register", &look.register),
-            ("approve", approve),
-            ("senders", senders),
-        ];
-        values.into_iter().for_each(|(name, value)| form.sent.set(name, value));
-    }
+    let approve = APPROVALS.iter().find(|(approval, _)| *approval == settings.moderation.approve);
+    let values = [
+        ("name", settings.name.as_str()),
+        ("headline", &look.headline),
+        ("colour", &look.colour),
+        ("imprint", &look.imprint),
+        ("rules", &look.rules),
+        ("register", &look.register),
+        ("approve", approve.map_or("", |(_, name)| name)),
+        ("senders", if settings.moderation.senders == Senders::Listed { "listed" } else { "anybody" }),
+    ];
+    let mut sent = Sent::default();
+    values.into_iter().for_each(|(name, value)| sent.set(name, value));
+    Ok(sent)
+}
+
+pub(super) async fn show(page: Page, mut form: Form) -> Outcome {
+    let stored = stored(&page).await?;
+    FIELDS.into_iter().for_each(|field| form.sent.set(field, stored.get(field)));
+    revision::stamp_any(&mut form, &FIELDS);
+    draw(page, form).await
+}
+
+async fn draw(page: Page, form: Form) -> Outcome {
+    let (look, settings) = (page.hub.call(GetAppearance {}).await?, page.console().settings()?);
     let option = |field: &str, name: &str| (name.to_owned(), page.say(&format!("console-{field}-{name}")));
     let body = html! {
         @if !form.sent.get("saved").is_empty() { p role="status" { (tag("good", &page.say("console-saved"))) } }
@@ -42,6 +53,7 @@ pub(super) async fn show(page: Page, mut form: Form) -> Outcome {
         div.cols {
             form.box method="post" action=(PLACE) enctype="multipart/form-data" {
                 h2 { (page.say("console-look")) }
+                (revision::hidden(&form))
                 div.pad.flow {
                     (form.field("name", "console-own-name").required())
                     (form.field("headline", "console-headline"))
@@ -61,7 +73,16 @@ pub(super) async fn show(page: Page, mut form: Form) -> Outcome {
 }
 
 pub(super) async fn save(page: Page, mut form: Form) -> Outcome {
-    let (console, name) = (page.console(), form.required("name"));
+    let stored = stored(&page).await?;
+    for field in revision::conflicts(&mut form, &stored, &FIELDS) {
+        form.fault(field, page.say("form-edited-elsewhere"));
+        let theirs = match field {
+            "approve" | "senders" => page.say(&format!("console-{field}-{}", stored.get(field))),
+            _ => stored.get(field).to_owned(),
+        };
+        form.beside.push((field.to_owned(), theirs));
+    }
+    let name = form.required("name");
     let text = |field: &str| form.sent.get(field).to_owned();
     let look = Appearance {
         headline: text("headline"),
@@ -75,20 +96,14 @@ pub(super) async fn save(page: Page, mut form: Form) -> Outcome {
     let approve = APPROVALS.iter().find(|(_, name)| *name == text("approve")).map(|(approval, _)| *approval);
     let senders = if text("senders") == "listed" { Senders::Listed } else { Senders::Anybody };
     if !form.has_faults() {
-        let saved = async {
-            console.set_appearance(look, logo).await?;
-            console
-                .change_settings(|hub| {
-                    (hub.name, hub.moderation.approve, hub.moderation.senders) =
-                        (name, approve.unwrap_or_default(), senders)
-                })
-                .await
+        let change = |hub: &mut HubSettings| {
+            hub.name = name;
+            (hub.moderation.approve, hub.moderation.senders) = (approve.unwrap_or_default(), senders);
         };
-        match saved.await {
-            Ok(()) => return Ok(Answer::Go(format!("{PLACE}?saved=yes"))),
-            Err(error) if error.code == Code::COLOUR_UNFIT => form.error("colour", &error),
-            Err(error) => form.error(if error.code == Code::PICTURE_INVALID { "logo" } else { "" }, &error),
+        match page.console().save_site(look, logo, change).await {
+            Ok(_) => return Ok(Answer::Go(format!("{PLACE}?saved=yes"))),
+            Err(SiteFault { field, error }) => form.error(field, &error),
         }
     }
-    show(page, form).await
+    draw(page, form).await
 }

@@ -33,7 +33,12 @@ pub(super) async fn set_up(hub: &Actor) -> Result<(), Error> {
         rules: "Employers never ask our members for money.".to_owned(),
         ..Appearance::default()
     };
-    hub.client.console(OPERATOR).set_appearance(appearance, None).await.map(drop)
+    hub.client
+        .console(OPERATOR)
+        .save_site(appearance, None, |_| {})
+        .await
+        .map(drop)
+        .map_err(|fault| fault.error)
 }
 
 /// Invites an organisation. The invitation confirms it, if `confirmed` says whether it is a school.

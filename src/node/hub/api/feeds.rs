@@ -6,6 +6,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::api::{Code, jobs::Advert, rfc3339, schemas};
 
+/// Skipped jobs whose titles are kept.
+const SKIPPED_NAMED: usize = 20;
+
 impl Code {
     /// A job feed could not be fetched.
     pub const FEED_UNREACHABLE: Code = Code::new("feed_unreachable");
@@ -13,6 +16,8 @@ impl Code {
     pub const FEED_INVALID: Code = Code::new("feed_invalid");
     /// A job feed that had jobs has none.
     pub const FEED_EMPTY: Code = Code::new("feed_empty");
+    /// The operator has taken this job down, or barred its employer.
+    pub const JOB_BLOCKED: Code = Code::new("job_blocked");
     /// The link at which people apply is no web address, or is too long.
     pub const APPLY_LINK_INVALID: Code = Code::new("apply_link_invalid");
 }
@@ -58,6 +63,14 @@ impl Feed {
             skipped: 0,
             skipped_jobs: Vec::new(),
             failure: None,
+        }
+    }
+
+    /// Adds a job to `skipped_jobs`, unless that has it or is full.
+    pub fn name_skipped(&mut self, title: String, reason: SkipReason) {
+        let is_named = self.skipped_jobs.iter().any(|job| job.title == title && job.reason == reason);
+        if !is_named && self.skipped_jobs.len() < SKIPPED_NAMED {
+            self.skipped_jobs.push(SkippedJob { title, reason });
         }
     }
 }

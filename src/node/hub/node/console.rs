@@ -176,7 +176,14 @@ impl Node {
         PostingRecord { lease, is_hosted, is_on_board, awaits_approval, revision }: PostingRecord,
     ) -> PassedPosting {
         let listing = Listing::new(&lease, false);
-        PassedPosting { party: self.own.poster(&listing), listing, is_hosted, is_on_board, awaits_approval, revision }
+        PassedPosting {
+            party: self.own.poster(&listing),
+            listing,
+            is_hosted,
+            is_on_board,
+            awaits_approval,
+            revision,
+        }
     }
 
     /// A page, and where the next begins.

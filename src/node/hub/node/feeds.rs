@@ -75,13 +75,33 @@ impl Node {
     pub(crate) fn feeds(&mut self) -> Result<Vec<Feed>, Error> {
         self.operated_hub()?;
         let mut feeds = Vec::new();
-        for (_, feed) in self.own.store.settings_under(FEEDS)? {
+        let origins = self.own.store.settings_under(ORIGINS)?;
+        for (_, mut feed) in self.own.store.settings_under(FEEDS)? {
             if !self.is_source_retired(&feed.id)? {
+                let own = origins.iter().filter(|(_, origin)| origin.feed.as_ref() == Some(&feed.id));
+                let jobs = Vec::from_iter(own.map(|(_, origin)| origin.id));
+                self.recount(&mut feed, &jobs)?;
                 feeds.push(feed);
             }
         }
         feeds.sort_by(|a, b| a.url.cmp(&b.url));
         Ok(feeds)
+    }
+
+    /// Counts a feed's jobs as they are now: the operator may have decided about some since it was read.
+    fn recount(&mut self, feed: &mut Feed, jobs: &[Id]) -> Result<(), Error> {
+        let (read, time) = (feed.jobs + feed.skipped, self.own.trusted_time()?);
+        feed.jobs = 0;
+        for id in jobs {
+            if self.hosted_until(&self.outside_job_key(*id).public())?.is_some() {
+                feed.jobs += 1;
+            } else if let Some(content) = self.own.store.get(&CONTENTS.at(*id))? {
+                let reason = if content.is_expired(time) { SkipReason::Expired } else { SkipReason::Removed };
+                feed.name_skipped(shown(content.posting.title()), reason);
+            }
+        }
+        feed.skipped = read.saturating_sub(feed.jobs);
+        Ok(())
     }
 
     /// A feed that was removed meanwhile stays so.
