@@ -15,6 +15,7 @@ mod browser;
 mod checklist;
 mod clock;
 mod closing;
+mod console;
 mod conversations;
 mod days;
 mod devices;

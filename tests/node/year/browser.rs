@@ -22,7 +22,7 @@ const CLICK: Duration = Duration::from_secs(2);
 /// As in `app.js`.
 const SYNC_EVERY_MS: u64 = 30_000;
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 struct Element {
     tag: String,
     attributes: BTreeMap<String, String>,
@@ -117,6 +117,20 @@ impl Browser {
     /// As `page.js` does at a workspace.
     pub fn set_zone(&mut self, zone: &str) {
         self.cookies.insert("knack-zone".to_owned(), zone.to_owned());
+    }
+
+    /// A second tab with this page as it is filled in.
+    pub fn tab(&self) -> Browser {
+        let (url, page, cookies) = (self.url.clone(), self.page.clone(), self.cookies.clone());
+        Browser {
+            url,
+            page,
+            cookies,
+            app: None,
+            sync_at: self.sync_at,
+            expected_status: None,
+            picture: self.picture,
+        }
     }
 
     pub fn app(&mut self) -> &mut Phone {

@@ -119,8 +119,8 @@ fn a_hub_that_was_off_for_months_deletes_only_after_its_operator_has_confirmed_t
 
     let mut console = guild.console_at(guild.mail.read(OFFICE, "needs attention").link("/console"));
     console.sees("today is 19 October 2027");
-    world::sleep(61 * MINUTE);
-    console.press(CONFIRM).sees(CONFIRM);
+    world::advance(1);
+    console.expect_refusal().press(CONFIRM).sees("today is 20 October 2027");
     assert!(!console.press(CONFIRM).text().contains(CONFIRM));
     world::sleep(5 * MINUTE);
     healthz();

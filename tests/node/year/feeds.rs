@@ -100,7 +100,7 @@ fn outside_jobs_reach_the_board_and_the_phone_and_lead_to_their_employers() {
         }
     }
     Browser::open(&format!("{BOARD}?town=Springfield")).sees("Zyx");
-    console.press("Close this job");
+    console.press("Close this job").press("Close this job");
     settle();
     assert_eq!(titles(&guild.hub), ["Accountant", "Ward Nurse", "Zyx (Springfield)"]);
 }
@@ -235,7 +235,12 @@ fn the_hub_finishes_a_long_feed_by_itself() {
     console.go(&format!("{}/console/feeds", super::WORK)).fill("Feed or careers page", &site.url).proceed();
     settle();
     assert_eq!(listed(&guild.hub).len(), 110);
-    console.press("Remove with its jobs").sees("No feeds yet");
+    console
+        .follow("Jobs")
+        .follow("Job feeds")
+        .press("Remove with its jobs")
+        .press("Remove with its jobs")
+        .sees("No feeds yet");
     Browser::open(BOARD).sees("0 open jobs");
 }
 
