@@ -133,14 +133,12 @@ impl Zone {
         self.0.clone()
     }
 
-    /// The names of regions and towns, in order.
+    /// The names of the regions' zones, and UTC.
     #[doc(hidden)]
     pub fn names() -> Vec<String> {
         let is_place = |name: &String| name.split_once('/').is_some_and(|(area, _)| AREAS.contains(&area));
         let all = jiff::tz::db().available().map(|name| name.to_string());
-        let mut names = Vec::from_iter(all.filter(is_place).chain(["UTC".to_owned()]));
-        names.sort();
-        names
+        all.filter(is_place).chain(["UTC".to_owned()]).collect()
     }
 }
 

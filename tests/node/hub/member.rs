@@ -47,7 +47,7 @@ fn post_job(employer: &Knack) {
     let runtime = tokio::runtime::Runtime::new().expect("a runtime");
     runtime.block_on(client.inquiry().set_organisation(profile)).expect("named");
     fs::write(employer.file("advert.txt"), ADVERT).expect("written");
-    let closes = knackmesh_protocol::time::Day::from_now(knackmesh::node::now().plus_ms(30 * 86_400_000));
+    let closes = knackmesh_protocol::time::Day::in_utc(knackmesh::node::now().plus_ms(30 * 86_400_000));
     employer.json(&["job", "publish", &employer.file("advert.txt"), "--until", &closes.to_string()]);
 }
 

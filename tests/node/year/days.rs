@@ -125,6 +125,8 @@ fn today_and_the_end_of_a_day_are_the_hubs_and_every_reader_sees_the_same_day() 
     wait_until("2028-02-28T00:00:00Z");
     let (mut guild, mut console) = Association::found();
     guild.open_workspace(&mut console, "Sample College", TEACHER, true);
+    console.go(&guild.work("/console/site")).fill("Time zone", "Pacific/Auckland").proceed().sees("Saved");
+    assert_eq!(guild.hub.json(&["hub", "site"])["time_zone"], AUCKLAND);
     let holder = Knack::new("holder");
     let move_to =
         |guild: &Association, zone: &str| drop(guild.hub.json(&["hub", "site", "--time-zone", zone]));

@@ -1,5 +1,7 @@
 //! The site's name and look, and the hub's policies.
 
+use std::collections::BTreeSet;
+
 use knackmesh_protocol::hub::moderation::Approval;
 use maud::html;
 
@@ -7,6 +9,7 @@ use super::{Answer, Form, Outcome, Page, Sent};
 use crate::{
     api::{Error, hub::GetAppearance},
     client::console::{Appearance, SiteFault},
+    clock::{Zone, zone},
     hub_settings::{HubSettings, Senders},
     page::{parts::tag, revision},
 };
@@ -15,14 +18,16 @@ const PLACE: &str = "/console/site";
 const APPROVALS: [(Approval, &str); 3] =
     [(Approval::Uninvited, "uninvited"), (Approval::Unconfirmed, "unconfirmed"), (Approval::All, "all")];
 
-const FIELDS: [&str; 8] =
-    ["name", "headline", "colour", "imprint", "rules", "register", "approve", "senders"];
+const FIELDS: [&str; 9] =
+    ["name", "headline", "colour", "imprint", "rules", "register", "approve", "senders", "zone"];
 
 /// The form's fields as they are saved.
 async fn stored(page: &Page) -> Result<Sent, Error> {
     let (look, settings) = (page.hub.call(GetAppearance {}).await?, page.console().settings()?);
     let approve = APPROVALS.iter().find(|(approval, _)| *approval == settings.moderation.approve);
+    let zone = zone().to_string();
     let values = [
+        ("zone", zone.as_str()),
         ("name", settings.name.as_str()),
         ("headline", &look.headline),
         ("colour", &look.colour),
@@ -64,12 +69,19 @@ async fn draw(page: Page, form: Form) -> Outcome {
                     (form.field("register", "console-register").kind("url").hint("console-register-hint"))
                     (form.field("approve", "console-approve").options(APPROVALS.map(|(_, name)| option("approve", name))))
                     (form.field("senders", "console-senders").options(["anybody", "listed"].map(|name| option("senders", name))))
+                    (form.field("zone", "console-zone").hint("console-zone-hint").options(zones()))
                     button.main-action { (page.say("console-save")) }
                 }
             }
         }
     };
     page.screen(page.say("console-site"), PLACE, &form, body).await
+}
+
+/// The hub's own is among them, whichever of its names it has.
+fn zones() -> Vec<(String, String)> {
+    let names = BTreeSet::from_iter(Zone::names().into_iter().chain([zone().to_string()]));
+    names.into_iter().map(|name| (name.clone(), name.replace('_', " "))).collect()
 }
 
 pub(super) async fn save(page: Page, mut form: Form) -> Outcome {
@@ -83,6 +95,11 @@ pub(super) async fn save(page: Page, mut form: Form) -> Outcome {
         form.beside.push((field.to_owned(), theirs));
     }
     let name = form.required("name");
+    let chosen = Some(form.sent.get("zone")).filter(|name| !name.is_empty() && *name != stored.get("zone"));
+    let time_zone = chosen.map(str::parse::<Zone>).transpose().unwrap_or_else(|_| {
+        form.fault("zone", page.say("form-required"));
+        None
+    });
     let text = |field: &str| form.sent.get(field).to_owned();
     let look = Appearance {
         headline: text("headline"),
@@ -97,7 +114,7 @@ pub(super) async fn save(page: Page, mut form: Form) -> Outcome {
     let senders = if text("senders") == "listed" { Senders::Listed } else { Senders::Anybody };
     if !form.has_faults() {
         let change = |hub: &mut HubSettings| {
-            hub.name = name;
+            (hub.name, hub.time_zone) = (name, time_zone.or(hub.time_zone.take()));
             (hub.moderation.approve, hub.moderation.senders) = (approve.unwrap_or_default(), senders);
         };
         match page.console().save_site(look, logo, change).await {
