@@ -46,7 +46,6 @@ impl OpenHome {
             all.push(Ending {
                 person: one.name,
                 last_day: knackmesh_protocol::retention::day(one.until),
-                last_day: knackmesh_protocol::retention::day(one.until),
                 ..Ending::new(Kind::Retention, one.inquiry, one.role, one.until)
             });
         }
