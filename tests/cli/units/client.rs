@@ -9,4 +9,5 @@ mod posting_files;
 mod posting_index;
 mod readers;
 mod staff;
+mod training;
 mod workflows;

@@ -39,6 +39,29 @@ fn a_workspace_settles_a_family_of_titles_and_books_a_posted_course() {
     plan(&mut desk);
     desk.sees("2 people have an unsettled job title");
 
+    // The latest name and number of the same skill count, and the staff has only so many people.
+    let staff = "Job Title,Skills,Headcount\nAccountant,Python,4\nAccountant,Excel,11\n";
+    let courses = "Title,Skills,Price,Days\nPython,Python,£900 per group of up to 5,3\n";
+    desk.go(&format!("{WORK}/organisation")).attach("One map file", "office.csv", staff);
+    desk.attach("Course catalogue", "courses.csv", courses);
+    desk.fill("Planned job title", "Python").fill("People needed", "10").press("Show").sees("6 of 10 needed");
+    desk.fill("Planned job title", "python").fill("People needed", "12").press("Show");
+    desk.sees("8 of 12 needed").sees("2 groups of up to 5").sees("No cheaper plan exists");
+    assert!(!desk.text().contains("of 10 needed"), "{}", desk.text());
+    desk.fill("People needed", "100")
+        .press("Show")
+        .sees("3 groups")
+        .sees("85 of the 100 people must be hired");
+
+    // An answer that cannot be read saves none, and stays in the form.
+    let staff = "Job Title,Headcount\nZone Walker,9\nQuay Hand,5\n";
+    desk.follow("Staff skills").attach("Staff table", "quay.csv", staff).press("Upload the table");
+    desk.fill("Zone Walker: Meaning", "No occupation").fill("Quay Hand: Or type another", "qzqzqz");
+    desk.expect_refusal().press("Save names").sees("Names to check: 2");
+    desk.fill("Quay Hand: Or type another", "welder").press("Save names").sees("Names to check: 0");
+    desk.press("Delete the table").sees("deleted for you and all your colleagues. People in it: 14");
+    desk.press("Delete the table").sees("People in your table: 0");
+
     let staff = "Job Title,Where,Headcount\nFirefighter,North Apron,9\nFirefighter,South Apron,5\n";
     desk.go(&format!("{WORK}/organisation")).attach("One map file", "aprons.csv", staff).press("Show");
     desk.sees("No column of aprons.csv was recognised as departments").sees("No department");
