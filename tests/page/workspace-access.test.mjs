@@ -123,6 +123,7 @@ test("no screen links to one that its reader cannot open, and a reviewer sees on
     assert.ok(paths.size >= 5, role);
   }
   for (const path of ["/hire/2", "/hire/02", "/hire/2/compare", "/inbox/1", "/inbox/1/cv"]) assert.equal((await as.reviewer.get(path)).status, 403, path);
+  for (const tab of ["matches", "shortlist"]) assert.doesNotMatch((await as.reviewer.get(`/hire/1?tab=${tab}`)).text, /Add people from|You can also post/);
   for (const button of ["contact", "shortlist", "unlist"]) assert.equal((await as.reviewer.post("/hire/1/act", { [button]: "x" })).status, 403);
 });
 
