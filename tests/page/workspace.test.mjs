@@ -210,6 +210,34 @@ test("both contact one person, who gets one request, reads who hosts it, and ans
   assert.doesNotMatch(log, /Maren|on Monday|Monday suit|Priya Sample contacted/);
 });
 
+test("an unsent message outlasts its neighbours, a template and a reload, but not its sending or another account", async () => {
+  const { marta, priya } = team;
+  const message = marta.getByLabel("Your message");
+  const loads = (/** @type {Promise<unknown>} */ action) => Promise.all([marta.waitForEvent("load"), action]);
+  await visit(marta, "/inbox/1");
+  await message.fill("Bring your licence.");
+  await marta.locator("#note").fill("Has a car");
+  await loads(press(marta, "Save notes"));
+  assert.equal(await message.inputValue(), "Bring your licence.");
+  await look(marta, "draft");
+  await loads(marta.locator(".templates a").first().click());
+  await marta.reload();
+  assert.match(await message.inputValue(), /^Bring your licence\.\n\n\w/);
+  await press(marta, "Discard it");
+  await visit(marta, "/inbox/1");
+  await message.fill("See you soon.");
+  await loads(marta.getByRole("button", { name: "Send", exact: true }).dblclick());
+  assert.deepEqual([await message.inputValue(), await marta.locator("#letters").getByText("See you soon.").count()], ["", 1]);
+
+  await message.fill("Only for Marta");
+  const own = await marta.context().cookies();
+  await marta.context().addCookies(await priya.context().cookies());
+  await marta.reload();
+  assert.equal(await message.inputValue(), "");
+  assert.doesNotMatch(await marta.evaluate("JSON.stringify(sessionStorage)"), /Only for Marta/);
+  await marta.context().addCookies(own);
+});
+
 test("every screen of a workspace is accessible in English and German", async () => {
   const [stranger, { marta }] = [await fresh(), team];
   await stranger.goto(guild.work);
