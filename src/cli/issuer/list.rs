@@ -8,10 +8,10 @@ use knackmesh_protocol::text::shown;
 use crate::{
     Outcome, Screen,
     api::{Error, Exit, IssuedRow, Registered, Standing},
-    client,
-    client::issuer::Filter,
+    client::{self, issuer::Filter},
+    clock::zone,
     home::Home,
-    screen::{counted, instant, short, table},
+    screen::{counted, short, table},
 };
 
 /// List the credentials that this home has issued, with their status
@@ -64,7 +64,7 @@ impl Args {
             let mut lines = table(["issued", "id", "name", "holder", "standing"]);
             for row in &rows {
                 lines.add_row([
-                    instant(row.issued),
+                    zone().local(row.issued).to_rfc3339_seconds(),
                     row.id.clone(),
                     row.name.clone().unwrap_or_else(|| "-".to_owned()),
                     holder(row),

@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 use super::{Issuer, SkipReason, awards::register::Register};
 use crate::{
     api::{Error, Exit, IssuedRow, Registered, SignOrder, Standing, issuer::SignDocument},
-    clock::{LocalTime, now},
+    clock::{LocalTime, now, zone},
     home::Home,
     node::{id_of, signer},
     trust::own,
@@ -85,6 +85,7 @@ impl Issuer<'_> {
             self.check_standing(earlier, reissue).await?;
         }
         let mut document = award.original.document(&reissue.to, &random_id()?, now);
+        document.insert("validFrom".into(), json!(zone().local(now).to_rfc3339_seconds()));
         document.insert("issuer".into(), issuer(home)?);
         let order = SignOrder {
             document,

@@ -5,7 +5,6 @@ use maud::{Markup, html};
 
 use super::{
     super::frame,
-    dates,
     parts::tag,
     publishing,
     recipient::allows,
@@ -127,7 +126,7 @@ fn table(site: &Site, language: Language, rows: &[IssuedRow]) -> Markup {
                             @if known.is_none() { (frame::technical(language, row.subject.as_ref().map(|did| format!("Knack ID: {did}")).as_deref())) }
                         }
                         td role="cell" data-name=(language.say("award-name")) { (row.name.as_deref().unwrap_or_default()) }
-                        td role="cell" data-name=(language.say("awarded-on")) { (dates::day(language, row.issued)) }
+                        td role="cell" data-name=(language.say("awarded-on")) { (language.day(row.issued)) }
                         td role="cell" data-name=(language.say("award-state")) { (standing(language, row.standing)) }
                         td role="cell" { (actions(site, language, row, &person)) }
                     }

@@ -3,7 +3,7 @@
 use maud::{Markup, html};
 
 use super::{
-    dates, erasures,
+    erasures,
     form::Form,
     mailing,
     parts::copyable,
@@ -114,7 +114,7 @@ pub(super) async fn show(site: &Site, mut form: Form, number: u64, asked: &Sent)
                 @if let Some(end) = end(language, &row).filter(|_| !is_revoked && !has_left) {
                     div { dt { (language.say("award-until")) } dd { (end) } }
                 }
-                @if is_waiting { div { dt { (language.say("certs-code-until")) } dd { (dates::day(language, row.code_expires)) } } }
+                @if is_waiting { div { dt { (language.say("certs-code-until")) } dd { (language.day(row.code_expires)) } } }
             }
             @if row.state == PickupState::Restored { p.note.care { (language.say("certs-restored-why")) } }
             @if is_revoked {
