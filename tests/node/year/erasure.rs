@@ -120,7 +120,9 @@ fn work_for(guild: &Association, sponsor: &mut Browser, phone: &mut Browser) {
     sponsor.tick("Select").press("Contact");
     sponsor.fill("Job title", "Helper").fill("Invite to a project", "Substation").proceed();
     settle();
-    phone.go(&guild.url("/app/inbox")).follow("Helper").follow("I'm interested");
+    let listed = phone.go(&guild.url("/app/inbox")).text_of("inquiries");
+    assert!(!listed.contains("@12D3"), "an invitation's code is no message: {listed}");
+    phone.follow("Helper").follow("I'm interested");
     phone.fill("Your name", TEAMMATE).proceed().sees("Other applicants see nothing of you");
     phone.proceed().sees("You have applied");
     settle();

@@ -146,7 +146,7 @@ impl Conversation<'_> {
             @if !row.sent && message.len() > UNFOLDED_BYTES {
                 details { summary { (language.say("request-advert")) } (written(message)) }
             } @else if !message.is_empty() { hr; (written(message)) }
-            @if let Some(project) = &self.report.project { (invitations::card(language, project, row.sent)) }
+            @if let Some(project) = &self.report.project { (invitations::card(language, project, row.sent, self.may_write)) }
         }
     }
 
@@ -262,7 +262,7 @@ impl Conversation<'_> {
                 (interview::step(language, *step, &interview::when(language, *start, *minutes, *offset_minutes), place))
             }
             (written(&letter.message))
-            @if let Some(MatterRow::Project { project }) = matter { (invitations::card(language, project, letter.own)) }
+            @if let Some(MatterRow::Project { project }) = matter { (invitations::card(language, project, letter.own, self.may_write)) }
             @if letter.name.is_some() || letter.contact.is_some() || cv.is_some() {
                 dl.facts {
                     @if let Some(name) = &letter.name { div { dt { (language.say("letter-name")) } dd { (name) } } }

@@ -157,7 +157,7 @@ pub(super) fn last_words(language: Language, one: &Conversation, own_side: &str)
         _ if !last.text.is_empty() => {
             let sentence = last.matter.as_ref().and_then(|matter| match matter {
                 crate::api::MatterRow::Project { project } => {
-                    crate::page::tools::projects::invitations::sentence(language, project)
+                    Some(crate::page::tools::projects::invitations::sentence(language, project))
                 }
                 matter => super::retention::sentence(language, matter),
             });

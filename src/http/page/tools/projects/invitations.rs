@@ -37,19 +37,21 @@ pub(crate) fn chosen(form: &Form) -> Option<&str> {
     Some(form.sent.get("project")).filter(|project| !project.is_empty())
 }
 
-/// `None` for an invitation without a title.
-pub(crate) fn sentence(language: Language, project: &InvitedProject) -> Option<String> {
-    let title = Some(project.title.clone()).filter(|title| !title.is_empty())?;
-    Some(language.with("project-invite-text", [("title", title.into())]))
+/// An invitation in words, without its code.
+pub(crate) fn sentence(language: Language, project: &InvitedProject) -> String {
+    match project.title.as_str() {
+        "" => language.say("project-invite-untitled"),
+        title => language.with("project-invite-text", [("title", title.into())]),
+    }
 }
 
 /// An invitation, with the button that opens its project.
-pub(crate) fn card(language: Language, project: &InvitedProject, is_own: bool) -> Markup {
+pub(crate) fn card(language: Language, project: &InvitedProject, is_own: bool, may_open: bool) -> Markup {
     html! {
-        @if let Some(sentence) = sentence(language, project) { p { (sentence) } }
-        @if is_own {
+        p { (sentence(language, project)) }
+        @if may_open && is_own {
             p { a href={ (PLACE) "/" (project.contract) } { (language.say("project-read-now")) } }
-        } @else {
+        } @else if may_open {
             form.actions method="post" action={ (PLACE) "/open" } {
                 input type="hidden" name="line" value=(project.invitation);
                 button { (language.say("project-read-now")) }

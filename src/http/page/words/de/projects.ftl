@@ -96,6 +96,7 @@ project-invite-none = Keine Einladung
 project-invite-why = Wer eine Einladung hat, sieht das Projekt und die Nachweise aller, die sich bewerben.
 project-invite-how = Senden Sie diese Einladung per E-Mail oder Chat. Sie wird unter „Weitere Werkzeuge“, „Projekte“ eingefügt.
 project-invite-text = Wir laden Sie in unser Projekt „{ $title }“ ein.
+project-invite-untitled = Wir laden Sie zu unserem Projekt ein.
 project-publish = Arbeitgebern zeigen
 project-next-invite = Suchen Sie unten Personen für jede Position, und kontaktieren Sie sie. Sie können auch in einer Unterhaltung einladen.
 project-next-assign = Es gibt Bewerbungen, die die Anforderungen erfüllen.

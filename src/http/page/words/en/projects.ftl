@@ -96,6 +96,7 @@ project-invite-none = No invitation
 project-invite-why = Everybody with an invitation can see the project and the certificates of its applicants.
 project-invite-how = Send this invitation by e-mail or chat. The recipient pastes it under More tools, Projects.
 project-invite-text = We invite you to our project “{ $title }”.
+project-invite-untitled = We invite you to our project.
 project-publish = Show it to employers
 project-next-invite = Find people for each position below, and contact them. You can also invite somebody in a conversation.
 project-next-assign = There are applicants who meet the requirements.
