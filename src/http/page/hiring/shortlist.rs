@@ -16,9 +16,10 @@ use crate::{
     api::{
         Error, Exit, ListedRow,
         hiring::{ForgetExports, JobOfInquiry, ListExports, ShortlistPeople},
+        inquiry::GetConversation,
     },
     client::{
-        hiring::{Export, ExportFormat, ExportRecord},
+        hiring::{CandidateState, Export, ExportFormat, ExportRecord},
         partial::Partial,
         workspace::Subject,
     },
@@ -207,8 +208,19 @@ pub(super) async fn remove(site: &Site, language: Language, sent: &Sent) -> Outc
     Ok(Answer::Go("/shortlist".to_owned()))
 }
 
+/// Saving the notes on somebody who is shortlisted must not list them again after a colleague has removed them.
+pub(crate) fn membership(language: Language, state: Option<CandidateState>) -> Shown {
+    let is_listed = state == Some(CandidateState::Shortlisted);
+    let now = if is_listed { "shortlist-now-listed" } else { "shortlist-now-unlisted" };
+    Shown::new().fact("shortlisted", &is_listed, language.say(now))
+}
+
 /// Saves the notes of a conversation, and puts whoever agreed on the list, with what was proven.
 pub(super) async fn change(site: &Site, language: Language, mut sent: Sent) -> Outcome {
+    if let Some(number) = sent.parsed("conversation")? {
+        let state = site.client().call(GetConversation { number }).await?.stage;
+        membership(language, state).check(&sent, language)?;
+    }
     let seen = super::notes::conflict(site, language, ("/shortlist", None), &mut sent).await?;
     if let Some(both) = seen {
         return Ok(both);

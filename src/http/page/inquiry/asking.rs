@@ -347,6 +347,7 @@ pub(super) async fn answered(
             @if can_shortlist {
                 form.jot method="post" action="/shortlist" {
                     input type="hidden" name="back" value=(here);
+                    (crate::page::hiring::shortlist::membership(language, stage))
                     input type="hidden" name="conversation" value=(row.number);
                     input type="hidden" name="note-before" value=(note.clone().unwrap_or_default());
                     div.field { label for="note" { (language.say("answer-notes")) } textarea #note name="note" rows="1" { (note.unwrap_or_default()) } }
