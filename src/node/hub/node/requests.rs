@@ -43,7 +43,7 @@ impl Node {
     ///
     /// A member sends everything through a hub, and so does anybody to a member. An employer's hub takes what failed directly,
     /// and everything while no node is connected.
-    #[operation(name = ListUnanswered)]
+    #[operation(name = ListUnanswered, role = Recruiter)]
     pub(crate) fn unanswered(&mut self) -> Result<Vec<Unanswered>, Error> {
         let known: BTreeMap<_, _> = self.own.node_hubs()?.into_iter().collect();
         let (is_member, has_joined) =
