@@ -74,12 +74,8 @@ struct Program<'p> {
 type Terms = Vec<(Variable, f64)>;
 
 impl Program<'_> {
-    fn gaps_of_one(&self, share: &Share) -> u32 {
-        self.part.kinds[share.cohort].filling(&share.quotas).map(|one| one.gaps).sum()
-    }
-
     fn gaps(&self, shares: &[Share]) -> u64 {
-        shares.iter().map(|share| u64::from(share.people) * u64::from(self.gaps_of_one(share))).sum()
+        self.problem.rank(self.part, shares).0
     }
 
     /// The better of `start` and the solver's plan, and whether it is the best.
@@ -107,7 +103,7 @@ impl Program<'_> {
         };
         let found: Vec<Share> = self.choices.iter().zip(&counts).filter_map(share).collect();
         // The solver computes with floats, so its plan is priced again in whole numbers.
-        let rank = |shares: &[Share]| (self.gaps(shares), self.problem.cost(shares));
+        let rank = |shares: &[Share]| self.problem.rank(self.part, shares);
         match rank(&found).cmp(&rank(&start)) {
             std::cmp::Ordering::Less => (found, is_best),
             std::cmp::Ordering::Equal => (start, is_best),
@@ -146,10 +142,8 @@ impl Program<'_> {
         for choice in &self.choices {
             let (shared, own): (Vec<usize>, Vec<usize>) =
                 choice.courses.iter().partition(|at| problem.courses[**at].is_shared());
-            let (open, price) = (
-                f64::from(self.gaps_of_one(choice)),
-                own.iter().map(|at| problem.courses[*at].price as f64).sum(),
-            );
+            let (open, price) =
+                (f64::from(part.gaps(choice)), own.iter().map(|at| problem.courses[*at].price as f64).sum());
             let weight = if aim == Aim::Gaps { open } else { price };
             let count = model.add_integer_var(weight, (0.0, f64::from(part.people(choice.cohort))));
             counts.push(count);

@@ -7,26 +7,33 @@ use super::Problem;
 /// Prices are multiplied by this, so that their parts are whole for most numbers of needs and seats.
 pub(super) const SCALE: u64 = 720;
 
-/// The courses that lead to a need for somebody who `has` some prerequisites. Empty if none does.
-pub(super) fn ways(problem: &Problem, need: usize, has: &[usize]) -> Vec<usize> {
+/// The courses that lead to some needs, and that somebody who `has` these prerequisites can come to take. They are sorted.
+pub(super) fn ways(problem: &Problem, needs: impl IntoIterator<Item = usize>, has: &[usize]) -> Vec<usize> {
     let asks =
         |course: usize| problem.courses[course].asks.iter().filter(|ask| has.binary_search(ask).is_err());
-    let (mut open, mut seen, mut left) = (vec![need], BTreeSet::from([need]), BTreeSet::new());
+    let (mut open, mut left, mut taken) = (Vec::from_iter(needs), Vec::new(), Vec::new());
+    let (mut is_seen, mut is_taken) =
+        (vec![false; problem.courses.len()], vec![false; problem.courses.len()]);
     while let Some(need) = open.pop() {
-        for course in problem.teachers[need].iter().filter(|course| left.insert(**course)) {
-            open.extend(asks(*course).filter(|ask| seen.insert(**ask)));
+        for course in problem.teachers[need].iter().copied() {
+            if !std::mem::replace(&mut is_seen[course], true) {
+                left.push(course);
+                open.extend(asks(course));
+            }
         }
     }
-    let mut taken = BTreeSet::new();
-    let is_met =
-        |need: usize, taken: &BTreeSet<usize>| problem.teachers[need].iter().any(|one| taken.contains(one));
-    loop {
-        let before = left.len();
-        left.retain(|course| !(asks(*course).all(|ask| is_met(*ask, &taken)) && taken.insert(*course)));
-        if left.len() == before {
-            return if is_met(need, &taken) { taken.into_iter().collect() } else { Vec::new() };
-        }
+    let mut before = usize::MAX;
+    while left.len() < before {
+        before = left.len();
+        left.retain(|course| {
+            is_taken[*course] =
+                asks(*course).all(|ask| problem.teachers[*ask].iter().any(|one| is_taken[*one]));
+            taken.extend(is_taken[*course].then_some(*course));
+            !is_taken[*course]
+        });
     }
+    taken.sort_unstable();
+    taken
 }
 
 /// The courses that matter to one person. Its own courses and needs are numbered from 0, the goals first.
@@ -40,10 +47,9 @@ pub(super) struct Menu {
 }
 
 impl Menu {
-    /// Every goal must have [`ways`].
+    /// One of its [`ways`] must teach each goal.
     pub fn new(problem: &Problem, goals: &BTreeSet<usize>, has: &[usize]) -> Menu {
-        let courses = BTreeSet::from_iter(goals.iter().flat_map(|goal| ways(problem, *goal, has)));
-        let courses = Vec::from_iter(courses);
+        let courses = ways(problem, goals.iter().copied(), has);
         let mut needs: BTreeMap<usize, usize> = goals.iter().copied().zip(0..).collect();
         let mut asks = Vec::new();
         for course in &courses {

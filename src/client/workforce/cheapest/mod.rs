@@ -10,8 +10,6 @@ mod menu;
 mod parts;
 mod search;
 
-use std::collections::BTreeMap;
-
 use self::{parts::Part, search::Search};
 
 #[derive(Clone, Debug, Default)]
@@ -113,25 +111,52 @@ impl Problem {
         plan
     }
 
-    #[cfg_attr(target_os = "wasi", allow(unused_variables))]
-    fn solve_part(&self, part: &Part, steps: &mut u64, budget: &mut Budget) -> (Vec<Share>, bool) {
-        // A quarter is kept for listing the choices of the integer program.
-        let kept = *steps / 4;
-        *steps -= kept;
-        let (shares, is_proven) = Search::run(self, part, steps);
-        *steps += kept;
-        #[cfg(not(target_os = "wasi"))]
-        if !is_proven && let Some(solved) = exact::solve(self, part, &shares, steps, budget) {
-            return solved;
-        }
-        (shares, is_proven)
+    #[cfg(target_os = "wasi")]
+    fn solve_part(&self, part: &Part, steps: &mut u64, _: &mut Budget) -> (Vec<Share>, bool) {
+        Search::run(self, part, None, steps)
     }
 
-    fn cost(&self, shares: &[Share]) -> u64 {
-        let mut places = BTreeMap::<usize, u32>::new();
+    #[cfg(not(target_os = "wasi"))]
+    fn solve_part(&self, part: &Part, steps: &mut u64, budget: &mut Budget) -> (Vec<Share>, bool) {
+        let search = |chosen: Option<&[Share]>, steps: &mut u64| {
+            // A third is kept for what follows.
+            let kept = *steps / 3;
+            *steps -= kept;
+            let found = Search::run(self, part, chosen, steps);
+            *steps += kept;
+            found
+        };
+        let (mut shares, is_proven) = search(None, steps);
+        if is_proven {
+            return (shares, true);
+        }
+        // The search fills one quota after another. A program with prices per person is small, and fills them together.
+        if part.quotas().len() > 1 && part.kinds.iter().any(|kind| !kind.shared.is_empty()) {
+            let mut courses = self.courses.clone();
+            for (at, people) in part.reach() {
+                let full = courses[at].seats.min(people);
+                (courses[at].price, courses[at].seats) = (courses[at].price.div_ceil(u64::from(full)), 1);
+            }
+            let (teachers, quotas) = (self.teachers.clone(), self.quotas.clone());
+            let simpler = Problem { courses, teachers, quotas, cohorts: Vec::new() };
+            let Some((chosen, _)) = exact::solve(&simpler, part, &shares, steps, budget) else {
+                return (shares, false);
+            };
+            let (other, _) = search(Some(&chosen), steps);
+            shares = std::cmp::min_by_key(shares, other, |shares| self.rank(part, shares));
+        }
+        exact::solve(self, part, &shares, steps, budget).unwrap_or((shares, false))
+    }
+
+    /// The needs that stay open, and the cost.
+    #[cfg(not(target_os = "wasi"))]
+    fn rank(&self, part: &Part, shares: &[Share]) -> (u64, u64) {
+        let mut places = std::collections::BTreeMap::<usize, u32>::new();
         for share in shares {
             share.courses.iter().for_each(|course| *places.entry(*course).or_default() += share.people);
         }
-        places.into_iter().map(|(at, people)| self.courses[at].cost(people)).fold(0, u64::saturating_add)
+        let costs = places.into_iter().map(|(at, people)| self.courses[at].cost(people));
+        let gaps = shares.iter().map(|share| u64::from(share.people) * u64::from(part.gaps(share)));
+        (gaps.sum(), costs.fold(0, u64::saturating_add))
     }
 }

@@ -39,7 +39,7 @@ impl Kind {
         self.filling(quotas).flat_map(|one| &one.lacks).chain(&self.lacks).copied().collect()
     }
 
-    pub fn filling(&self, quotas: &[usize]) -> impl Iterator<Item = &Candidacy> {
+    fn filling(&self, quotas: &[usize]) -> impl Iterator<Item = &Candidacy> {
         self.candidacies.iter().filter(|one| quotas.contains(&one.quota))
     }
 }
@@ -51,6 +51,22 @@ impl Part {
 
     pub fn quotas(&self) -> BTreeSet<usize> {
         self.kinds.iter().flat_map(|kind| &kind.candidacies).map(|one| one.quota).collect()
+    }
+
+    /// For each course with a price per group, how many people could take it.
+    pub fn reach(&self) -> BTreeMap<usize, u32> {
+        let mut reach = BTreeMap::<usize, u32>::new();
+        for (at, kind) in self.kinds.iter().enumerate() {
+            let people = self.people(at);
+            kind.shared.iter().for_each(|course| *reach.entry(*course).or_default() += people);
+        }
+        reach
+    }
+
+    /// How many needs stay open for each person of a share.
+    #[cfg(not(target_os = "wasi"))]
+    pub fn gaps(&self, share: &Share) -> u32 {
+        self.kinds[share.cohort].filling(&share.quotas).map(|one| one.gaps).sum()
     }
 
     /// Deals the shares of each kind out to its cohorts.
@@ -100,12 +116,15 @@ fn split(problem: &Problem, cohort: &Cohort, goals: &[usize]) -> Vec<Kind> {
     let candidacies = cohort.candidacies.iter().map(|(quota, needs)| (Some(*quota), needs.as_slice()));
     let mut items = Vec::new();
     for (quota, needs) in lacks.chain(candidacies) {
-        let (mut lacks, mut courses, mut gaps) = (BTreeSet::new(), BTreeSet::new(), 0);
+        let (mut lacks, mut courses, mut gaps) = (BTreeSet::new(), Vec::new(), 0);
         for need in needs {
-            let ways = ways(problem, *need, &cohort.has);
-            gaps += u32::from(ways.is_empty());
-            lacks.extend((!ways.is_empty()).then_some(goals[*need]));
-            courses.extend(ways);
+            let ways = ways(problem, [*need], &cohort.has);
+            if problem.teachers[*need].iter().any(|one| ways.binary_search(one).is_ok()) {
+                lacks.insert(goals[*need]);
+                courses.extend(ways);
+            } else {
+                gaps += 1;
+            }
         }
         if quota.is_some() || !lacks.is_empty() {
             items.push((quota, lacks, gaps, courses));
@@ -117,16 +136,19 @@ fn split(problem: &Problem, cohort: &Cohort, goals: &[usize]) -> Vec<Kind> {
     });
     let mut kinds = Vec::new();
     for items in groups {
-        let (mut kind, mut asked) = (Kind::default(), BTreeSet::<usize>::new());
+        let (mut kind, mut all) = (Kind::default(), Vec::new());
         for (quota, lacks, gaps, courses) in items {
             match quota {
                 Some(quota) => kind.candidacies.push(Candidacy { quota, lacks, gaps }),
                 None => kind.lacks.extend(lacks),
             }
-            asked.extend(courses.iter().flat_map(|at| &problem.courses[*at].asks));
-            kind.shared.extend(courses.into_iter().filter(|at| problem.courses[*at].is_shared()));
+            all.extend(courses);
         }
+        all.sort_unstable();
+        all.dedup();
+        let asked = BTreeSet::from_iter(all.iter().flat_map(|at| &problem.courses[*at].asks));
         kind.has = cohort.has.iter().copied().filter(|need| asked.contains(need)).collect();
+        kind.shared = all.into_iter().filter(|at| problem.courses[*at].is_shared()).collect();
         kinds.push(kind);
     }
     kinds

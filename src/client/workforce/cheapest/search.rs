@@ -23,6 +23,13 @@ struct Class {
     menu: Menu,
 }
 
+impl Class {
+    fn new(problem: &Problem, part: &Part, kind: usize, quotas: Vec<usize>) -> Class {
+        let menu = Menu::new(problem, &part.kinds[kind].goals(&quotas), &part.kinds[kind].has);
+        Class { kind, quotas, menu }
+    }
+}
+
 /// How many people of a class take these courses.
 type Places = BTreeMap<Vec<usize>, u32>;
 
@@ -47,12 +54,14 @@ pub(super) struct Search<'s> {
 }
 
 impl<'s> Search<'s> {
-    /// The shares, and whether they are certainly the best.
-    pub fn run(problem: &'s Problem, part: &Part, steps: &'s mut u64) -> (Vec<Share>, bool) {
-        let mut reach = BTreeMap::<usize, u32>::new();
-        for (at, kind) in part.kinds.iter().enumerate() {
-            kind.shared.iter().for_each(|course| *reach.entry(*course).or_default() += part.people(at));
-        }
+    /// The shares, and whether they are certainly the best. The quotas are filled as in the `chosen` shares, if there are any.
+    pub fn run(
+        problem: &'s Problem,
+        part: &Part,
+        chosen: Option<&[Share]>,
+        steps: &'s mut u64,
+    ) -> (Vec<Share>, bool) {
+        let reach = part.reach();
         let loads = vec![0; problem.courses.len()];
         let mut search = Search {
             problem,
@@ -66,7 +75,16 @@ impl<'s> Search<'s> {
         let full =
             |(at, people): (&usize, &u32)| (*at, search.rate(*at, problem.courses[*at].seats.min(*people)));
         let rates: BTreeMap<usize, u64> = reach.iter().map(full).collect();
-        search.fill_quotas(part, &rates);
+        let classes = match chosen {
+            Some(chosen) => {
+                let class =
+                    |one: &Share| (Class::new(problem, part, one.cohort, one.quotas.clone()), one.people);
+                chosen.iter().map(class).collect()
+            }
+            None => search.fill_quotas(part, &rates),
+        };
+        let unplaced = |(class, people)| (class, Places::from([(Vec::new(), people)]));
+        (search.classes, search.places) = classes.into_iter().map(unplaced).unzip();
         search.reprice(rates);
         search.regroup(&Vec::from_iter(reach.keys().copied()));
         let mut shares = Vec::new();
@@ -105,13 +123,10 @@ impl<'s> Search<'s> {
         (courses, price, left > 0)
     }
 
-    /// Makes the classes. Nobody has courses yet.
-    fn fill_quotas(&mut self, part: &Part, rates: &BTreeMap<usize, u64>) {
+    /// The classes with their people.
+    fn fill_quotas(&mut self, part: &Part, rates: &BTreeMap<usize, u64>) -> Vec<(Class, u32)> {
         let problem = self.problem;
-        let class = |kind: usize, quotas: Vec<usize>| {
-            let menu = Menu::new(problem, &part.kinds[kind].goals(&quotas), &part.kinds[kind].has);
-            Class { kind, quotas, menu }
-        };
+        let class = |kind: usize, quotas: Vec<usize>| Class::new(problem, part, kind, quotas);
         let mut classes =
             Vec::from_iter((0..part.kinds.len()).map(|at| (class(at, Vec::new()), part.people(at))));
         let quotas = part.quotas();
@@ -145,8 +160,7 @@ impl<'s> Search<'s> {
             }
             classes.retain(|(_, people)| *people > 0);
         }
-        let placed = |(class, people)| (class, Places::from([(Vec::new(), people)]));
-        (self.classes, self.places) = classes.into_iter().map(placed).unzip();
+        classes
     }
 
     /// Gives each class its cheapest courses in several rounds, and keeps the best round.
