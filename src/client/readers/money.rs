@@ -142,22 +142,24 @@ pub fn per_group(text: &str) -> (String, Option<GroupPrice>) {
     let words: Vec<&str> = spaced.split_whitespace().collect();
     let word = |at: usize| words.get(at).map_or("", |word| word.trim_matches(['.', ',', ';']));
     let is_filler = |at: usize| [PER, PEOPLE, GROUPS, FLAT, OF_SIZE].iter().any(|list| has(list, word(at)));
+    let is_amount =
+        |at: usize| word(at).contains(|c: char| c.is_ascii_digit()) || currencies(word(at)).is_some();
     let is_group_at = |at: usize| {
-        let is_priced = (at > 0 && has(PER, word(at - 1))) || has("price rate fee", word(at + 1));
+        let is_led = at > 0 && (has(PER, word(at - 1)) || is_amount(at - 1));
+        let is_priced = is_led || has("price rate fee", word(at + 1));
         (has(GROUPS, word(at)) && is_priced) || has(FLAT, word(at))
     };
-    // A number after one of these words, or before `people`, is no amount.
+    // After the amount, a number is a size beside `people`, or after a word such as `group` or `max`.
     let size_at = |at: usize| {
-        let is_led = at > 0 && has("of to max maximum most bis zu maximal", word(at - 1));
-        let is_size = has(PEOPLE, word(at + 1)) || (is_led && (0..at).any(is_group_at));
+        let is_led = (has(OF_SIZE, word(at - 1)) || is_group_at(at - 1)) && (0..at).any(is_group_at);
+        let is_size = (0..at).any(is_amount) && (is_led || has(PEOPLE, word(at + 1)));
         group_size(word(at)).filter(|_| is_size && word(at).starts_with(|c: char| c.is_ascii_digit()))
     };
     let sized = (1..words.len()).find_map(|at| Some((at, size_at(at)?)));
     let is_named = (0..words.len()).any(is_group_at);
-    let is_each = (1..words.len()).any(|at| has(PER, word(at - 1)) && has(PEOPLE, word(at)))
-        || (0..words.len()).any(|at| word(at) == "pp" || (word(at) == "each" && !has(GROUPS, word(at + 1))));
-    let is_for_several = sized.is_some_and(|(at, size)| size > 1 && (0..at).any(|at| has(PER, word(at))));
-    if is_each || !(is_named || is_for_several) {
+    let is_for_several =
+        sized.is_some_and(|(at, size)| size > 1 && (0..at).any(|at| has("for für", word(at))));
+    if is_for_each(&spaced) || !(is_named || is_for_several) {
         return (text.to_owned(), None);
     }
     let rest =
@@ -166,6 +168,16 @@ pub fn per_group(text: &str) -> (String, Option<GroupPrice>) {
         Vec::from_iter(rest.map(|at| words[at])).join(" "),
         Some(GroupPrice { size: sized.map(|(_, size)| size) }),
     )
+}
+
+/// Whether lower-case text says that its amount is for one person.
+fn is_for_each(text: &str) -> bool {
+    let words = Vec::from_iter(terms(text).chain([""]));
+    words.windows(2).any(|pair| {
+        (has(PER, pair[0]) && has(PEOPLE, pair[1]))
+            || pair[0] == "pp"
+            || (pair[0] == "each" && !has(GROUPS, pair[1]))
+    })
 }
 
 /// The upper end of `12`, `up to 12` or `6-12`.
@@ -183,10 +195,13 @@ pub(crate) fn group_size(text: &str) -> Option<u32> {
 /// a word by which an amount is not the total.
 pub fn highest_price(text: &str, usual: &Currency) -> Option<Result<Price, String>> {
     let lower = text.to_lowercase();
-    // `per table` is not the price of a place.
-    let has_other_unit = terms(&lower)
-        .zip(terms(&lower).skip(1))
-        .any(|(word, unit)| has("per pro je", word) && !has(NEUTRAL, unit) && !has(PEOPLE, unit));
+    // Neither `per table` nor `up to 12 people` tells the price of a place.
+    let has_other_unit = terms(&lower).zip(terms(&lower).skip(1)).any(|(word, unit)| {
+        let counts_people =
+            word.starts_with(|c: char| c.is_ascii_digit()) && word != "1" && has(PEOPLE, unit);
+        (has("per pro je", word) && !has(NEUTRAL, unit) && !has(PEOPLE, unit))
+            || (counts_people && !is_for_each(&lower.replace('/', " per ")))
+    });
     if is_partial(&Wording::of(text))
         || has_other_unit
         || lower.contains(['+', '%', '×'])

@@ -88,6 +88,8 @@ fn a_price_per_group_is_paid_once_for_each_group() {
         ("Price", "£900/group of up to 6 people", 1800),
         ("Price", "£900 for up to 10 people", 1800),
         ("Price", "900 GBP flat", 900),
+        ("Price", "£900 (group)", 900),
+        ("Price", "£900 per group (100)", 900),
         ("Price", "900 GBP pro Gruppe bis 8 Teilnehmer", 1800),
         ("Price per group (£),Group size", "900,6-8", 1800),
         ("Group price,Max. participants", "£900,12", 900),
@@ -104,7 +106,7 @@ fn a_price_per_group_is_paid_once_for_each_group() {
 #[test]
 fn a_price_that_is_not_for_one_person_is_never_posted_as_one() {
     let catalogue = "Title,Skills,Days,Price\nA,first aid,1,£900 per group\nB,first aid,1,£900 per table\n\
-        C,first aid,1,£90 per person or £900 per group\nD,first aid,1,£90 per head\n";
+        C,first aid,1,£90 per person or £900 per group\nD,first aid,1,£90 per head\nE,first aid,1,£900 (max 12 people)\n";
     let read =
         OfferDrafts::read(&input("courses.csv", catalogue), &Defaults::default(), &VOCABULARY).unwrap();
     assert_eq!(Vec::from_iter(read.offers.iter().map(|one| one.title.as_str())), ["A", "D"]);
