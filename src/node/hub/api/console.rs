@@ -30,7 +30,7 @@ impl Code {
     /// A decision lacks its reason or a name, or is against the association itself.
     pub const MODERATION_INVALID: Code = Code::new("moderation_invalid");
     /// The organisation is barred, so it cannot be confirmed or declined.
-    pub const ORGANISATION_BARRED: Code = Code::new("organisation_barred");
+    pub const MODERATION_BARRED: Code = Code::new("moderation_barred");
     /// The posting has changed since it was read, so it was not approved.
     pub const POSTING_CHANGED: Code = Code::new("posting_changed");
     /// Several members have that label or address.
@@ -64,7 +64,7 @@ impl From<Objection> for Error {
                 "correct it; nothing was changed",
             ),
             Objection::Barred => (
-                Code::ORGANISATION_BARRED,
+                Code::MODERATION_BARRED,
                 "that organisation is barred",
                 "read why in `knack hub log`; `knack hub organisation NAME --lift` ends the bar",
             ),
