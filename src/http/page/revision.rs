@@ -14,12 +14,7 @@ fn values(sent: &Sent, field: &str) -> Vec<String> {
 }
 
 /// Notes what a form shows in `fields`.
-pub(super) fn stamp(_site: &Site, form: &mut Form, fields: &[&str]) {
-    stamp_any(form, fields);
-}
-
-/// The same without a site.
-pub(super) fn stamp_any(form: &mut Form, fields: &[&str]) {
+pub(super) fn stamp(form: &mut Form, fields: &[&str]) {
     let mut shown = Digests::read(&form.sent, VALUES).unwrap_or_default();
     fields.iter().for_each(|field| shown.set(field, &values(&form.sent, field)));
     form.sent.set(VALUES, shown.text());

@@ -45,7 +45,7 @@ async fn stored(page: &Page) -> Result<Sent, Error> {
 pub(super) async fn show(page: Page, mut form: Form) -> Outcome {
     let stored = stored(&page).await?;
     FIELDS.into_iter().for_each(|field| form.sent.set(field, stored.get(field)));
-    revision::stamp_any(&mut form, &FIELDS);
+    revision::stamp(&mut form, &FIELDS);
     draw(page, form).await
 }
 

@@ -47,7 +47,7 @@ const FIELDS: [&str; 14] = [
 pub(super) async fn show(site: &Site, language: Language, number: u64) -> Outcome {
     let draft = site.client().hiring().draft(number).await?;
     let mut form = filled(site, language, &draft);
-    revision::stamp(site, &mut form, &FIELDS);
+    revision::stamp(&mut form, &FIELDS);
     screen(site, number, &draft.advert, &form)
 }
 
@@ -252,7 +252,7 @@ pub(super) async fn show_posting(site: &Site, language: Language, number: u64) -
         None => hosting::is_hosted_with_board(site)? && board_need(&advert).is_none(),
     };
     form.sent.set("board", if is_on_board { "on" } else { "" });
-    revision::stamp(site, &mut form, &["apply", "closes", "period", "text"]);
+    revision::stamp(&mut form, &["apply", "closes", "period", "text"]);
     posting_screen(site, number, &advert, &form).await
 }
 

@@ -47,7 +47,7 @@ fn shown(language: Language, saved: Option<&OrganisationProfile>) -> Shown {
 pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outcome {
     let saved = site.client().inquiry().organisation().await?;
     let mut form = Form::of(language, values(saved.as_ref()));
-    revision::stamp(site, &mut form, &FIELDS);
+    revision::stamp(&mut form, &FIELDS);
     for name in ["next", "saved"] {
         form.sent.set(name, asked.get(name));
     }

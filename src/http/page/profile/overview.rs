@@ -31,7 +31,7 @@ const LEADING: usize = 3;
 
 pub(super) async fn show(site: &Site, language: Language, asked: &Sent) -> Outcome {
     let mut form = editor::filled(site, language, None).await?;
-    revision::stamp_any(&mut form, &editor::MERGED);
+    revision::stamp(&mut form, &editor::MERGED);
     draw(site, &form, asked).await
 }
 

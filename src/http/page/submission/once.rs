@@ -9,9 +9,7 @@ use axum::{
     body::{Body, Bytes, HttpBody, to_bytes},
     http::{Response, header},
 };
-use knackmesh_protocol::limits::{
-    FORM_ANSWER_KEPT_MS, FORM_ANSWERS_BYTES_MAX, FORM_SUBMISSIONS_MAX, FORM_TURN_MS,
-};
+use knackmesh_protocol::limits::{FORM_ANSWER_KEPT_MS, FORM_ANSWERS_BYTES_MAX, FORM_SUBMISSIONS_MAX};
 use tokio::sync::watch;
 
 use super::Timer;
@@ -19,6 +17,9 @@ use crate::page::{
     routes::failed,
     site::{Answer, Outcome, Screen},
 };
+
+/// Long enough for a double press. A later one wants the file as it is then.
+const DOWNLOAD_KEPT_MS: u64 = 10_000;
 
 /// Oldest first.
 #[derive(Clone, Default)]
@@ -89,8 +90,10 @@ impl Submissions {
         let mut all = self.all();
         all.retain(|(found, _)| *found != key);
         let Some(answer) = answer else { return };
-        let (own, kept_ms) =
-            (Arc::downgrade(&self.0), if answer.is_download() { FORM_TURN_MS } else { FORM_ANSWER_KEPT_MS });
+        let (own, kept_ms) = (
+            Arc::downgrade(&self.0),
+            if answer.is_download() { DOWNLOAD_KEPT_MS } else { FORM_ANSWER_KEPT_MS },
+        );
         let _expiry = Timer::after(kept_ms, move || {
             if let Some(own) = own.upgrade() {
                 forget(&mut Submissions(own).all(), |found, _| found == key);
