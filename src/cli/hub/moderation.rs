@@ -16,10 +16,8 @@ use crate::{
     Outcome, Screen,
     api::{Error, Exit, hub::GetDesk},
     batch::Expiry,
-    client::{
-        self,
-        console::{CaseKind, CaseRow, Decided, Method, named},
-    },
+    client,
+    client::console::{CaseKind, CaseRow, Decided, Method, named},
     clock::{now, zone},
     home::Home,
     language::Language,

@@ -9,8 +9,9 @@ use crate::{
         Error,
         hub::site::{CertificateSource, LETS_ENCRYPT, SetUp, SetUpReport},
     },
+    client,
     client::{
-        self, Client,
+        Client,
         hub::{Hubs, systemd::private_files},
     },
     clock::Zone,

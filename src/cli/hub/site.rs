@@ -9,7 +9,8 @@ use super::moderation::BY;
 use crate::{
     Outcome, Screen,
     api::hub::GetAppearance,
-    client::{self, wallet::File},
+    client,
+    client::wallet::File,
     clock::{Zone, zone},
     home::Home,
     hub_settings::Senders,

@@ -8,7 +8,8 @@ use knackmesh_protocol::text::shown;
 use crate::{
     Outcome, Screen,
     api::{Error, Exit, IssuedRow, Registered, Standing},
-    client::{self, issuer::Filter},
+    client,
+    client::issuer::Filter,
     clock::zone,
     home::Home,
     screen::{counted, short, table},

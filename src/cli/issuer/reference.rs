@@ -8,8 +8,8 @@ use super::pickup;
 use crate::{
     Outcome, Screen,
     api::{Error, Exit},
+    client,
     client::{
-        self,
         issuer::{Certificate, PaperLanguage},
         share::Employment,
     },
