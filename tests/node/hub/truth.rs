@@ -331,7 +331,7 @@ fn a_credential_that_expires_ends_its_claims_and_not_the_profile() {
     let (site, mut hub) = (Site::keyed(), fixture::hub("hub"));
     let mut member = fixture::member("member", &hub);
     let mut award = site::issuance(site.did(), &member.did(), Vec::new());
-    award.valid_until = Some(now().plus_ms(5 * 86_400_000).into());
+    award.valid_until = Some(now().plus_ms(5 * 86_400_000));
     let award = award.sign(&site.signer(), Format::Jcs, now()).expect("issued");
     fs::write(member.file("award.json"), award.text()).expect("written");
     member.json(&["import", &member.file("award.json")]);
@@ -356,7 +356,7 @@ fn a_skill_that_she_also_claims_stays_self_declared_after_its_credential_expires
     let (site, hub) = (Site::keyed(), fixture::hub("hub"));
     let mut member = fixture::member("member", &hub);
     let mut award = site::issuance(site.did(), &member.did(), Vec::new());
-    award.valid_until = Some(now().plus_ms(5 * 86_400_000).into());
+    award.valid_until = Some(now().plus_ms(5 * 86_400_000));
     let award = award.sign(&site.signer(), Format::Jcs, now()).expect("issued");
     fs::write(member.file("award.json"), award.text()).expect("written");
     member.json(&["import", &member.file("award.json")]);
