@@ -48,7 +48,7 @@ use crate::{
         partial::Partial,
     },
     hub_settings::{Audience, HubSettings},
-    page::{day_text, stated_pay},
+    page::stated_pay,
     public::ClientAddress,
     words::{Language, Translate},
 };
@@ -243,7 +243,7 @@ impl<'l> Job<'l> {
             ),
             (language.say("places-hours"), self.hours(language)),
             (language.say("job-pay-label"), self.pay(language)),
-            (language.say("hire-closes"), self.details.closes.map(|day| day_text(day, language))),
+            (language.say("hire-closes"), self.details.closes.map(|day| language.calendar_day(day))),
         ];
         html! {
             dl {

@@ -65,10 +65,7 @@ pub(crate) mod workspace;
 pub use self::door::Door;
 #[cfg(not(target_os = "wasi"))]
 pub use self::server::{Page, PageError};
-pub(crate) use self::{
-    frame::asset,
-    jobs::facts::{day_text, stated_pay},
-};
+pub(crate) use self::{frame::asset, jobs::facts::stated_pay};
 #[cfg(not(target_os = "wasi"))]
 #[doc(hidden)]
 pub use crate::client::workspace::uploads::{TRY_UPLOAD, try_upload};

@@ -196,7 +196,7 @@ pub(super) async fn own_job(page: &Page, one: &PassedPosting) -> Result<Markup, 
         || matches!(&listing.row.content, Announced::Role(role) if role.pay().is_some());
     let is_remote = matches!(&listing.row.content, Announced::Role(role) if role.terms().modes.contains(&WorkMode::Remote));
     let no_town = if is_remote { "mode-remote" } else { "feeds-no-town" };
-    let until = details.closes.map(|day| crate::page::day_text(day, page.language)).unwrap_or_default();
+    let until = details.closes.map(|day| page.language.calendar_day(day)).unwrap_or_default();
     Ok(html! {
         @if !has_pay { p.note { (page.say("feeds-no-pay")) } }
         form.actions method="post" action="/console/post/close" {

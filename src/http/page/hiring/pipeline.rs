@@ -11,7 +11,6 @@ use super::{
     cards::{self, Bar, Cards, Compared},
     closing, dates,
     details::{self, Details},
-    facts,
     form::Form,
     hosting, marks,
     matrix::Matrix,
@@ -255,7 +254,7 @@ fn head(
             }
             div.remarks {
                 @if let Some(posting) = posting {
-                    @let day = posting.closes.map_or_else(|| dates::day(language, posting.expires), |day| facts::day_text(day, language));
+                    @let day = posting.closes.map_or_else(|| dates::day(language, posting.expires), |day| language.calendar_day(day));
                     form.actions method="post" action={ (here) "/withdraw" } {
                         (closing::posting_state(language, Some(posting)))
                         (hosting::posted_tag(language, day, posting.hub.as_ref()))

@@ -155,7 +155,7 @@ impl Conversation<'_> {
         let (language, report) = (self.form.language, self.report);
         let skills: Vec<String> = report.row.skills.iter().map(|skill| labels.named(skill)).collect();
         let kept = match self.tracking.details.retention {
-            Some(retention) => ("retention-date", facts::day_text(retention.day(), language)),
+            Some(retention) => ("retention-date", language.calendar_day(retention.day())),
             None => ("ask-keep", language.with("days", [("days", report.retention_days.into())])),
         };
         let facts = [

@@ -8,7 +8,7 @@ use knackmesh_protocol::{
 use maud::{Markup, html};
 
 use super::{
-    super::{access::Access, jobs::facts::day_text},
+    super::access::Access,
     acting::Action,
     conversation::Conversation,
     form::Form,
@@ -49,7 +49,7 @@ pub(super) fn sentence(language: Language, matter: &MatterRow) -> Option<String>
 
 /// The deletion date of data that is erased at `end`. It is the same in every time zone.
 pub(crate) fn date(language: Language, end: Timestamp) -> String {
-    day_text(retention::day(end), language)
+    language.calendar_day(retention::day(end))
 }
 
 /// The deletion date of what is given now for so many days.
@@ -64,7 +64,7 @@ pub(super) fn line(language: Language, retention: &Retention) -> String {
 }
 
 pub(super) fn with_day(language: Language, name: &str, day: Day) -> String {
-    language.with(name, [("day", day_text(day, language).into())])
+    language.with(name, [("day", language.calendar_day(day).into())])
 }
 
 /// The employer's period, in the form of a job.

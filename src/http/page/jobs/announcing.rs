@@ -5,7 +5,7 @@ use maud::{Markup, html};
 
 use super::{
     super::access::Access,
-    dates, facts,
+    dates,
     form::Form,
     growing, hosting,
     labels::{self, Labels, Wanted},
@@ -76,7 +76,7 @@ pub(super) async fn show(site: &Site, form: &Form, said: &Markup) -> Outcome {
 fn line(language: Language, own: &Listing) -> Markup {
     let (title, details) = (shown(own.row.content.title()), &own.details);
     let day = match details.closes {
-        Some(day) => facts::day_text(day, language),
+        Some(day) => language.calendar_day(day),
         None => dates::moment(language, own.row.expires),
     };
     let parts = [

@@ -71,7 +71,7 @@ fn offered(language: Language, preview: &ApplicationPreview) -> Shown {
 }
 
 fn deletion(language: Language, preview: &ApplicationPreview) -> String {
-    super::facts::day_text(retention::day_from_now(preview.terms.retention_days), language)
+    language.calendar_day(retention::day_from_now(preview.terms.retention_days))
 }
 
 /// Whether an application still waits.

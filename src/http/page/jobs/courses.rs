@@ -90,7 +90,7 @@ fn listed(
                     ul.skills { @for gain in offer.gains() { li { (skill(language, &labels.of(&gain.skill), gain.level)) } } }
                     @if let Some(also) = offer.also() { p.soft { (shown(also)) } }
                     (conditions(language, labels, &needs, (details.town(), offer.terms()), notice.page().or(details.contact.as_deref().map(shown).as_deref())))
-                    @if let Some(day) = details.closes { p.hint { (language.with("announce-until", [("day", facts::day_text(day, language).into())])) } }
+                    @if let Some(day) = details.closes { p.hint { (language.with("announce-until", [("day", language.calendar_day(day).into())])) } }
                     (student.link(language, board, notice))
                     @if notice.vouched && !board.recognises(notice) {
                         (recognising::Question {

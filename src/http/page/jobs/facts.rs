@@ -5,7 +5,6 @@ use knackmesh_protocol::{
     place::Town,
     role::{Cost, Currency, Pay, Per},
     summary::Terms,
-    time::Day,
 };
 
 use super::{
@@ -61,7 +60,7 @@ pub(crate) fn answer_text(answer: &AdvertAnswer, labels: Labels<'_>, language: L
         AdvertAnswer::Town(town) => places::town_value(language, *town),
         AdvertAnswer::Pay(pay) => pay_text(pay, language),
         AdvertAnswer::Mode(mode) => language.say(&format!("mode-{}", mode.name())),
-        AdvertAnswer::Closes(day) => day_text(*day, language),
+        AdvertAnswer::Closes(day) => language.calendar_day(*day),
         AdvertAnswer::Occupation(id) => labels.of(id),
         other => other.to_string(),
     }
@@ -103,11 +102,6 @@ pub(crate) fn cost_text(cost: &Cost, language: Language) -> String {
 fn number(language: Language, amount: u64, currency: &Currency) -> String {
     let english = Cost { amount, currency: currency.clone() }.to_string();
     language.number(english.split_once(' ').map_or("0", |(digits, _)| digits))
-}
-
-/// `31 January 2027`, in whatever time zone it is read.
-pub(crate) fn day_text(day: Day, language: Language) -> String {
-    language.date(&day.to_string())
 }
 
 /// The town or else the region, and the modes of work.

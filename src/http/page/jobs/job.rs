@@ -167,7 +167,7 @@ fn compute(
         (checklist::form(labels, &requirements.questions, can_publish, &here))
     };
     let until = match details.closes {
-        Some(day) => facts::day_text(day, language),
+        Some(day) => language.calendar_day(day),
         None if details.source.is_some() => String::new(),
         None => dates::day(language, job.notice.expires),
     };
@@ -235,7 +235,7 @@ fn fact_list(language: Language, row: &JobRow, role: &Role, until: String) -> Ma
             facts::stated_pay(row.pay.as_ref(), row.pay_wording.as_deref(), language).unwrap_or_default(),
         ),
         ("places-languages", places::languages(language, &terms.languages)),
-        ("job-start", terms.available.map(|day| facts::day_text(day, language)).unwrap_or_default()),
+        ("job-start", terms.available.map(|day| language.calendar_day(day)).unwrap_or_default()),
         ("job-closes", until),
     ];
     html! {

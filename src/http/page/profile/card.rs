@@ -19,15 +19,12 @@ use super::{
     site::Site,
     words::{Language, Translate},
 };
-use crate::client::hiring::{CandidateClaim, Support, Verification};
-use crate::{
-    api::{
-        hub::confirmations::{origin, unchecked},
-        place::AreaAndHours,
-        search::confirmation,
-    },
-    page::jobs::facts::day_text,
+use crate::api::{
+    hub::confirmations::{origin, unchecked},
+    place::AreaAndHours,
+    search::confirmation,
 };
+use crate::client::hiring::{CandidateClaim, Support, Verification};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Card {
@@ -266,7 +263,7 @@ impl Card {
     pub(crate) fn facts(&self, language: Language) -> Vec<String> {
         let modes: Vec<String> =
             self.terms.modes.iter().map(|mode| language.say(&format!("mode-{}", mode.name()))).collect();
-        let available = |day| format!("{} {}", language.say("card-available"), day_text(day, language));
+        let available = |day| format!("{} {}", language.say("card-available"), language.calendar_day(day));
         let confirmed = |at| language.with("hire-confirmed", [("days", confirmation::days_since(at).into())]);
         let career = |stage| {
             language
