@@ -24,12 +24,7 @@ impl Association {
 
     /// A colleague of the association who only issues, and checks licences.
     fn licence_clerk(&self, console: &mut Browser) -> Browser {
-        console
-            .go(&self.work("/team"))
-            .fill("Work e-mail", TEACHER)
-            .untick("Recruiter")
-            .tick("Issuer")
-            .press("Invite");
+        console.go(&self.work("/team")).fill("Work e-mail", TEACHER).tick("Issuer").press("Invite");
         let mut clerk = Browser::open(self.mail.read(TEACHER, "").link("/invitation/"));
         clerk.fill("Your name", "Sven Sample").press("Continue");
         clerk.fill("Code", self.mail.read(TEACHER, "sign-in code").code()).press("Continue");
