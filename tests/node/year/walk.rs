@@ -242,7 +242,7 @@ impl<'w> Walk<'w> {
                 self.actions(&reader.browser).into_iter().filter(|(found, _)| *found == action),
             );
             while let Some((action, submission)) = steps.pop() {
-                if !self.is_due(&action, round) {
+                if !self.is_due(&action, round) || !self.samples.is_read_by(reader.name, &action) {
                     continue;
                 }
                 let Some(reply) = self.attempt(reader, &action, submission, round) else {
@@ -321,8 +321,9 @@ impl<'w> Walk<'w> {
         }
         let (first, changes) = self.watch(browser, submission);
         println!(
-            "{action}: {}, stale refused: {was_refused}, {changes:?}, {:.300}",
-            first.status, first.text
+            "{action}: {} files changed, stale refused: {was_refused}, {}",
+            changes.len(),
+            first.in_short()
         );
         if first.status >= 400 || first.is_question {
             return first;
@@ -342,7 +343,7 @@ impl<'w> Walk<'w> {
         // Its sender is no longer signed in.
         let is_shut_out = self.samples.names("last", action);
         if second != *first && !is_shut_out {
-            self.fault(action, format!("it is {first:?}, and sent again {second:?}"));
+            self.fault(action, format!("it is {}, and sent again {}", first.in_short(), second.in_short()));
         }
     }
 

@@ -148,7 +148,9 @@ enum Remembered {
 impl Remembered {
     async fn of(answer: Answer) -> (Outcome, Option<Remembered>) {
         let fits = |response: &Response<Body>| {
-            response.body().size_hint().exact().is_some_and(|bytes| bytes <= FORM_ANSWERS_BYTES_MAX as u64)
+            let stated = || response.headers().get(header::CONTENT_LENGTH)?.to_str().ok()?.parse().ok();
+            let bytes = response.body().size_hint().exact().or_else(stated);
+            bytes.is_some_and(|bytes| bytes <= FORM_ANSWERS_BYTES_MAX as u64)
         };
         let remembered = match answer {
             Answer::Screen(screen) => Remembered::Screen(screen),
@@ -160,7 +162,9 @@ impl Remembered {
             }
             Answer::Response(response) if response.status().as_u16() < 400 && fits(&response) => {
                 let (head, body) = response.into_parts();
-                let Ok(body) = to_bytes(body, usize::MAX).await else { return (Err(failed()), None) };
+                let Ok(body) = to_bytes(body, FORM_ANSWERS_BYTES_MAX).await else {
+                    return (Err(failed()), None);
+                };
                 Remembered::Response(Response::from_parts(head, body))
             }
             other => return (Ok(other), None),

@@ -37,6 +37,13 @@ pub struct Reply {
     pub is_question: bool,
 }
 
+impl Reply {
+    pub fn in_short(&self) -> String {
+        let location = self.location.as_ref().map_or("", Url::path);
+        format!("{} {location}{:.300}", self.status, self.text.escape_debug().to_string())
+    }
+}
+
 impl Submission {
     /// A request without a page, as from a script.
     pub fn to(url: Url, fields: &[(&str, &str)]) -> Submission {

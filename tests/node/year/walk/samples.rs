@@ -161,7 +161,7 @@ pub fn stale(submission: &Submission) -> Option<Submission> {
     }
     for field in old.fields.iter_mut().filter(|field| ["text", "textarea"].contains(&&*field.kind)) {
         let key = blake3::hash(format!("\"{}\"", field.name).as_bytes()).to_hex();
-        if !carries && keys.iter().any(|stamped| key.starts_with(stamped.as_str())) {
+        if keys.iter().any(|stamped| key.starts_with(stamped.as_str())) {
             field.value += " edited";
             carries = true;
         }
