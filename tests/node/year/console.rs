@@ -138,7 +138,7 @@ fn a_bar_holds(guild: &Association, console: &mut Browser) {
     let confirmed = guild.hub.run(&["hub", "organisation", AGENCY, "--confirm"]);
     assert!(confirmed.stderr.contains("is barred"), "{confirmed:?}");
 
-    console.go(&feeds).sees("1 job listed").sees("Picker: you took it down or barred its employer");
+    console.go(&feeds).sees("1 job listed").sees("Picker : you took it down or barred its employer");
     console.press("Read now").sees("1 job listed").follow("Jobs").follow("Post for an employer");
     console
         .fill("Employer", AGENCY)
