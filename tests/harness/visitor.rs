@@ -63,9 +63,10 @@ impl Visitor {
         self.get(to.unwrap_or_else(|| panic!("it leads nowhere: {response}")))
     }
 
-    /// Sends the first form of a page that contains `mark`, with its hidden fields and those `entered`.
+    /// Sends the first form below a page's header that contains `mark`, with its hidden fields and those `entered`.
     pub fn submit(&self, page: &str, mark: &str, entered: &[(&str, &str)]) -> String {
-        let mut forms = page.split("<form").skip(1).filter_map(|rest| rest.split("</form>").next());
+        let main = page.split_once("<main").map_or(page, |(_, main)| main);
+        let mut forms = main.split("<form").skip(1).filter_map(|rest| rest.split("</form>").next());
         let form = forms.find(|form| form.contains(mark)).unwrap_or_else(|| panic!("no `{mark}` in {page}"));
         let attribute = |tag: &str, name: &str| {
             let value = tag.split(&format!(" {name}=\"")).nth(1).and_then(|rest| rest.split('"').next());
