@@ -138,9 +138,7 @@ pub(super) async fn save(site: &Site, language: Language, sent: Sent) -> Outcome
     if !website.is_empty() && origin_of(&website).is_err() {
         form.fault("website", language.say("error-website-invalid"));
     }
-    if !form.sent.files.is_empty() || !form.sent.get("remove-logo").is_empty() {
-        form.check(&shown(language, saved.as_ref()));
-    }
+    form.check(&shown(language, saved.as_ref()));
     let uploaded = form.sent.files.iter().find(|file| file.field == "logo");
     let kept = saved
         .as_ref()
