@@ -123,7 +123,8 @@ pub fn action_of(path: &str, submission: &Submission) -> String {
     };
     let words = Vec::from_iter(submission.fields.iter().filter(is_telling).map(word)).join(" ");
     let first = submission.words.split([' ', ':']).next().unwrap_or_default();
-    format!("{path} {}", if words.is_empty() { first } else { &words })
+    let file = submission.fields.iter().find(|field| field.kind == "file").map_or("", |field| &field.name);
+    format!("{path} {} {file}", if words.is_empty() { first } else { &words }).trim_end().to_owned()
 }
 
 /// The same for pages that differ only in the item that a query names.
