@@ -178,7 +178,7 @@ impl<'w> Walk<'w> {
         reader.stay_signed_in(self.guild);
         let screens = self.routes.iter().filter(|route| !route.is_change && !route.path.contains('{'));
         let mut open = VecDeque::from_iter(screens.map(|route| reader.at(&route.path)));
-        let (mut read, mut found) = (BTreeMap::<&str, BTreeSet<String>>::new(), Vec::new());
+        let (mut read, mut found) = (BTreeMap::<&str, BTreeSet<String>>::new(), Vec::<(String, Url)>::new());
         while let Some(mut url) = open.pop_front() {
             url.set_fragment(None);
             let Some(route) = self.route(&url, false) else { continue };
@@ -193,7 +193,12 @@ impl<'w> Walk<'w> {
             open.extend(reader.browser.links());
             found.extend(self.actions(&reader.browser).into_iter().map(|(action, _)| (action, url.clone())));
         }
-        self.found.insert(reader.name, found);
+        // Only a form's answer may lead to them.
+        let earlier = self.found.remove(reader.name).unwrap_or_default();
+        let lost = Vec::from_iter(
+            earlier.into_iter().filter(|(action, _)| found.iter().all(|(now, _)| now != action)),
+        );
+        self.found.insert(reader.name, [found, lost].concat());
     }
 
     /// The forms of the open page, one for each action.
