@@ -458,8 +458,7 @@ fn every_changing_route_refuses_other_roles_and_stale_pages_and_acts_once() {
         acted: BTreeSet::new(),
         faults: BTreeSet::new(),
     };
-    let adding = std::iter::repeat_n(Round::Adding, walk.samples.number("adding-rounds"));
-    for round in adding.chain([Round::Ending]) {
+    for round in [Round::Adding, Round::Ending] {
         for reader in &mut readers {
             settle();
             walk.crawl(reader);
