@@ -335,14 +335,11 @@ fn the_board_shows_what_was_opted_in_and_never_what_the_operator_removed() {
 
     assert_eq!(bench.hub.remove_posting(&mut bench.storage, bench.now, &cook.key.public()), Ok(true));
     bench.wait(DAY_MS);
-    for again in [
-        Job { title: "Chef", ..job(0) },
-        Job { title: "COOK", text: "Another text.", ..job(4) },
-        Job { title: "Chef", ..job(5) },
-    ] {
+    for again in [Job { title: "Chef", ..job(0) }, Job { title: "COOK", text: "Another text.", ..job(4) }] {
         assert_eq!(bench.host(&owner, &again, true), denied(Denial::Unsupported));
         bench.see(&NoticeItem::Notice(again.lease(bench.now)));
     }
+    assert_eq!(bench.host(&owner, &Job { title: "Chef", ..job(5) }, true), denied(Denial::Unsupported));
     assert_eq!((bench.board(), bench.text(TEXT)), (vec![waiter.key.public()], None));
     assert_eq!(bench.page("", 0).items.len(), 3);
     assert_eq!(bench.order(&owner, Action::Close), DONE);

@@ -18,8 +18,8 @@ use crate::{
 
 /// List the postings that your hub hosts or passes on, and approve or remove one
 ///
-/// The hub does not host, list or pass on a removed posting, or one with its title or advert from the same organisation,
-/// and nodes that follow its directory hide them. Other nodes keep it for up to a week.
+/// The hub does not host, list or pass on a removed posting, or one with its title from the same organisation, and
+/// nodes that follow its directory hide them. Other nodes keep it for up to a week. The hub hosts no new one with its advert.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
