@@ -114,10 +114,11 @@ impl Zone {
         LocalTime::new(end, offset.unwrap_or(here.offset))
     }
 
-    /// The last day of something with such an [end](Zone::ending), or that ends at a midnight.
+    /// The last day of something with such an [end](Zone::ending), or that ends at midnight here or in UTC.
     pub fn last_day(&self, end: Timestamp) -> Day {
-        self.ending(if end.unix_ms().is_multiple_of(QUARTER_HOUR_MS) { end.minus_ms(1000) } else { end })
-            .day()
+        let last = end.minus_ms(1);
+        let is_utc_midnight = Day::in_utc(last).end_in_utc() == end;
+        if is_utc_midnight { Day::in_utc(last) } else { self.ending(end).offset.day_at(last) }
     }
 
     /// The beginning of a credential that is awarded on a day, unless that day is still ahead at `now`.
@@ -269,6 +270,8 @@ mod tests {
             }
             assert_eq!(zone.award_on(day, zone.start_of(day).minus_ms(1)), None);
         }
+        let morning: Timestamp = "2028-03-12T09:00:00Z".parse().unwrap();
+        assert_eq!(Zone::UTC.last_day(morning), Day::in_utc(morning));
         assert_eq!("Mars/Olympus".parse::<Zone>(), Err(NotAZone));
     }
 }

@@ -153,15 +153,15 @@ fn both_are_told_of_a_licence_that_is_confirmed_for_45_days_and_either_renews_it
     wait_for(10);
     console.go(&format!("{WORK}/ending")).sees("Nothing ends soon");
 
-    let notice = guild.warning(OFFICE, "Licence confirmations", (15, 45));
+    let notice = guild.warning(OFFICE, "Licence confirmations", (16, 45));
     assert!(!notice.text.contains(&name(0)), "{notice:?}");
     console.go(notice.link("/console")).follow("See what ends soon").sees(&name(0));
-    let mail = guild.warning(&address(0), "renew your confirmation", (15, 45));
+    let mail = guild.warning(&address(0), "renew your confirmation", (16, 45));
     ask(guild.sign_in(mail.link("/ending"), 0).sees(&date(45)).proceed(), "2");
     console.go(&format!("{WORK}/ending")).sees("Nothing ends soon");
 
-    guild.warning(OFFICE, "Licence confirmations", (32, 62));
-    guild.warning(&address(0), "renew your confirmation", (32, 62));
+    guild.warning(OFFICE, "Licence confirmations", (34, 63));
+    guild.warning(&address(0), "renew your confirmation", (34, 63));
     wait_for(46);
     let counts = guild.apply(&list(0..1), &["--licence", "RN", "--same", "2"]);
     assert!(counts["new"].is_null() && counts["unsure"].is_null(), "{counts}");
