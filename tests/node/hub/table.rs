@@ -503,7 +503,7 @@ async fn everything_arrives(column: Column) -> Result<(), Error> {
     arrives!(
         story,
         "agreement to extend",
-        organisation.inquiry().retention(sent).await?.is_some_and(|one| one.until == day.end_in_utc())
+        organisation.inquiry().retention(sent).await?.is_some_and(|one| one.day() == day)
     );
     organisation.inquiry().cancel_interview(sent, 1, "").await?;
     arrives!(story, "agreement", organisation.team().status("").await?.row.state == State::Complete);
