@@ -215,6 +215,7 @@ impl Release {
                         );
                     }
                 }
+                with_former_deletions(&mut now, then);
                 assert!(
                     holds(&now, then),
                     "{} {} {command}: {now:#}\ninstead of {then:#}",
@@ -225,6 +226,26 @@ impl Release {
             }
         }
         compared
+    }
+}
+
+/// Earlier releases counted a retention period differently in each party's home. Such a time must still be there.
+fn with_former_deletions(now: &mut Value, then: &Value) {
+    let is_applicant = then.get("kept_until").is_some() && then["kept_until"] == then["consent_until"];
+    for path in
+        ["/retention/until", "/kept_until"].into_iter().chain(is_applicant.then_some("/consent_until"))
+    {
+        if let Some((at, before)) = now.pointer_mut(path).zip(then.pointer(path)) {
+            assert_eq!(at.is_string(), before.is_string(), "{path}");
+            at.clone_from(before);
+        }
+    }
+    match now {
+        Value::Array(all) => {
+            all.iter_mut().enumerate().for_each(|(at, one)| with_former_deletions(one, &then[at]))
+        }
+        Value::Object(all) => all.iter_mut().for_each(|(key, one)| with_former_deletions(one, &then[key])),
+        _ => {}
     }
 }
 
