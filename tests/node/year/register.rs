@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use super::{
     Association, TEACHER, address, browser::Browser, integrations::System, licensing::settle, list, name,
-    phone,
+    phone, set_up::code_of,
 };
 use crate::harness::{text, world};
 
@@ -28,6 +28,8 @@ impl Association {
         let mut clerk = Browser::open(self.mail.read(TEACHER, "").link("/invitation/"));
         clerk.fill("Your name", "Sven Sample").press("Continue");
         clerk.fill("Code", self.mail.read(TEACHER, "sign-in code").code()).press("Continue");
+        let code = code_of(&clerk.text_of("secret").replace(' ', ""));
+        clerk.fill("Code", &code).press("Add");
         clerk
     }
 }

@@ -9,7 +9,7 @@ const TITLE: &str = "Set up your hub";
 const PASSWORD: &str = "four sample words here";
 const RELEASE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/cli/former/0.5.0");
 
-fn code_of(authenticator: &str) -> String {
+pub(super) fn code_of(authenticator: &str) -> String {
     let secret = totp_rs::Secret::try_from_base32(authenticator).expect("a secret");
     let authenticator = totp_rs::Builder::new().with_secret(secret).build().expect("an authenticator");
     authenticator.generate(now().unix_ms() / 1000).to_string()
