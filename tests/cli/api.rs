@@ -138,6 +138,8 @@ fn answers_are_as_described_and_as_commands_print_them() {
     assert_eq!(moved["counts"]["milestones"]["offer"], 1);
     theirs.call("post", "saved-jobs/1/fill", &json!({ "hired": [person] }));
     assert!(theirs.post("saved-jobs/1/reopen", json!({}))["filled"].is_null());
+    assert_eq!(theirs.refused("post", "saved-jobs/1/turn-down", &json!({ "people": [person] })).0, 422);
+    theirs.post("saved-jobs/1/move", json!({ "people": [person], "to": "offer" }));
     theirs.post("saved-jobs/1/turn-down", json!({ "people": [person] }));
     assert_eq!(theirs.get("saved-jobs/1/candidates?stage=closed&milestone=rejected")["total"], 1);
     assert_eq!(theirs.post("saved-jobs/1/copy", json!({}))["title"], "First aider");
