@@ -196,10 +196,13 @@ pub(super) async fn send_class(site: &Site, mut form: Form) -> Outcome {
     if form.sent.parsed::<u64>("class")?.is_none() {
         return Ok(Answer::Nothing);
     }
+    let names_server = form.sent.all("server").next().is_some();
+    if names_server {
+        site.require(crate::page::access::Access::Local)?;
+    }
     let rows = addressed(site, &recipients::filter(site, &form.sent).await?).await?;
     let shown = shown_unsent(form.language, &rows);
-    if form.sent.all("server").next().is_some() {
-        site.require(crate::page::access::Access::Local)?;
+    if names_server {
         form.check(&shown);
         save_relay(site, &mut form).await;
         if form.has_faults() {
