@@ -46,10 +46,10 @@ impl Code {
     /// A request of the web UI is larger than it accepts.
     #[doc(hidden)]
     pub const FORM_TOO_LARGE: Code = Code::new("form_too_large");
-    /// What a form showed has changed since.
+    /// What a form of the web UI showed has changed since.
     #[doc(hidden)]
     pub const FORM_STALE: Code = Code::new("form_stale");
-    /// The file of a refused form is no longer kept.
+    /// The file of a refused form has expired.
     #[doc(hidden)]
     pub const FORM_FILE_GONE: Code = Code::new("form_file_gone");
     /// A request of the web UI took too long, and goes on in the background.
