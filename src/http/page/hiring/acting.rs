@@ -124,8 +124,14 @@ async fn carry_out(site: &Site, view: &View<'_>, unhires: bool) -> Result<Option
         ("good", _) => rate(&[value], Some(Thumb::Up)).await.map(|()| format!("good:{value}"))?,
         ("clear", _) => rate(&[value], None).await.map(|()| format!("good:{value}"))?,
         ("do", "undo") => {
-            let people: Vec<&str> = sent.all("dismissed").collect();
-            rate(&people, None).await.map(|()| format!("open:{}", people.first().unwrap_or(&"")))?
+            // A colleague's later rating stays.
+            let (now, _) = pipeline::candidates(site, number, sent.all("dismissed").collect()).await?;
+            let dismissed = now.iter().filter(|one| matches!(one.fit, Some(Thumb::Down)));
+            let people: Vec<&str> = dismissed.map(|one| one.view.as_str()).collect();
+            if !people.is_empty() {
+                rate(&people, None).await?;
+            }
+            format!("open:{}", sent.get("dismissed"))
         }
         ("do", "dismiss" | "move" | "turn-down") if ticked.is_empty() => return Ok(None),
         ("do", "turn-down") => {
