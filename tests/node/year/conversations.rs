@@ -87,6 +87,8 @@ fn a_conversation_acts_on_what_it_showed_and_has_one_name_and_one_deletion_date(
         assert!(party.text_of("retention").contains(DELETED_BY), "{}", party.text());
     }
 
+    an_ending_keeps_a_hire(&mut rita, &mut olive, &mut phone);
+
     rita.go(&format!("{WORK}/templates"))
         .fill("Name of the template", "Thanks")
         .fill("#text", "Thank you.")
@@ -125,6 +127,19 @@ fn applies_with_a_new_cv(desk: &mut Browser, phone: &mut Browser, job: &str) {
     phone.expect_refusal().proceed().sees("new.txt").fill("#text", "Shorter").proceed();
     hers(phone, "Canteen Cook");
     application(desk).sees(DELETED_BY).follow("Download CV").sees("The new CV");
+}
+
+fn an_ending_keeps_a_hire(rita: &mut Browser, olive: &mut Browser, phone: &mut Browser) {
+    const HIRED: &str = "Third Sample";
+    hers(phone, "Night Cook").follow("I'm interested").fill("Your name", HIRED).proceed();
+    hers(phone, "Night Cook");
+    olive.go(&format!("{WORK}/inbox")).follow(HIRED).press("End the conversation").sees("is turned down");
+    rita.go(&format!("{WORK}/hire/3/fill")).tick(HIRED).proceed();
+    olive.expect_refusal().press("End the conversation").sees(&format!("{HIRED}: Hired"));
+    assert!(!olive.text().contains("meanwhile"), "{}", olive.text());
+    olive.press("End the conversation").sees("stays hired").press("End the conversation");
+    let hers = hers(phone, "Night Cook").sees("Ended the conversation").sees("Hired").text();
+    assert!(!hers.contains("Not selected"), "{hers}");
 }
 
 fn stale_forms_are_refused(rita: &mut Browser, olive: &mut Browser, phone: &mut Browser) {

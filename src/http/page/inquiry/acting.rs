@@ -140,14 +140,16 @@ impl Conversation<'_> {
         for is_own in [true, false] {
             if action.ends() || (is_own && action == Action::Write) {
                 let last = letters.iter().rposition(|letter| letter.own == is_own);
-                let who =
-                    if is_own { last.and_then(|at| self.authors[at].as_ref()) } else { Some(&self.other) };
-                let now = match who {
-                    Some(who) => language.with("conversation-wrote", [("who", who.as_str().into())]),
-                    None => language.say("conversation-sent"),
-                };
+                let now = last.and_then(|at| self.news(at)).unwrap_or_else(|| language.say(state));
                 shown = shown.fact(format!("letters {is_own}"), &last, now);
             }
+        }
+        // A message may have followed the decision.
+        if action.ends()
+            && let Some(decision) = self.decision()
+        {
+            let now = self.decided(decision);
+            shown = shown.fact("decision", &(decision == Decision::Hired), now);
         }
         if action.ends() || matches!(action, Action::Propose | Action::AcceptTime | Action::CancelTime) {
             let one = details.interview.as_ref();
@@ -164,14 +166,45 @@ impl Conversation<'_> {
         }
     }
 
+    /// What a letter has changed. `None` if that is the state of the conversation.
+    fn news(&self, at: usize) -> Option<String> {
+        let (language, letter, details) = (self.form.language, &self.report.letters[at], &self.tracking.details);
+        match letter.matter {
+            _ if letter.kind != "wrote" => None,
+            Some(MatterRow::Decision { decision }) => Some(self.decided(decision)),
+            Some(MatterRow::Interview { .. }) => details.interview.as_ref().map(|one| interview::line(language, one)),
+            Some(MatterRow::ExtensionRequested { .. } | MatterRow::ExtensionAgreed { .. }) => {
+                details.retention.as_ref().map(|one| retention::line(language, one))
+            }
+            Some(MatterRow::Project { .. }) | None => {
+                let who = if letter.own { self.authors[at].as_ref() } else { Some(&self.other) };
+                Some(match who {
+                    Some(who) => language.with("conversation-wrote", [("who", who.as_str().into())]),
+                    None => language.say("conversation-sent"),
+                })
+            }
+        }
+    }
+
+    /// The employer's last decision.
+    fn decision(&self) -> Option<Decision> {
+        self.report.letters.iter().rev().find_map(|letter| match letter.matter {
+            Some(MatterRow::Decision { decision }) => Some(decision),
+            _ => None,
+        })
+    }
+
+    /// "Ada Sample: Hired". The candidate reads the job in place of her name.
+    fn decided(&self, decision: Decision) -> String {
+        let row = &self.report.row;
+        let said = retention::sentence(self.form.language, &MatterRow::Decision { decision });
+        format!("{}: {}", if row.sent { &self.other } else { &row.role }, said.unwrap_or_default())
+    }
+
     /// What ending the conversation does to the candidate.
     pub(super) fn consequence(&self) -> String {
         let row = &self.report.row;
-        let decision = self.report.letters.iter().rev().find_map(|letter| match letter.matter {
-            Some(MatterRow::Decision { decision }) => Some(decision),
-            _ => None,
-        });
-        let message = match (row.sent, decision == Some(Decision::Hired)) {
+        let message = match (row.sent, self.decision() == Some(Decision::Hired)) {
             (true, _) if row.state != InquiryState::Accepted => "end-request",
             (true, true) => "end-hired",
             (true, false) => "end-turns-down",
