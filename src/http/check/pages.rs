@@ -4,10 +4,7 @@ use axum::{
     http::StatusCode,
     response::{Html, IntoResponse, Response},
 };
-use knackmesh_protocol::{
-    time::{Day, Timestamp},
-    vocabulary::licence,
-};
+use knackmesh_protocol::vocabulary::licence;
 use maud::{Markup, PreEscaped, html};
 
 use crate::{
@@ -16,7 +13,7 @@ use crate::{
         Client,
         share::{OwnWords, ShareReport, SharedCredential, Validity},
     },
-    clock::now,
+    clock::{Zone, now, zone},
     markup,
     public::frame::{STYLE, address_form},
     qr,
@@ -345,12 +342,11 @@ fn status(language: Language, one: &SharedCredential) -> String {
             String::new()
         };
     };
-    let [.., hour, minute] = parts(at);
+    let zone = Some(zone()).filter(|one| !matches!(one.name(), None | Some("Etc/UTC"))).unwrap_or(Zone::UTC);
+    let (day, written) = (language.calendar_day(zone.day_at(at)), zone.local(at).to_rfc3339_seconds());
+    let clock = written.split_once('T').and_then(|(_, time)| time.get(..5)).unwrap_or_default();
     let id = if one.validity == Validity::Valid { "link-not-revoked-as-of" } else { "link-as-of" };
-    language.with(
-        id,
-        [("time", format!("{}, {hour:02}:{minute:02} UTC", language.calendar_day(Day::in_utc(at))).into())],
-    )
+    language.with(id, [("time", format!("{day}, {clock} {zone}").into())])
 }
 
 fn colour(validity: Validity) -> &'static str {
@@ -382,11 +378,4 @@ fn advice(language: Language, validity: Validity) -> String {
         Validity::NotAccepted => "link-not-accepted-why",
         _ => "link-not-authentic-why",
     })
-}
-
-/// Year, month, day, hour and minute, in UTC.
-fn parts(at: Timestamp) -> [usize; 5] {
-    let text = at.to_rfc3339_seconds();
-    let mut numbers = text.split(['-', 'T', ':']).map(|number| number.parse().unwrap_or_default());
-    [(); 5].map(|()| numbers.next().unwrap_or_default())
 }

@@ -348,7 +348,7 @@ impl<'l> Job<'l> {
             // Its readers take this as HTML.
             "description": advert_markup::render(text).into_string(),
             "url": url,
-            "datePosted": posted.to_rfc3339_seconds(),
+            "datePosted": crate::clock::zone().local(posted).to_rfc3339_seconds(),
             "identifier": { "@type": "PropertyValue", "name": "Knack", "value": self.listing.key.to_string() },
             "hiringOrganization": { "@type": "Organization", "name": self.party.name },
         });

@@ -158,6 +158,6 @@ fn today_and_the_end_of_a_day_are_the_hubs_and_every_reader_sees_the_same_day() 
     assert_eq!(guild.hub.json(&["node", "config", "show"])["hub"]["time_zone"], LOS_ANGELES);
     for (link, day, end) in certificates {
         let (awarded, until) = (format!("Awarded {}", spoken(day)), format!("Valid until {}", spoken(end)));
-        Browser::open(&link).sees(&awarded).sees(&until);
+        Browser::open(&link).sees(&awarded).sees(&until).sees(LOS_ANGELES);
     }
 }
