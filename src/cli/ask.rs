@@ -9,7 +9,7 @@ use super::{
     Outcome, Screen, client,
     ending::Ending,
     https::WalletOptions,
-    issue::expires,
+    issue::Deadline,
     screen::{BAD, GOOD, STRONG, WEAK, instant, print_checks, short},
     source::read,
 };
@@ -62,8 +62,8 @@ pub struct Args {
     encrypt: bool,
 
     /// How long to wait, at most 7d [default: 1h]
-    #[arg(long, value_name = "DURATION", value_parser = expires)]
-    by: Option<u64>,
+    #[arg(long, value_name = "DURATION", value_parser = Deadline::read)]
+    by: Option<Deadline>,
 
     #[command(flatten)]
     server: WalletOptions,
@@ -89,7 +89,7 @@ impl Args {
         };
         let mut question = Question::new(wanted, &taxonomies::vocabulary(home))?;
         question.encrypted = self.encrypt;
-        question.valid_for_ms = self.by.unwrap_or(question.valid_for_ms);
+        question.valid_for_ms = self.by.as_ref().map_or(Ok(question.valid_for_ms), |by| by.ms(home))?;
         let (mut ending, options) = (Ending::new()?, self.server.set_up());
         let is_meant =
             |url: &str| options.url.as_ref().is_none_or(|named| named.trim_end_matches('/') == url);

@@ -142,8 +142,8 @@ struct One {
     if_attested_by: Option<Did>,
 
     /// The deadline for the attestation, or for collecting a pickup [default for a pickup: 30d]
-    #[arg(long, value_name = "DURATION|DAY", value_parser = expires, requires = "deferred")]
-    by: Option<u64>,
+    #[arg(long, value_name = "DURATION|DAY", value_parser = Deadline::read, requires = "deferred")]
+    by: Option<Deadline>,
 
     /// The criteria that the assessor checks
     #[arg(long, value_name = "TEXT", requires = "if_attested_by")]
@@ -223,8 +223,20 @@ pub(super) struct Token<'a> {
     pub(super) credential: &'a str,
 }
 
-pub(super) fn expires(text: &str) -> Result<u64, String> {
-    valid_for_ms(text, now())
+/// The value of `--by`. When a day ends depends on the home, which is not known while the arguments are read.
+#[derive(Clone, Debug)]
+pub(super) struct Deadline(String);
+
+impl Deadline {
+    pub(super) fn read(text: &str) -> Result<Deadline, String> {
+        text.parse::<Expiry>().map(|_| Deadline(text.to_owned()))
+    }
+
+    /// The milliseconds from now.
+    pub(super) fn ms(&self, home: &Home) -> Result<u64, Error> {
+        home.follow_hub_zone();
+        valid_for_ms(&self.0, now()).map_err(|why| Error::new(Exit::Usage, why, "give --by a later day"))
+    }
 }
 
 impl Args {
@@ -263,6 +275,7 @@ impl One {
         if let (Some(assessor), Some(by), Some(criteria), Some(out)) =
             (self.if_attested_by, self.by, self.criteria, &self.out)
         {
+            let by = by.ms(home)?;
             let file = Reserved::new(out, 4 * ROOM_BYTES)?;
             let promise = client(home).issuer().escrow(badge, assessor.clone(), criteria.clone(), by).await?;
             return PromiseFile { assessor: assessor.to_string(), criteria, promise }
@@ -303,7 +316,7 @@ impl One {
             status: self.status,
             format: self.format,
             algorithm: Some(self.alg),
-            code_valid_for_ms: self.by,
+            code_valid_for_ms: self.by.map(|by| by.ms(home)).transpose()?,
             pin: self.pin,
             hours: self.hours,
             ..Certificate::new(name, email, achievement)

@@ -34,6 +34,14 @@ fn states(school: &Knack) -> Vec<String> {
 }
 
 #[test]
+fn a_codes_last_day_ends_in_the_hubs_zone() {
+    let hub = Knack::new("hub");
+    fs::write(hub.home().join("hub.toml"), "time_zone = \"Pacific/Auckland\"\n").expect("written");
+    let refused = hub.run(&["issuer", "pickup", "resend", "1", "--by", "2020-01-01"]);
+    assert!(refused.stderr.contains("2020-01-01T23:59:59+13:00 has passed"), "{refused:?}");
+}
+
+#[test]
 fn a_code_works_once_and_until_it_expires_is_replaced_or_revoked() {
     let (school, [mut maren, mut other]) = (school(), Knack::cast(["maren", "other"]));
     maren.up(&[]);

@@ -147,7 +147,9 @@ fn a_last_message_reaches_who_has_not_answered_and_reveals_no_silent_decline() {
     sees(&candidate, &["inquiry", "inbox"], "/1/state", "waiting");
     candidate.json(&["inquiry", "decline", "2"]);
     firm.json(&["inquiry", "template", "Turn down", "The position is filled."]);
-    for (number, option, value) in [("1", "--message", "The position is filled."), ("2", "--template", "Turn down")] {
+    for (number, option, value) in
+        [("1", "--message", "The position is filled."), ("2", "--template", "Turn down")]
+    {
         firm.json(&["inquiry", "end", number, option, value]);
         sees(&firm, &["inquiry", "show", number], "/letters/0/delivery/state", "delivered");
     }

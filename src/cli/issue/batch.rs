@@ -18,7 +18,7 @@ use super::{
         Outcome, Screen, client, columns,
         screen::{counted, short, table},
     },
-    advise_publishing, expires,
+    Deadline, advise_publishing,
 };
 use crate::{
     api::{Code, Error, Exit, table::TableReading},
@@ -93,8 +93,8 @@ pub struct Args {
     pickup: bool,
 
     /// How long the collection codes are valid, or their last day [default: 30d]
-    #[arg(long, value_name = "DURATION|DAY", value_parser = expires, requires = "pickup")]
-    by: Option<u64>,
+    #[arg(long, value_name = "DURATION|DAY", value_parser = Deadline::read, requires = "pickup")]
+    by: Option<Deadline>,
 
     /// Require a PIN besides each link for wallets, and write them to pins.csv; needs `knack node serve wallets`
     #[arg(long, requires = "pickup")]
@@ -192,11 +192,10 @@ impl Args {
 
     async fn create_pickups(&self, roster: &Roster, home: &Home, screen: &Screen) -> Outcome {
         let (client, (rows, mut faults)) = (client(home), roster.certificates());
+        let code_valid_for_ms = self.by.as_ref().map(|by| by.ms(home)).transpose()?;
         let (lines, rows): (Vec<u64>, Vec<Certificate>) = rows.into_iter().unzip();
-        let rows = rows
-            .into_iter()
-            .map(|one| Certificate { code_valid_for_ms: self.by, pin: self.pin, ..one })
-            .collect();
+        let rows =
+            rows.into_iter().map(|one| Certificate { code_valid_for_ms, pin: self.pin, ..one }).collect();
         let plan = client.issuer().check_pickups(rows, self.award_revoked).await?;
         let fault = |(line, one): (&u64, &Result<Prepared, Error>)| {
             one.as_ref().err().map(|error| {

@@ -21,7 +21,7 @@ use crate::{
         share::LinkState,
     },
     home::Home,
-    issue::{PUBLISH, deliver_lists, expires},
+    issue::{Deadline, PUBLISH, deliver_lists},
     mail::MailSettings,
     network::Audience,
     qr,
@@ -121,8 +121,8 @@ Examples:
         #[arg(long, value_name = "ADDRESS")]
         email: Option<String>,
         /// How long the code is valid, or its last day [default: 30d]
-        #[arg(long, value_name = "DURATION|DAY", value_parser = expires)]
-        by: Option<u64>,
+        #[arg(long, value_name = "DURATION|DAY", value_parser = Deadline::read)]
+        by: Option<Deadline>,
         #[command(flatten)]
         files: Files,
     },
@@ -260,6 +260,7 @@ impl Args {
                 });
             }
             Action::Resend { number, email, by, files } => {
+                let by = by.map(|by| by.ms(home)).transpose()?;
                 let pickup = issuer.resend_pickup(number, email, by).await?;
                 deliver(&client, pickup, &files.out, files.language, screen).await?;
             }

@@ -168,11 +168,14 @@ impl Conversation<'_> {
 
     /// What a letter has changed. `None` if that is the state of the conversation.
     fn news(&self, at: usize) -> Option<String> {
-        let (language, letter, details) = (self.form.language, &self.report.letters[at], &self.tracking.details);
+        let (language, letter, details) =
+            (self.form.language, &self.report.letters[at], &self.tracking.details);
         match letter.matter {
             _ if letter.kind != "wrote" => None,
             Some(MatterRow::Decision { decision }) => Some(self.decided(decision)),
-            Some(MatterRow::Interview { .. }) => details.interview.as_ref().map(|one| interview::line(language, one)),
+            Some(MatterRow::Interview { .. }) => {
+                details.interview.as_ref().map(|one| interview::line(language, one))
+            }
             Some(MatterRow::ExtensionRequested { .. } | MatterRow::ExtensionAgreed { .. }) => {
                 details.retention.as_ref().map(|one| retention::line(language, one))
             }
