@@ -72,7 +72,8 @@ fn a_course_counts_once_and_a_yearly_fee_is_no_total() {
         (Knack::new("school"), "Course,Skills,Annual Fee,Days,Topic\nA,SQL,450,2,IT\nA,SQL,450,2,Data\n");
     let report = drafted(&school, table, &[]);
     assert!(
-        terms(&report).is_empty() && report["notes"].to_string().contains("--column 'Annual Fee=price'"),
+        terms(&report).is_empty()
+            && report["notes"].to_string().contains("if it is the total, rename it to `Price`"),
         "{report}"
     );
     assert_eq!(report["reading"]["skipped"][0]["reason"], "duplicate");

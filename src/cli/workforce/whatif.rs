@@ -330,7 +330,7 @@ fn print_plan(report: &Analysis) {
                 range(row.places_at_least, row.places),
                 row.price.to_string() + &per.unwrap_or_default(),
                 row.cost.to_string(),
-                row.days.to_string(),
+                row.days.map_or_else(|| "-".to_owned(), |days| days.to_string()),
             ]);
         }
         data!("{rows}");

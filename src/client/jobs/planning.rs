@@ -15,7 +15,7 @@ use super::{
 use crate::{
     api::{Error, Exit},
     readers::catalogue::{
-        drafts::{OfferDrafts, currency_or_default},
+        drafts::{OfferDrafts, Omissions, currency_or_default},
         file::Offered,
     },
 };
@@ -162,7 +162,18 @@ impl Catalogue {
         currency: Option<&Currency>,
         vocabulary: &Vocabulary,
     ) -> Result<Vec<String>, Error> {
-        let mut drafts = OfferDrafts::read_complete(input, currency, vocabulary)?;
+        self.add_estimated(input, currency, None, vocabulary)
+    }
+
+    /// The same. With `omissions`, courses without a duration count too.
+    pub(crate) fn add_estimated(
+        &mut self,
+        input: &Input,
+        currency: Option<&Currency>,
+        omissions: Option<&mut Omissions>,
+        vocabulary: &Vocabulary,
+    ) -> Result<Vec<String>, Error> {
+        let mut drafts = OfferDrafts::read_usable(input, currency, omissions, vocabulary)?;
         let guessed =
             drafts.offers.iter().filter(|offer| offer.gains.iter().any(|gain| gain.guessed)).count();
         if guessed > 0 {

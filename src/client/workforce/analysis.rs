@@ -23,7 +23,7 @@ use super::{
     unsettled::{TitleProgress, Unsettled},
     usual_skills::{Merger, UsualSkills},
 };
-use crate::{api::schemas, jobs::Offered, taxonomies::job_titles};
+use crate::{api::schemas, jobs::Offered, readers::catalogue::drafts::Omissions, taxonomies::job_titles};
 
 /// Shares of a staff are counted in millionths.
 pub(super) const WHOLE: u64 = 1_000_000;
@@ -90,7 +90,7 @@ impl Analysis {
         unsettled: &[Unsettled<'_>],
         level: Level,
         wants: &[Want],
-        offers: &[Offered],
+        (offers, omissions): (&[Offered], &Omissions),
         nothing: Cost,
         vocabulary: &Vocabulary,
     ) -> Analysis {
@@ -114,7 +114,7 @@ impl Analysis {
         if let Some(merger) = merger.as_ref().filter(|_| wants.is_empty()) {
             findings.extend(merger.gaps(offers, unsettled));
         }
-        let (courses, optimality) = training::plan(&mut findings, offers, &maps, vocabulary);
+        let (courses, optimality) = training::plan(&mut findings, offers, omissions, &maps, vocabulary);
         let amount = courses.iter().map(|booking| booking.cost.amount).fold(0, u64::saturating_add);
         let (mut seen, mut unoffered) = (BTreeSet::new(), Vec::new());
         let open = findings.iter_mut().flat_map(|finding| &mut finding.open);
@@ -223,6 +223,10 @@ impl Analysis {
         let source = sources.join("; ");
         let holders = |row: &Shortfall| row.usual_for.as_ref().map(UsualHolders::words);
         let basis = |is_usual: bool| if is_usual { USUAL } else { "" };
+        let amount = |cost: &Cost| match cost.amount {
+            0 => format!("0 {}", cost.currency.as_str()),
+            _ => cost.to_string(),
+        };
         let booked = self.courses.iter().map(|booking| {
             let taught = self.lacking.iter().filter(|row| row.courses.contains(&booking.title));
             let is_usual = taught.clone().any(|row| row.is_usual);
@@ -237,8 +241,8 @@ impl Analysis {
                 booking.roles.join("; "),
                 Vec::from_iter(taught).join("; "),
                 booking.places.to_string(),
-                booking.price.to_string(),
-                booking.cost.to_string(),
+                amount(&booking.price),
+                amount(&booking.cost),
                 source.clone(),
                 booking.places_at_least.to_string(),
                 basis(is_usual).to_owned(),

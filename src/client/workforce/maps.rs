@@ -24,7 +24,7 @@ use super::{
 };
 use crate::{
     api::{Error, Exit, rfc3339, schemas},
-    readers::catalogue::file::Offered,
+    readers::catalogue::{drafts::Omissions, file::Offered},
 };
 
 /// What a map says, with names.
@@ -222,8 +222,15 @@ impl WhatIfReport {
         };
         let wants: Vec<Want> = planned.iter().map(want).collect();
         let [first, second] = maps.map(Census::of_map);
-        let analysis =
-            Analysis::new((&first, Some(&second)), &[], level, &wants, offers, nothing, vocabulary);
+        let analysis = Analysis::new(
+            (&first, Some(&second)),
+            &[],
+            level,
+            &wants,
+            (offers, &Omissions::default()),
+            nothing,
+            vocabulary,
+        );
         let [first, second] = maps.map(|map| Staff {
             organisation: map.organisation().clone(),
             people: map.people(),
@@ -243,7 +250,7 @@ impl WhatIfReport {
             provider,
             places,
             cost,
-            days,
+            days: days.unwrap_or_default(),
         };
         WhatIfReport {
             first,

@@ -33,6 +33,7 @@ use crate::{
     batch::proficiency::Scale,
     files::{encoding, table::is_workbook},
     jobs::{Catalogue, Comparable, Input, Noted, Offered},
+    readers::catalogue::drafts::Omissions,
     readers::{
         job_file::{role_in, titled_role},
         staff::{
@@ -323,20 +324,34 @@ impl Question {
             });
             wants.push(Want { title, typed: typed.to_owned(), must, people: *people });
         }
-        let courses = self.courses(vocabulary, on_note)?;
+        let mut omissions = Omissions::default();
+        let courses = self.courses(&mut omissions, vocabulary, on_note)?;
         let both = (&first.census, maps.get(1).map(|map| &map.census));
         let unsettled: Vec<_> = maps.iter().map(Unsettled::of).collect();
-        let analysis =
-            Analysis::new(both, &unsettled, level, &wants, &courses.offers, courses.free(), vocabulary);
+        let analysis = Analysis::new(
+            both,
+            &unsettled,
+            level,
+            &wants,
+            (&courses.offers, &omissions),
+            courses.free(),
+            vocabulary,
+        );
         Ok(Analysis { titles: maps.iter().filter_map(TitleProgress::of).collect(), ..analysis })
     }
 
     /// The courses in one currency: the chosen one, else that of the files, else that of most posted courses.
-    fn courses(&self, vocabulary: &Vocabulary, mut on_note: impl FnMut(&str)) -> Result<Comparable, Error> {
+    fn courses(
+        &self,
+        omissions: &mut Omissions,
+        vocabulary: &Vocabulary,
+        mut on_note: impl FnMut(&str),
+    ) -> Result<Comparable, Error> {
         let currency = self.currency.as_ref();
         let mut catalogue = Catalogue::default();
         for input in &self.catalogues {
-            catalogue.add_with_guesses(input, currency, vocabulary)?.iter().for_each(|note| on_note(note));
+            let notes = catalogue.add_estimated(input, currency, Some(&mut *omissions), vocabulary)?;
+            notes.iter().for_each(|note| on_note(note));
         }
         let mut posted = BTreeMap::<&Currency, Vec<Offered>>::new();
         self.posted

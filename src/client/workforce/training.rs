@@ -24,7 +24,7 @@ use super::{
 use crate::{
     api::schemas,
     jobs::{GroupPrice, Offered, PassedOver},
-    readers::catalogue::{file::courses_of, introductory},
+    readers::catalogue::{drafts::Omissions, file::courses_of, introductory},
     taxonomies::relevance::{Goal, Misfit},
 };
 
@@ -49,12 +49,13 @@ pub struct Booking {
     /// The price of all places.
     #[schemars(with = "schemas::Cost")]
     pub cost: Cost,
-    pub days: u32,
+    /// Null if the catalogue states no duration.
+    pub days: Option<u32>,
     /// The jobs whose people take it.
     pub roles: Vec<String>,
     /// A word of its title that may name another field. It is booked since no other course teaches the skill.
     pub doubt: Option<String>,
-    /// A word of its title by which it may not reach the level that is needed.
+    /// A word of its title, or its cell for the level, by which it may not reach the level that is needed.
     pub level_doubt: Option<String>,
 }
 
@@ -68,6 +69,8 @@ pub enum Optimality {
     SearchLimit,
     /// A map has only counts, and does not say which people lack several skills.
     CountsOnly,
+    /// The level of a booked course is a guess, or that of a course that might make the plan cheaper.
+    UncertainLevel,
 }
 
 impl Optimality {
@@ -78,6 +81,9 @@ impl Optimality {
             Optimality::CountsOnly => {
                 "not proven to be the cheapest: a map does not say who lacks several skills, as a staff export does"
             }
+            Optimality::UncertainLevel => {
+                "not proven to be the cheapest: the level of some courses is a guess"
+            }
         }
     }
 }
@@ -87,11 +93,21 @@ impl Optimality {
 pub(super) fn plan(
     findings: &mut [Finding<'_>],
     offers: &[Offered],
+    omissions: &Omissions,
     maps: &[&Census],
     vocabulary: &Vocabulary,
 ) -> (Vec<Booking>, Optimality) {
     let courses = courses_of(offers, vocabulary);
-    let mut ledger = Ledger { offers, courses: &courses, problem: Problem::default(), rows: Vec::new() };
+    let unread = |one: &Offered| omissions.of(&one.offer).and_then(|omitted| omitted.level.clone());
+    let levels = Levels { unread: offers.iter().map(unread).collect(), ..Levels::default() };
+    let mut ledger = Ledger {
+        offers,
+        omissions,
+        levels,
+        courses: &courses,
+        problem: Problem::default(),
+        rows: Vec::new(),
+    };
     findings.iter_mut().enumerate().for_each(|(at, finding)| ledger.add_needs(at, finding, vocabulary));
     let prerequisites = ledger.add_courses();
     let is_unsure = learners::add(&mut ledger.problem, findings, &prerequisites, maps, vocabulary);
@@ -103,8 +119,12 @@ pub(super) fn plan(
         finding.open.retain(|(_, row)| row.lacking > 0);
         finding.open.iter().for_each(|(_, row)| finding.job.widen(row));
     }
+    let total = bookings.iter().map(|booking| booking.cost.amount).fold(0, u64::saturating_add);
+    let is_guess = bookings.iter().any(|booking| booking.level_doubt.is_some())
+        || ledger.levels.passed_over.iter().any(|at| offers[*at].offer.cost().amount < total);
     let optimality = match (is_unsure, plan.is_proven) {
         (true, _) => Optimality::CountsOnly,
+        (_, true) if is_guess => Optimality::UncertainLevel,
         (_, true) => Optimality::Proven,
         _ => Optimality::SearchLimit,
     };
@@ -114,10 +134,43 @@ pub(super) fn plan(
 /// The problem, and what its positions mean.
 struct Ledger<'l> {
     offers: &'l [Offered],
+    omissions: &'l Omissions,
+    levels: Levels,
     courses: &'l [Course],
     problem: Problem,
     /// The first needs of the problem.
     rows: Vec<Row>,
+}
+
+/// The courses whose level could not be read.
+#[derive(Default)]
+struct Levels {
+    /// For each course, the cell that stands in place of its level.
+    unread: Vec<Option<String>>,
+    /// Those that count for a need, since no other course meets it.
+    relied_on: BTreeSet<usize>,
+    /// Those that gave way to another.
+    passed_over: BTreeSet<usize>,
+}
+
+impl Levels {
+    /// Of the courses for a need, those that are known to reach its level, or else all.
+    fn prefer_known(&mut self, teachers: Vec<usize>, need: &Need, courses: &[Course]) -> Vec<usize> {
+        let is_known = |at: &usize| {
+            let mut stated = courses[*at].gains.iter().filter(|gain| gain.level != Level::UNSTATED);
+            self.unread[*at].is_none()
+                || need.level() == Level::MIN
+                || stated.any(|gain| need.is_met_by(&gain.holding()))
+        };
+        let (known, guessed): (Vec<usize>, Vec<usize>) = teachers.into_iter().partition(is_known);
+        if known.is_empty() {
+            self.relied_on.extend(&guessed);
+            guessed
+        } else {
+            self.passed_over.extend(guessed);
+            known
+        }
+    }
 }
 
 /// A shortfall.
@@ -165,6 +218,7 @@ impl Ledger<'_> {
             if teachers.is_empty() {
                 row.passed_over = PassedOver::of(&verdicts, (place, &row.need), self.offers, None);
             }
+            let teachers = self.levels.prefer_known(teachers, &needs[place], self.courses);
             self.problem.teachers.push(teachers);
             self.rows.push(Row { finding: at, at: number, doubts });
         }
@@ -191,6 +245,7 @@ impl Ledger<'_> {
                         self.courses[*at].gains.iter().any(|gain| need.is_met_by(&gain.holding()))
                     };
                     let giving = Vec::from_iter((0..self.courses.len()).filter(gives));
+                    let giving = self.levels.prefer_known(giving, need, self.courses);
                     open.extend(&giving);
                     teachers.push(giving);
                     prerequisites.push(need.clone());
@@ -278,6 +333,9 @@ impl Ledger<'_> {
             let (places, course) = (most.min(size).min(*people), &self.problem.courses[at]);
             let is_unstated =
                 is_at_its_level && offer.gains().iter().all(|gain| gain.level <= Level::UNSTATED);
+            let unread = self.levels.unread[at].clone().filter(|_| self.levels.relied_on.contains(&at));
+            let opening = introductory::word(offer.title()).filter(|_| is_unstated).map(str::to_owned);
+            let is_undated = self.omissions.of(offer).is_some_and(|omitted| omitted.days);
             Booking {
                 title: offer.title().to_owned(),
                 provider: provider.clone(),
@@ -287,10 +345,10 @@ impl Ledger<'_> {
                 groups: group.map(|_| course.payments(places)),
                 group_size: group.and_then(|group| group.size),
                 cost: Cost { amount: course.cost(places), ..offer.cost().clone() },
-                days: offer.days(),
+                days: (!is_undated).then_some(offer.days()),
                 roles: spare.keys().map(|finding| findings[*finding].job.role.clone()).collect(),
                 doubt,
-                level_doubt: introductory::word(offer.title()).filter(|_| is_unstated).map(str::to_owned),
+                level_doubt: unread.or(opening),
             }
         };
         order.into_iter().map(booking).collect()

@@ -10,7 +10,7 @@ use knackmesh_protocol::{
     },
     limits::{CSV_FAULTS_MAX, OFFER_GAINS_MAX},
     linking::{Embedding, Linker},
-    role::{Cost, Currency},
+    role::{Cost, Currency, Offer},
     skill::{Level, SkillId, Tier},
     summary::Terms,
     terms::Language,
@@ -79,6 +79,24 @@ pub struct Defaults {
     pub model: Option<Arc<Model>>,
 }
 
+/// What the rows of catalogues leave open, which an offer cannot say. Courses are told apart by title and price.
+#[derive(Debug, Default)]
+pub(crate) struct Omissions(BTreeMap<(String, u64), Omitted>);
+
+#[derive(Debug, Default)]
+pub(crate) struct Omitted {
+    /// The cell that stands in place of its level.
+    pub(crate) level: Option<String>,
+    /// Whether it has no duration, and counts as one day.
+    pub(crate) days: bool,
+}
+
+impl Omissions {
+    pub(crate) fn of(&self, offer: &Offer) -> Option<&Omitted> {
+        self.0.get(&(offer.title().to_owned(), offer.cost().amount))
+    }
+}
+
 /// A course that becomes an offer once its `cost` and `days` can be read.
 #[derive(Debug, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
@@ -130,6 +148,16 @@ pub(crate) fn currency_or_default(named: Option<&Currency>) -> Result<Currency, 
 impl OfferDrafts {
     /// Reads a file.
     pub fn read(input: &Input, defaults: &Defaults, vocabulary: &Vocabulary) -> Result<Self, Error> {
+        Self::read_with(input, defaults, None, vocabulary)
+    }
+
+    /// For a caller that takes `omissions`, a course needs no duration.
+    fn read_with(
+        input: &Input,
+        defaults: &Defaults,
+        omissions: Option<&mut Omissions>,
+        vocabulary: &Vocabulary,
+    ) -> Result<Self, Error> {
         let (file, usual) = (&input.name, currency_or_default(defaults.currency.as_ref())?);
         let price = defaults
             .price
@@ -144,6 +172,7 @@ impl OfferDrafts {
             found: OfferDrafts::default(),
             usual,
             defaults,
+            omissions,
             assumed: 0,
             remarks: BTreeMap::new(),
             names: BTreeMap::new(),
@@ -178,8 +207,17 @@ impl OfferDrafts {
         currency: Option<&Currency>,
         vocabulary: &Vocabulary,
     ) -> Result<Self, Error> {
-        let found =
-            Self::read(input, &Defaults { currency: currency.cloned(), ..Defaults::default() }, vocabulary)?;
+        Self::read_usable(input, currency, None, vocabulary)
+    }
+
+    pub(crate) fn read_usable(
+        input: &Input,
+        currency: Option<&Currency>,
+        omissions: Option<&mut Omissions>,
+        vocabulary: &Vocabulary,
+    ) -> Result<Self, Error> {
+        let defaults = Defaults { currency: currency.cloned(), ..Defaults::default() };
+        let found = Self::read_with(input, &defaults, omissions, vocabulary)?;
         let hint =
             "complete the courses: `knack course new --from FILE --price AMOUNT --duration TIME --out FILE`";
         if found.offers.is_empty() {
@@ -224,6 +262,7 @@ struct Reader<'v> {
     found: OfferDrafts,
     usual: Currency,
     defaults: &'v Defaults,
+    omissions: Option<&'v mut Omissions>,
     /// How many prices named no currency.
     assumed: usize,
     /// Each note, with the first course that it is about and the number of all.
@@ -243,7 +282,7 @@ impl Reader<'_> {
             let saved: OfferDrafts =
                 serde_json::from_str(&text).map_err(|e| format!("not a list of courses: {e}"))?;
             self.found.offers = saved.offers;
-            saved.incomplete.into_iter().for_each(|draft| self.add(draft, None));
+            saved.incomplete.into_iter().for_each(|draft| self.add(draft, None, None));
             return Ok(());
         }
         let mut courses = courses::read(&text, &mut self.found.notes)?;
@@ -252,7 +291,7 @@ impl Reader<'_> {
         }
         for (at, course) in courses.iter().enumerate() {
             match self.draft(course) {
-                Ok(draft) => self.add(draft, course.decimal_mark),
+                Ok(draft) => self.add(draft, course.decimal_mark, unread_level(course)),
                 Err(why) if course.title.is_empty() => {
                     self.found.left_out.push(format!("course {}: {why}", at + 1))
                 }
@@ -270,7 +309,7 @@ impl Reader<'_> {
         Ok(())
     }
 
-    fn add(&mut self, mut draft: Draft, mark: Option<char>) {
+    fn add(&mut self, mut draft: Draft, mark: Option<char>, unread_level: Option<String>) {
         if draft.gains.is_empty()
             && let Some(own) = certificates::of_course(&draft.title)
         {
@@ -281,8 +320,17 @@ impl Reader<'_> {
             let label = Some(draft.title.clone());
             draft.gains.push(GainLine { skill: own.to_string(), label, level: Level::MIN, guessed: false });
         }
-        match (self.cost(&mut draft, mark), self.days(&draft)) {
+        let (cost, days) = (self.cost(&mut draft, mark), self.days(&draft));
+        let is_undated = days.is_err() && self.omissions.is_some();
+        match (cost, if is_undated { Ok(1) } else { days }) {
             (Ok(cost), Ok(days)) if !draft.gains.is_empty() => {
+                if let Some(omissions) =
+                    self.omissions.as_mut().filter(|_| is_undated || unread_level.is_some())
+                {
+                    let omitted = omissions.0.entry((draft.title.clone(), cost.amount)).or_default();
+                    omitted.days |= is_undated;
+                    omitted.level = omitted.level.take().or(unread_level);
+                }
                 let Draft { title, provider, gains, needs, register, language, group, .. } = draft;
                 self.found.offers.push(OfferLine {
                     title,
@@ -415,6 +463,9 @@ impl Reader<'_> {
                 "it is for beginners, so its skills count at level 1 unless they state another",
             );
         }
+        if let Some(cell) = unread_level(course) {
+            self.note(&course.title, &format!("`{cell}` is no level from 1 to 5, so its level is a guess"));
+        }
         let mut seen = std::collections::BTreeSet::new();
         gains.retain(|gain| seen.insert(gain.skill.clone()));
         if gains.len() > OFFER_GAINS_MAX {
@@ -524,6 +575,12 @@ impl Reader<'_> {
     fn note(&mut self, title: &str, note: &str) {
         self.remarks.entry(note.to_owned()).or_insert_with(|| (shown(title), 0)).1 += 1;
     }
+}
+
+/// The cell that stands in place of a course's level, unless each of its skills states its own.
+fn unread_level(course: &Course) -> Option<String> {
+    let is_needed = course.teaches.is_empty() || course.teaches.iter().any(|name| !name.contains('='));
+    course.unread_level.as_deref().filter(|_| is_needed).map(shown)
 }
 
 /// What a description seems to teach, and the labels of its side topics.

@@ -16,6 +16,8 @@ pub struct Course {
     pub teaches: Vec<String>,
     /// The level of what it teaches, where a name has none.
     pub level: Option<Level>,
+    /// What stands in place of a level, and is none: `All Levels`.
+    pub unread_level: Option<String>,
     /// What it says it is about.
     pub description: String,
     /// What is asked for beforehand: names or URIs.
@@ -127,6 +129,7 @@ fn course(value: &Value, notes: &mut Vec<String>) -> Course {
         provider: all(value.get("provider")).into_iter().find_map(|one| text(one.get("name").unwrap_or(one))),
         teaches: names("teaches"),
         level: None,
+        unread_level: None,
         description: value.get("description").and_then(text).unwrap_or_default(),
         needs: names("coursePrerequisites"),
         price,

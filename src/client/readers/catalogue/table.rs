@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use knackmesh_protocol::text::shown;
+use knackmesh_protocol::{skill::Level, text::shown};
 
 use super::schema_org::Course;
 use crate::{
@@ -54,7 +54,7 @@ const HEADINGS: [(ColumnRole, &str); 13] = [
         "days|duration|length|dauer|durée|duración|tage|weeks|months|hours|wochen|stunden",
     ),
     (ColumnRole::TimeUnit, "unit|duration unit|einheit"),
-    (ColumnRole::Level, "level|skill level|niveau"),
+    (ColumnRole::Level, "level|skill level|difficulty|difficulty level|niveau"),
     (
         ColumnRole::Provider,
         "provider|school|institution|college|organization|organisation|university|partner|offered by|anbieter",
@@ -213,7 +213,7 @@ fn suggest(table: &mut Import) {
             .map(|(role, rank)| (role, rank, at))
     };
     let mut named: Vec<_> = (0..wordings.len()).filter_map(ranked).collect();
-    // `Course` is often a code, and "Unit" and "Level" have other meanings in some catalogues.
+    // `Course` is often a code, and "Unit" has other meanings in some catalogues.
     let is_code = |cell: &str| cell.len() < 12 && cell.contains(|c: char| c.is_ascii_digit());
     named.sort_by_key(|(role, rank, at)| {
         (*role, *role == ColumnRole::Title && table.is_mostly(*at, is_code), *rank)
@@ -221,12 +221,6 @@ fn suggest(table: &mut Import) {
     for (role, _, at) in named {
         let is_fit = match role {
             ColumnRole::TimeUnit => table.sample(at).all(|cell| money::is_time_unit(&cell.to_lowercase())),
-            ColumnRole::Level => {
-                let is_level = |cell: &str| {
-                    matches!(cell.as_bytes(), [b'1'..=b'5']) || proficiency::word(cell).is_some()
-                };
-                table.first(ColumnRole::Skill).is_some() && table.sample(at).all(is_level)
-            }
             ColumnRole::PriceUnit => {
                 let is_group = |cell: &str| matches!(money::per_group(&format!("per {cell}")), (rest, Some(_)) if rest.is_empty());
                 table.rows().any(|row| is_group(table.cell(row, at)))
@@ -250,13 +244,28 @@ fn suggest(table: &mut Import) {
     let partial = table.unread(|at| is_priced(at) && money::is_partial(&wordings[at]));
     table.suggest(ColumnRole::Price, priced.into_iter().filter(|at| !partial.contains(at)));
     if let Some(at) = partial.first().filter(|_| table.first(ColumnRole::Price).is_none()) {
-        let (key, choice) = (table.key(*at), option("column", &format!("{}=price", table.key(*at))));
-        table.note(format!("`{key}` may be only a part of the price; if it is the total, add {choice}"));
+        let note = format!(
+            "`{}` may be only a part of the price; if it is the total, rename it to `Price`",
+            table.key(*at)
+        );
+        table.note(note);
     }
     if table.first(ColumnRole::Hours).is_none() {
         let is_time =
             |cell: &str| is_short(cell) && cell.contains(char::is_alphabetic) && money::span(cell).is_some();
         table.suggest(ColumnRole::Duration, such(table, &is_time));
+    }
+}
+
+/// `3`, `Level 3`, `Beginner Level` or `2 - Basic`.
+fn level_in(cell: &str) -> Option<Level> {
+    let is_label = |word: &str| proficiency::is_among("level|niveau|stufe", &word.to_lowercase());
+    let words: Vec<&str> = cell.split([' ', '-', '_']).filter(|word| !is_label(word)).collect();
+    let text = words.join(" ");
+    match (text.trim().trim_end_matches(".0").parse::<u8>(), Rating::read(&text)) {
+        (Ok(number), _) => Level::try_from(number).ok(),
+        (_, Rating::Level(level)) => Some(level),
+        _ => None,
     }
 }
 
@@ -266,7 +275,7 @@ fn rows(mut table: Import, choices: &TableChoices, notes: &mut Vec<String>) -> R
     suggest(&mut table);
     if table.first(ColumnRole::Title).is_none() {
         return Err(format!(
-            "there is no column `title`; {}. Name it with {}",
+            "there is no column `title`; {}. Rename one, or give `knack course new` {}",
             table.headings(),
             option("column", "HEADING=title")
         ));
@@ -299,8 +308,8 @@ fn rows(mut table: Import, choices: &TableChoices, notes: &mut Vec<String>) -> R
     if let Some(at) = column(ColumnRole::Duration)
         && table.rows().any(|row| time_unit(row).is_empty() && is_bare(table.cell(row, at)))
     {
-        let choice = option("column", &format!("{}=hours", table.key(at)));
-        notes.push(format!("durations without a unit were read as days; if they are hours, add {choice} to `knack course new`"));
+        let key = table.key(at);
+        notes.push(format!("durations without a unit were read as days; if they are hours, rename the column `{key}` to `Hours`"));
     }
     for (row, field) in table.rows().flat_map(|row| [(row, ColumnRole::Price), (row, ColumnRole::Duration)]) {
         if let Some(stored) = column(field).and_then(|at| table.unrounded(row, at)) {
@@ -318,7 +327,7 @@ fn rows(mut table: Import, choices: &TableChoices, notes: &mut Vec<String>) -> R
                 .filter(|name| !name.is_empty())
                 .collect()
         };
-        let level = cell(row, ColumnRole::Level);
+        let level = level_in(cell(row, ColumnRole::Level));
         let per = given(ColumnRole::PriceUnit).map(|unit| format!("per {unit}")).unwrap_or_default();
         let price = |price: String| {
             let parts = [price.as_str(), cell(row, ColumnRole::Currency), price_unit.as_str(), per.as_str()];
@@ -333,11 +342,8 @@ fn rows(mut table: Import, choices: &TableChoices, notes: &mut Vec<String>) -> R
             title: cell(row, ColumnRole::Title).to_owned(),
             provider: given(ColumnRole::Provider),
             teaches: several(ColumnRole::Skill),
-            level: level
-                .parse::<u8>()
-                .ok()
-                .and_then(|number| number.try_into().ok())
-                .or_else(|| proficiency::word(level)),
+            level,
+            unread_level: given(ColumnRole::Level).filter(|_| level.is_none()),
             description: cells(row, ColumnRole::Description),
             needs: several(ColumnRole::Prerequisites),
             price: given(ColumnRole::Price).map(price),

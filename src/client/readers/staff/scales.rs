@@ -82,7 +82,7 @@ impl Judged {
     pub fn notes(&self, table: &Import) -> Vec<String> {
         let assumed = self.0.values().filter(|one| !one.is_stated).map(|one| one.scale);
         let mut notes: Vec<String> = assumed
-            .map(|scale| format!("numbers were read on the scale {scale}, the highest as the best; state it if it is another"))
+            .map(|scale| format!("numbers were read on the scale {scale}, the highest as the best; `knack workforce build --scale` takes another"))
             .collect();
         notes.sort();
         notes.dedup();

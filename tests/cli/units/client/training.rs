@@ -133,6 +133,40 @@ fn a_course_counts_at_the_level_that_its_row_or_title_states() {
 }
 
 #[test]
+fn a_level_that_cannot_be_read_yields_to_a_known_one_and_is_doubted() {
+    let plan = |rows: &str| {
+        let catalogue = format!("Title,Skills,Days,Price,Level\nSQL A,SQL,1,£10,Beginner Level\n{rows}");
+        plan(staff(&[(2, "Excel")]), &[("SQL", 2)], &catalogue)
+    };
+    for (pounds, optimality) in [(500, Optimality::Proven), (20, Optimality::UncertainLevel)] {
+        let known = plan(&format!("SQL B,SQL,1,£100,Level 3\nSQL C,SQL,1,£{pounds},All Levels\n"));
+        assert_eq!((booked(&known), known.optimality), (json!([200, {"SQL B": 2}]), optimality));
+        assert_eq!(known.courses[0].level_doubt, None);
+    }
+    let guessed = plan("SQL C,SQL,1,£20,All Levels\n");
+    assert_eq!(booked(&guessed), json!([40, {"SQL C": 2}]));
+    assert_eq!(guessed.courses[0].level_doubt.as_deref(), Some("All Levels"));
+    assert_eq!(guessed.optimality, Optimality::UncertainLevel);
+}
+
+#[test]
+fn a_level_counts_for_skills_that_are_guessed_from_a_title() {
+    let catalogue =
+        "Title,Days,Price,Level\nPython,1,£10,Beginner Level\nPython programming,1,£100,Expert Level\n";
+    let plan = plan(staff(&[(2, "Excel")]), &[("Python", 2)], catalogue);
+    assert_eq!(booked(&plan), json!([200, {"Python programming": 2}]));
+}
+
+#[test]
+fn a_price_list_without_durations_is_enough_for_a_plan_but_not_for_a_posting() {
+    let catalogue = "Course,Skills,Price\nSQL A,SQL,£0\nPython,Python,£100\n";
+    let plan = plan(staff(&[(2, "Excel")]), &[("SQL", 2)], catalogue);
+    assert_eq!((booked(&plan), plan.courses[0].days), (json!([0, {"SQL A": 2}]), None));
+    assert!(plan.plan_csv().contains(",2,0 GBP,0 GBP,"), "{}", plan.plan_csv());
+    assert!(OfferDrafts::read_complete(&input("courses.csv", catalogue), None, &VOCABULARY).is_err());
+}
+
+#[test]
 fn the_same_work_is_planned_once_and_what_the_staff_cannot_supply_is_hired() {
     let (map, catalogue) =
         (|| staff(&[(4, "Python"), (11, "Excel")]), "Title,Skills,Price,Days\nPython,Python,£500,3\n");

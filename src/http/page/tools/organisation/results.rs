@@ -220,6 +220,7 @@ pub(super) fn plan(form: &Form, labels: Labels<'_>, analysis: &Analysis) -> Mark
                         Optimality::Proven => { p.soft { (language.say("maps-plan-proven")) } }
                         Optimality::SearchLimit => { p.note { (language.say("maps-plan-search-limit")) } }
                         Optimality::CountsOnly => { p.note { (language.say("maps-plan-counts-only")) } }
+                        Optimality::UncertainLevel => { p.note { (language.say("maps-plan-uncertain-level")) } }
                     }
                 } @else {
                     h2 { (language.say("maps-plan-title")) }

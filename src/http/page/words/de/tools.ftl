@@ -272,7 +272,7 @@ maps-at-level = { $skill } (Stufe: { $level })
 maps-of-job = { $range } von { $n } in diesem Beruf
 maps-of-wanted = { $range } von { $n } benötigten
 maps-doubt = { $course }. Prüfen Sie, ob der Kurs zur Stelle passt: „{ $word }“ kann ein anderes Fachgebiet bezeichnen.
-maps-level-doubt = { $course }. Prüfen Sie, ob der Kurs das Niveau erreicht: Im Titel steht „{ $word }“.
+maps-level-doubt = { $course }. Prüfen Sie, ob der Kurs das Niveau erreicht: Er wird mit „{ $word }“ beschrieben.
 maps-per-group = { $price } für eine Gruppe
 maps-per-groups = { $price } pro Gruppe: { $n ->
         [one] 1 Gruppe
@@ -281,6 +281,7 @@ maps-per-groups = { $price } pro Gruppe: { $n ->
 maps-plan-proven = Mit den passenden Kursen gibt es keinen günstigeren Plan.
 maps-plan-search-limit = Es ist nicht bewiesen, dass dieser Plan der günstigste ist. Es gibt zu viele Kombinationen, um alle zu vergleichen; er ist der beste gefundene.
 maps-plan-counts-only = Es ist nicht bewiesen, dass dieser Plan der günstigste ist. Eine Übersicht enthält nur Zahlen und sagt nicht, wem mehrere Kenntnisse fehlen. Laden Sie für einen genauen Plan die Personaltabelle selbst hoch.
+maps-plan-uncertain-level = Es ist nicht bewiesen, dass dieser Plan der günstigste ist, denn das Niveau einiger Kurse ist nur vermutet. Geben Sie für einen genauen Plan deren Niveau im Katalog an.
 maps-hires = { $role }: Die erfasste Belegschaft ist zu klein. Einzustellen sind { $n } von { $wanted } Personen. Der Plan enthält keine Plätze für sie.
 maps-without-place = { $n } ohne Platz, für { $role }
 maps-plan-title = Weiterbildungsplan

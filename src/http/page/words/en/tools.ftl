@@ -272,7 +272,7 @@ maps-at-level = { $skill } (level: { $level })
 maps-of-job = { $range } of { $n } in this job
 maps-of-wanted = { $range } of { $n } needed
 maps-doubt = { $course }. Check that it suits the job: “{ $word }” may name another field.
-maps-level-doubt = { $course }. Check that it reaches the level: its title says “{ $word }”.
+maps-level-doubt = { $course }. Check that it reaches the level: it is described as “{ $word }”.
 maps-per-group = { $price } for one group
 maps-per-groups = { $price } per group: { $n ->
         [one] 1 group
@@ -281,6 +281,7 @@ maps-per-groups = { $price } per group: { $n ->
 maps-plan-proven = No cheaper plan exists with the courses that fit.
 maps-plan-search-limit = This plan is not proven to be the cheapest. There are too many combinations to compare, and it is the best that was found.
 maps-plan-counts-only = This plan is not proven to be the cheapest. A map has only counts, and does not say who lacks several skills. For an exact plan, upload the staff table itself.
+maps-plan-uncertain-level = This plan is not proven to be the cheapest, because the level of some courses is a guess. For an exact plan, state their levels in the catalogue.
 maps-hires = { $role }: the counted staff is too small, so { $n } of the { $wanted } people must be hired. The plan has no places for them.
 maps-without-place = { $n } without a place, for { $role }
 maps-plan-title = Training plan
