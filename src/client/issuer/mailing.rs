@@ -26,13 +26,13 @@ const RELAY_RETRY: Duration = Duration::from_secs(120);
 
 #[knackmesh_macros::boxed]
 impl Issuer<'_> {
-    /// The SMTP relay through which this home sends certificates.
+    /// How this home sends certificates: through its SMTP relay, or in a workspace as its hub sends.
     ///
     /// # Errors
     /// When the home cannot be read.
     pub async fn relay(&self) -> Result<Option<MailSettings>, Error> {
         match HubSettings::of_host(self.client.home()?)? {
-            Some(host) => Ok(host.mail.filter(|mail| mail.smtp.is_some())),
+            Some(host) => Ok(host.mail),
             None => self.client.call(GetRelay {}).await,
         }
     }

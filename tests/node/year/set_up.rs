@@ -82,6 +82,24 @@ fn the_commands_for_mail_and_the_replica_work_and_only_a_working_setting_counts(
 
 #[test]
 #[virtual_time]
+fn a_hub_that_sends_through_a_command_sends_its_member_list_too() {
+    let (mut guild, mut console) = Association::found();
+    let (settings, mails) = (guild.hub.home().join("hub.toml"), guild.hub.file("mails"));
+    let with_command = |line: &str| match line.starts_with("smtp =") {
+        true => format!("command = [\"tee\", \"-a\", {mails:?}]\n"),
+        false => format!("{line}\n"),
+    };
+    let before = fs::read_to_string(&settings).expect("the settings");
+    fs::write(&settings, String::from_iter(before.lines().map(with_command))).expect("written");
+    guild.restart();
+    overview(&mut console).follow("Upload your member list").fill("Licence", "confirm membership");
+    console.attach("Member list", "members.csv", &list(0..1)).press("Preview").proceed();
+    world::sleep(Duration::from_secs(300));
+    assert!(fs::read_to_string(&mails).expect("an e-mail").contains(&address(0)));
+}
+
+#[test]
+#[virtual_time]
 fn the_list_jobs_and_partners_tick_themselves_and_the_checklist_goes_once_the_rest_is_skipped() {
     let (mut guild, mut console) = Association::found();
     let (other, mut other_console) = Association::numbered(1, "Sample Union");
