@@ -67,11 +67,12 @@ fn a_query_has_the_same_default_terms_everywhere() {
         });
         let [from, to] =
             ["at", "until"].map(|name| humantime::parse_rfc3339(&text(&row[name])).expect("a time"));
-        let hours = (to.duration_since(from).expect("a later time").as_secs() + 1800) / 3600;
-        (text(&row["purpose"]), text(&row["contact"]), hours)
+        // The erasure comes up to 14 hours before the period is over, so that its day has ended in no zone.
+        let days = (to.duration_since(from).expect("a later time").as_secs() + 15 * 3600) / (24 * 3600);
+        (text(&row["purpose"]), text(&row["contact"]), days)
     };
     let by_command = terms(&command, &|| drop(command.run(&["query", "rust"])));
-    assert_eq!(by_command, ("recruitment".to_owned(), String::new(), 30 * 24));
+    assert_eq!(by_command, ("recruitment".to_owned(), String::new(), 30));
 
     let visitor = Visitor::of(&web);
     let search = || {

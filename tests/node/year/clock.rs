@@ -115,7 +115,10 @@ fn a_hub_that_was_off_for_months_deletes_only_after_its_operator_has_confirmed_t
     guild.hub.up(&[]);
     world::advance(8);
     assert!(guild.distrusts_its_clock());
-    assert_eq!((guild.applications(), guild.suspended(), healthz().0), (1, 0, 503));
+    // No screen shows an application after its deletion date, so its file tells whether it is kept.
+    let folder = guild.home_of("Sample Hospital").join("cvs");
+    let cvs = || fs::read_dir(&folder).expect("a folder").count();
+    assert_eq!((cvs(), guild.suspended(), healthz().0), (1, 0, 503));
 
     let mut console = guild.console_at(guild.mail.read(OFFICE, "needs attention").link("/console"));
     console.sees("today is 19 October 2027");
@@ -126,7 +129,7 @@ fn a_hub_that_was_off_for_months_deletes_only_after_its_operator_has_confirmed_t
     healthz();
     world::sleep(5 * MINUTE);
     assert!(!guild.distrusts_its_clock());
-    assert_eq!((guild.applications(), guild.suspended(), healthz().0), (0, 3, 200));
+    assert_eq!((cvs(), guild.suspended(), healthz().0), (0, 3, 200));
 }
 
 #[test]
