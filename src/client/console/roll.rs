@@ -332,7 +332,7 @@ impl Roll {
     pub async fn apply(&self, plan: &RollPlan, is_complete: bool, language: Language) -> Result<(), Error> {
         plan.question.clone().map_or(Ok(()), Err)?;
         self.office.shares().confirm_site().await?;
-        // A new address gets a new link, unless the operator has switched the old one off.
+        // A new address gets a new link, unless the old one was switched off.
         self.office.shares().synchronise().await;
         let settings = self.hub.console("").settings()?;
         // The last e-mail of a long list waits for the daily quota, and its code must outlast that.

@@ -168,7 +168,7 @@ impl Issuer<'_> {
     ) -> Result<Pickup, Error> {
         let addresses = self.code_addresses().await?;
         if email.is_some() {
-            // Another address gets a new link, unless a hub's operator has switched the old one off.
+            // Another address gets a new link, unless its recipient or a hub's operator has switched the old one off.
             self.client.shares().synchronise().await;
         }
         self.client.call(ResendPickup { number, email, code_valid_for_ms: valid_for_ms, addresses }).await?;

@@ -259,6 +259,7 @@ impl OpenHome {
     }
 
     /// Makes a new code, which voids the old one. A corrected address gets a new check link, since a stranger may have the old.
+    /// A link that was switched off stays off.
     #[operation(Computer, Capacity, role = Issuer, logs = "certificate-resent")]
     pub(crate) fn resend_pickup(&mut self, params: ResendPickup) -> Result<Pickup, Error> {
         self.concerns(Concerned::Recipient(params.number));
@@ -279,7 +280,8 @@ impl OpenHome {
     ) -> Result<Pickup, Error> {
         if let Some(address) = &params.email {
             let earlier = std::mem::replace(&mut record.email, email(address)?);
-            if !earlier.is_empty() && earlier != record.email {
+            let is_switched_off = self.check_share(&record)?.is_some_and(|share| share.text.is_none());
+            if !earlier.is_empty() && earlier != record.email && !is_switched_off {
                 self.new_check_link(&mut record)?;
             }
             self.address_check_link(&record)?;

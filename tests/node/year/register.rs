@@ -159,6 +159,21 @@ fn a_school_keeps_its_corrections_and_cannot_replace_a_link_that_the_operator_sw
     school.press("Preview").press("Issue 1 certificate");
     assert_eq!(guild.recipient(SCHOOL, 4)["hours"], 8.0);
 
+    // Ben switches his link off. No other address brings it back.
+    let link = || text(&guild.recipient(SCHOOL, 2)["check"]["url"]);
+    let switched_off = link();
+    school.go(&guild.work("/recipients/2")).press("Send the e-mail");
+    let mut own = Browser::open(guild.mail.read("ben@example.org", "Sample Course").link("/m/"));
+    own.open_own_page(&guild.mail, "ben@example.org").press("Switch off now");
+    school.go(&guild.work("/recipients/2")).fill("#email", "ben@work.example").press("Create a new code");
+    school.sees("This link was switched off");
+    let out = guild.hub.file("resent");
+    guild.run_at(SCHOOL, &["issuer", "pickup", "resend", "2", "--email", "ben@home.example", "--out", &out]).ok();
+    assert_eq!(link(), switched_off);
+    school.go(&guild.work("/recipients/2")).press("Create a new link");
+    settle();
+    Browser::open(&link()).sees("Ben Sample").sees("Valid certificate");
+
     let operator = Client::open(guild.hub.home()).expect("a home");
     school.go(&guild.work("/recipients/3")).fill("#email", "other@example.org");
     // Ben's was replaced between the report and the decision.
