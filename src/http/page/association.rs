@@ -182,6 +182,14 @@ async fn change(site: &Site, language: Language, sent: &Sent) -> Outcome {
                 return Ok(Answer::Nothing);
             };
             shown_choice(language, known).check(sent, language)?;
+            if action == "stop" && known.choice == Choice::Follows {
+                let said = |name: &str| language.with(name, [("hub", known.name.as_str().into())]);
+                let (title, result) = (said("association-stop-sure"), said("association-stop-result"));
+                let question = Question::new(title, result, language.say("association-stop"));
+                if let Some(asked) = question.back(PLACE).ask(language, sent, "/settings") {
+                    return asked;
+                }
+            }
             associations.follow(hub, action == "follow").await?;
         }
         _ => return Ok(Answer::Nothing),

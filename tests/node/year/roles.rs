@@ -47,6 +47,7 @@ fn a_role_ends_when_it_is_taken_away_and_the_log_names_whom_a_change_concerned()
     let renaming = json!({ "name": "Another Name", "contact": COLLEAGUE });
     assert_eq!(clerk.send("organisation", Some(renaming)).0, 403);
     owner.go(&at("/association")).press("Stop using the list");
+    owner.sees("no longer count as confirmed by Sample Guild").press("Stop using the list");
 
     let certificate =
         json!({ "name": "Ada Sample", "email": "ada@example.org", "achievement": "Sample Course" });

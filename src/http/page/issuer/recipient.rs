@@ -103,6 +103,7 @@ pub(super) async fn show(site: &Site, mut form: Form, number: u64, asked: &Sent)
         (form.summary())
         (undelivered)
         @if !asked.get("corrected").is_empty() { p.done role="status" { (language.say("certs-corrected")) } }
+        @if !asked.get("unchanged").is_empty() { p role="status" { (language.say("certs-name-same")) } }
         @if asked.get("corrected") == "link" { p.note.care { (language.say("certs-corrected-link")) } }
         @if may(RollAction::Erase) { (erasures::decision(site, language, number, &shown).await?) }
         (misnamed)
@@ -260,9 +261,13 @@ pub(super) async fn change(site: &Site, language: Language, number: u64, sent: S
         }
         "revoke" => ("why", issuer.revoke_pickup(number, sent.parsed("why")?).await.map(|_| "")),
         "correct" => {
-            let link = |row: PickupRow| row.check.map(|link| link.url);
-            let (before, after) = (link(row), issuer.correct_name(number, sent.get("name")).await.map(link));
-            ("name", after.map(|after| if after == before { "?corrected=1" } else { "?corrected=link" }))
+            let link = |row: &PickupRow| row.check.as_ref().map(|link| link.url.clone());
+            let query = |after: PickupRow| match (after.name == row.name, link(&after) == link(&row)) {
+                (_, false) => "?corrected=link",
+                (true, true) => "?unchanged=1",
+                (false, true) => "?corrected=1",
+            };
+            ("name", issuer.correct_name(number, sent.get("name")).await.map(query))
         }
         "erase" => ("", issuer.erase_pickup(number).await.map(|_| "")),
         "keep" => ("", site.client().call(KeepRegisterEntry { number }).await.map(|()| "")),

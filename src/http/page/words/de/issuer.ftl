@@ -116,6 +116,7 @@ certs-correct = Namen korrigieren
 certs-correct-what = Das Zertifikat bleibt gültig, und sein Prüflink zeigt den korrigierten Namen.
 certs-correct-now = Namen speichern
 certs-corrected = Der Name ist korrigiert. Falls es einen Ausdruck gibt, drucken Sie ihn neu.
+certs-name-same = Der Name ist unverändert.
 certs-corrected-only = Falls die Person weitere Zertifikate von Ihnen hat, korrigieren Sie auch diese.
 certs-other-name = Ein weiteres Zertifikat für diese E-Mail-Adresse lautet noch auf { $name }. Öffnen Sie es zum Korrigieren:
 certs-corrected-link = Ihr Hub kann kein Zertifikat ersetzen. Dieses hat deshalb einen neuen Prüflink. Senden Sie ihn der Person.
@@ -360,7 +361,7 @@ mail-send-one = E-Mail senden
 mail-send-again = E-Mail erneut senden
 mail-sent = { $n ->
         [one] 1 E-Mail gesendet.
-       *[other] { $n } E-Mails gesendet.
+       *[other] Insgesamt { $n } E-Mails gesendet.
     }
 mail-queued = { $n } in der Warteschlange.
 mail-failed = { $n } abgelehnt: Wählen Sie den Namen, um die Adresse zu korrigieren.

@@ -116,6 +116,7 @@ certs-correct = Correct the name
 certs-correct-what = The certificate stays valid, and its check link shows the corrected name.
 certs-correct-now = Save the name
 certs-corrected = The name is corrected. If they have a paper copy, print it again.
+certs-name-same = The name is unchanged.
 certs-corrected-only = If they have other certificates from you, correct those too.
 certs-other-name = Another certificate for this e-mail address still says { $name }. Open it to correct it:
 certs-corrected-link = Your hub cannot replace a certificate, so this one has a new check link. Send it to them.
@@ -363,7 +364,7 @@ mail-send-one = Send the e-mail
 mail-send-again = Send the e-mail again
 mail-sent = { $n ->
         [one] 1 e-mail sent.
-       *[other] { $n } e-mails sent.
+       *[other] In total, { $n } e-mails sent.
     }
 mail-queued = { $n } waiting.
 mail-failed = { $n } refused: select the name to correct the address.
