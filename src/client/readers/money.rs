@@ -115,7 +115,9 @@ pub fn price(text: &str, usual: &Currency, mark: Option<char>) -> Result<Price, 
     let is_odd = before.contains('(')
         || before.strip_suffix(['.', ',']).is_some_and(|rest| !rest.ends_with(char::is_alphabetic));
     if is_odd || !terms.iter().all(|term| is_known(term)) || (after.contains('+') && !mentions_tax) {
-        return Err(format!("{NO_PRICE}; write the total as one amount, such as 450 EUR"));
+        return Err(format!(
+            "{NO_PRICE}; write one person's total as `450 EUR`, or a group's as `900 EUR per group of up to 12`"
+        ));
     }
     let named = currency(&terms, usual)?;
     let currency = named.clone().unwrap_or_else(|| usual.clone());
