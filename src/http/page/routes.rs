@@ -352,7 +352,7 @@ fn with_forms(site: &Site, language: Language, address: &str, Html(page): Html<S
     let mut page = ticket::issue(&page, address);
     let drafts = maud::html! {
         div #drafts hidden data-reader=(submission::reader(site)) data-restored=(language.say("form-restored"))
-            data-discard=(language.say("form-discard")) {}
+            data-outdated=(language.say("form-outdated")) data-discard=(language.say("form-discard")) {}
     };
     page.insert_str(page.rfind("</body>").unwrap_or(page.len()), &drafts.0);
     Html(page)

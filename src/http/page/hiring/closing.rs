@@ -142,7 +142,7 @@ async fn fill_screen(site: &Site, number: u64, form: &Form) -> Outcome {
             (form.field("message", "hire-fill-to-others").lines(4))
             p.actions {
                 button.main-action { (language.say("hire-fill-confirm")) }
-                a href={ "/hire/" (number) } { (language.say("hire-cancel")) }
+                a href={ "/hire/" (number) } data-cancel { (language.say("hire-cancel")) }
             }
         }
     };
@@ -192,7 +192,7 @@ pub(super) async fn show_delete(site: &Site, number: u64, form: &Form) -> Outcom
         form.actions method="post" action={ "/hire/" (number) "/delete" } {
             (ending.shown(language))
             button.main-action.grave { (title) }
-            a href={ "/hire/" (number) } { (language.say("hire-cancel")) }
+            a href={ "/hire/" (number) } data-cancel { (language.say("hire-cancel")) }
         }
     };
     Screen::with_form(title, JOBS, form, body)

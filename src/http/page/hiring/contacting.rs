@@ -137,7 +137,7 @@ async fn screen(site: &Site, number: u64, advert: &Advert, mut form: Form) -> Ou
                 }
                 p.actions {
                     button.main-action { (language.with("hire-send", [("people", people.len().into())])) }
-                    a href={ "/hire/" (number) } { (language.say("hire-cancel")) }
+                    a href={ "/hire/" (number) } data-cancel { (language.say("hire-cancel")) }
                 }
             }
             section.stays aria-labelledby="recipients" {

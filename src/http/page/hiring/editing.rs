@@ -124,7 +124,7 @@ fn screen(site: &Site, number: u64, saved: &Advert, form: &Form) -> Outcome {
             (form.field("text", "hire-advert").hint("hire-text-hint").lines(12))
             p.actions {
                 button.main-action { (language.say("hire-save")) }
-                a href={ "/hire/" (number) } { (language.say("hire-cancel")) }
+                a href={ "/hire/" (number) } data-cancel { (language.say("hire-cancel")) }
             }
         }
     };

@@ -55,7 +55,7 @@ async fn screen(site: &Site, number: u64, mut form: Form) -> Outcome {
             (form.field("message", "hire-message").hint("applicants-turn-down-hint").lines(5).required())
             p.actions {
                 @if count > 0 { button.main-action { (language.with("hire-send", [("people", count.into())])) } }
-                a href=(view.address(&[], &ticks)) { (language.say("hire-cancel")) }
+                a href=(view.address(&[], &ticks)) data-cancel { (language.say("hire-cancel")) }
             }
         }
     };

@@ -112,7 +112,7 @@ fn screen(site: &Site, form: &Form, advert: &Advert) -> Outcome {
                 input type="hidden" name="reading" value=(serde_json::to_string(advert).map_err(|_| damaged())?);
                 p.actions {
                     button.main-action { (language.say("hire-find-matches")) }
-                    a href="/hire/new" { (language.say("hire-cancel")) }
+                    a href="/hire/new" data-cancel { (language.say("hire-cancel")) }
                 }
             }
             @if !advert.text.is_empty() { (lines(site, language, advert)) }

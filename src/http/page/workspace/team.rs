@@ -263,7 +263,7 @@ pub(super) async fn colleague(seat: &Seat, number: u64, mut form: Form) -> Outco
         form.panel.flow.job-form method="post" action=(here) {
             (shown)
             (role_fields(&form, &jobs))
-            p.actions { button.main-action name="do" value="roles" { (language.say("colleague-save")) } a href=(PLACE) { (language.say("hire-cancel")) } }
+            p.actions { button.main-action name="do" value="roles" { (language.say("colleague-save")) } a href=(PLACE) data-cancel { (language.say("hire-cancel")) } }
         }
         @if number != seat.account.number {
             @for (action, name) in [("reset", again), ("remove", remove)] {

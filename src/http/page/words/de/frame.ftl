@@ -31,6 +31,7 @@ form-done-why = Es wurde beim ersten Mal ausgeführt und nicht wiederholt.
 form-back = Zurück zum Formular
 form-unsent = Ihr Text wurde nicht gesendet
 form-restored = Ihre frühere Eingabe ist wieder da. Sie wurde noch nicht gesendet.
+form-outdated = Dieses Feld hat sich seit Ihrer Eingabe geändert. Ihr Text wurde nicht gesendet:
 form-discard = Verwerfen
 form-file-kept = Behalten: { $name }
 form-file-again = Wählen Sie { $name } erneut.

@@ -31,6 +31,7 @@ form-done-why = It was carried out the first time, and not again.
 form-back = Back to the form
 form-unsent = What you wrote was not sent
 form-restored = What you entered here earlier is back. It has not been sent.
+form-outdated = This field has changed since you typed in it. Your text has not been sent:
 form-discard = Discard it
 form-file-kept = Kept: { $name }
 form-file-again = Choose { $name } again.
