@@ -59,9 +59,13 @@ fn weekday(language: Language, at: &ZonedDateTime) -> String {
     language.say(&format!("weekday-{}", at.weekday().to_monday_one_offset()))
 }
 
-/// A day: `6 January 2027`.
+/// A day without a time, in the home's zone and so the same for every reader: `6 January 2027`.
 pub(super) fn day(language: Language, at: Timestamp) -> String {
-    language.date(&local(at).date().to_string())
+    language.calendar_day(crate::clock::zone().day_at(at))
+}
+
+fn date(language: Language, at: &ZonedDateTime) -> String {
+    language.date(&at.date().to_string())
 }
 
 /// An instant: `Tuesday, 18:00` where that is clear, otherwise with its date.
@@ -69,7 +73,7 @@ pub(super) fn moment(language: Language, at: Timestamp) -> String {
     let (zoned, now) = (local(at), now());
     let day = match at.since_ms(now).max(now.since_ms(at)) < CLEAR_MS {
         true => weekday(language, &zoned),
-        false => self::day(language, at),
+        false => date(language, &zoned),
     };
     format!("{day}, {}", clock(&zoned))
 }
@@ -78,7 +82,7 @@ pub(super) fn moment(language: Language, at: Timestamp) -> String {
 pub(super) fn span(language: Language, start: Timestamp, minutes: u32) -> (String, i32) {
     let (from, to) = (local(start), local(start.plus_ms(u64::from(minutes) * 60_000)));
     let text =
-        format!("{}, {}, {}–{}", weekday(language, &from), day(language, start), clock(&from), clock(&to));
+        format!("{}, {}, {}–{}", weekday(language, &from), date(language, &from), clock(&from), clock(&to));
     (text, from.offset().seconds() / 60)
 }
 
