@@ -162,8 +162,8 @@ fn a_school_keeps_its_corrections_and_cannot_replace_a_link_that_the_operator_sw
     // Ben switches his link off. No other address brings it back.
     let link = || text(&guild.recipient(SCHOOL, 2)["check"]["url"]);
     let switched_off = link();
-    school.go(&guild.work("/recipients/2")).press("Send the e-mail");
-    let mut own = Browser::open(guild.mail.read("ben@example.org", "Sample Course").link("/m/"));
+    let pickup = guild.run_at(SCHOOL, &["issuer", "pickup", "link", "2"]).ok().json();
+    let mut own = Browser::open(&text(&pickup["personal_link"]));
     own.open_own_page(&guild.mail, "ben@example.org").press("Switch off now");
     school.go(&guild.work("/recipients/2")).fill("#email", "ben@work.example").press("Create a new code");
     school.sees("This link was switched off");
