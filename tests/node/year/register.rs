@@ -168,7 +168,9 @@ fn a_school_keeps_its_corrections_and_cannot_replace_a_link_that_the_operator_sw
     school.go(&guild.work("/recipients/2")).fill("#email", "ben@work.example").press("Create a new code");
     school.sees("This link was switched off");
     let out = guild.hub.file("resent");
-    guild.run_at(SCHOOL, &["issuer", "pickup", "resend", "2", "--email", "ben@home.example", "--out", &out]).ok();
+    guild
+        .run_at(SCHOOL, &["issuer", "pickup", "resend", "2", "--email", "ben@home.example", "--out", &out])
+        .ok();
     assert_eq!(link(), switched_off);
     school.go(&guild.work("/recipients/2")).press("Create a new link");
     settle();

@@ -35,7 +35,7 @@ fn a_role_ends_when_it_is_taken_away_and_the_log_names_whom_a_change_concerned()
     let mut stale = guild.sign_in_at_work(&at("/team/2"), RECRUITER);
     owner.go(&at("/team/2")).untick("Reviewer").press("Save roles").sees("No role");
     jon.expect_status(403).go(&at("/hire/2"));
-    owner.follow("Jon Sample").tick("Issuer").press("Save roles");
+    owner.follow("Jon Sample").tick("Issuer").press("Save roles").sees("The roles are saved");
     stale.expect_refusal().press("Save roles").sees("The roles of Jon Sample are now: Issuer");
     jon.expect_status(403).go(&at("/hire/2"));
 

@@ -40,7 +40,7 @@ screens! { v:
     post "/account" Anyone [Basic, Recent, Independent] => account::change(seat(&v.site)?, Form::of(v.language, v.sent)).await,
     get "/account/tokens" Staff [Recent] => tokens::show(&v.site, &Form::new(v.language), None),
     post "/account/tokens" Staff [Recent, Ending, Logs("tokens")] => tokens::change(&v.site, Form::of(v.language, v.sent)),
-    get "/team" Owner [Recent] => team::show(seat(&v.site)?, team::blank(seat(&v.site)?, v.language), None).await,
+    get "/team" Owner [Recent] => team::list(seat(&v.site)?, v.language, !v.sent.get("saved").is_empty()).await,
     post "/team" Owner [Recent, Independent] => team::invite(seat(&v.site)?, Form::of(v.language, v.sent)).await,
     get "/team/{account}" Owner [Recent] => team::colleague(seat(&v.site)?, v.number(1), Form::new(v.language)).await,
     post "/team/{account}" Owner [Recent, Ending] => team::change(seat(&v.site)?, v.number(1), Form::of(v.language, v.sent)).await,

@@ -136,7 +136,12 @@ fn standing(language: Language, account: &Account) -> Markup {
     }
 }
 
-/// `notice` is what became of an invitation.
+pub(super) async fn list(seat: &Seat, language: Language, is_saved: bool) -> Outcome {
+    let notice = is_saved.then(|| html! { p.done role="status" { (language.say("colleague-saved")) } });
+    show(seat, blank(seat, language), notice).await
+}
+
+/// `notice` is what became of an invitation or a change.
 pub(super) async fn show(seat: &Seat, form: Form, notice: Option<Markup>) -> Outcome {
     let (language, team, jobs) =
         (form.language, seat.client.call(GetTeam {}).await?, seat.client.hiring().list().await?);
@@ -332,5 +337,9 @@ pub(super) async fn change(seat: &Seat, number: u64, mut form: Form) -> Outcome 
     }
     workspace.record(action, Some(Subject::Account(number)), Vec::new()).await;
     workspace.replace_removed_contact().await?;
-    Ok(Answer::Go(if is_own { "/" } else { PLACE }.to_owned()))
+    Ok(Answer::Go(match action {
+        _ if is_own && !(action == "roles" && roles.owner) => "/".to_owned(),
+        "roles" => format!("{PLACE}?saved=1"),
+        _ => PLACE.to_owned(),
+    }))
 }

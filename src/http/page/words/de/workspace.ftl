@@ -83,6 +83,7 @@ colleague-barred = Der Hub hat Ihre Organisation gesperrt, daher können Sie nie
 colleague-copy = Link kopieren
 colleague-mail = { $who } hat Sie in den Knack-Arbeitsbereich von { $organisation } eingeladen. Dieser Link gilt 7 Tage:
 colleague-save = Rollen speichern
+colleague-saved = Die Rollen sind gespeichert.
 colleague-reset = Anmeldung zurücksetzen
 colleague-reset-ask = Die Anmeldung von { $name } zurücksetzen?
 colleague-reset-why = Bei verlorenem Passwort oder Handy: meldet diese Person ab und erstellt eine neue Einladung.

@@ -83,6 +83,7 @@ colleague-barred = The hub has barred your organisation, so you cannot invite an
 colleague-copy = Copy link
 colleague-mail = { $who } has invited you to the Knack workspace of { $organisation }. This link works for 7 days:
 colleague-save = Save roles
+colleague-saved = The roles are saved.
 colleague-reset = Reset sign-in
 colleague-reset-ask = Reset the sign-in of { $name }?
 colleague-reset-why = For a lost password or phone: signs this colleague out, and makes a new invitation.
