@@ -118,7 +118,12 @@ impl Zone {
     pub fn last_day(&self, end: Timestamp) -> Day {
         let last = end.minus_ms(1);
         let is_utc_midnight = Day::in_utc(last).end_in_utc() == end;
-        if is_utc_midnight { Day::in_utc(last) } else { self.ending(end).offset.day_at(last) }
+        match self.ending(end) {
+            _ if is_utc_midnight => Day::in_utc(last),
+            // The clocks may change at that very midnight.
+            ending if ending == self.local(end) => self.day_at(last),
+            ending => ending.day(),
+        }
     }
 
     /// The beginning of a credential that is awarded on a day, unless that day is still ahead at `now`.

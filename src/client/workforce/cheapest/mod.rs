@@ -52,6 +52,7 @@ pub struct Quota {
 
 /// Bounds on the work. They count steps and not time, so every computer gives the same plan.
 #[derive(Clone, Copy, Debug)]
+#[cfg_attr(target_os = "wasi", expect(dead_code, reason = "the phone app has no solver"))]
 pub struct Budget {
     /// Courses that the searches look at.
     pub steps: u64,
