@@ -309,8 +309,8 @@ fn an_associations_first_year() {
     assert!(backups.iter().any(|name| name.contains(&yesterday[..10])), "{backups:?}");
     assert_eq!(backups.len(), HUB_BACKUPS_KEPT);
     guild.check_reminders_and_deletions();
-    // Erasures are due on days 190, 250 and 380. The daily duty warns of them.
-    assert_eq!(guild.days_of(RECRUITER, "deleted soon"), [176, 237, 366]);
+    // Erasures are due on days 221, 251 and 380. The daily duty warns of them.
+    assert_eq!(guild.days_of(RECRUITER, "deleted soon"), [207, 237, 366]);
     assert_eq!(guild.days_of(RECRUITER, "closes soon"), [66]);
     // An applicant withdraws on day 12.
     assert_eq!(guild.days_of(RECRUITER, "waits for you"), [0, 0, 10, 12, 55, 55, 400]);

@@ -157,9 +157,9 @@ impl Association {
         phone.follow("Messages").sees("Hired").follow(TITLE).sees("Ended the conversation");
     }
 
-    /// Days 380 and 381.
+    /// Days 379 to 381. She has agreed to day 380.
     pub fn erase_the_last_applicant(&mut self) {
-        self.live_until(380);
+        self.live_until(379);
         assert_eq!(self.held(), [STAYS]);
         self.live_until(381);
         assert_eq!(self.held(), [0; 0]);
