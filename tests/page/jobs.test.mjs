@@ -172,6 +172,7 @@ test("somebody sees why a job fits, the way there, and what an application shows
   await go(german, "/announce");
   await shot(german, "announce-de");
   await press(german, JOB);
+  await press(german, "Zurückziehen");
   await until(page, page.getByRole("heading", { name: "This job is no longer posted" }));
   await press(german, "Data");
   await german.getByRole("heading", { name: "Data" }).waitFor({ state: "detached" });

@@ -293,7 +293,8 @@ test("they finish, and the employer's search finds her by what she earned, prove
   await publish(EARNED);
   await employer.getByText("Why this match?").click();
   const found = await look(employer, "found-again");
-  assert.ok(found.includes("Maren Okafor") && found.includes(`${EARNED} (Verified by ${HOSPITAL})`), found);
+  assert.ok(!found.includes("Maren Okafor"), "her name stays in her conversation");
+  assert.ok(found.includes(`${EARNED} (Verified by ${HOSPITAL})`), found);
   await employer.getByRole("heading", { name: `${PROJECT}: ${POSITION}, ${HOSPITAL}` }).waitFor();
   await employer.locator(".match .side .tag.good").getByText("Signature valid; issued by you").waitFor();
 });
