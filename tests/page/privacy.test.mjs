@@ -179,7 +179,8 @@ test("the recruiter finds nurse and translator, and each request reaches its own
   await switchTo("Main profile");
 
   const cards = [await find("carry out wound care", 1), await find("translate texts", 1)];
-  assert.match(cards[0], /Maren/);
+  assert.match(cards[0], /carry out wound/i);
+  assert.doesNotMatch(cards[0], /Maren/, "her name stays in her conversation");
   assert.doesNotMatch(cards[1], /Maren|general care|carry out wound/i);
   const [first, second] = nurse.run("profile", "list").map((/** @type {{view: string}} */ { view }) => {
     const { sequence, content } = clinic.run("node", "lookup", view);
