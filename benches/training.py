@@ -12,6 +12,7 @@ import random
 import resource
 import subprocess
 import tempfile
+from typing import Any
 
 OCCUPATIONS = """accountant,cook,welder,electrician,warehouse worker,software developer,data analyst,baker,plumber,carpenter,
 receptionist,pharmacist,sales assistant,marketing manager,human resources manager,bus driver,security guard,
@@ -38,37 +39,37 @@ args = parser.parse_args()
 program = os.path.abspath(os.environ.get("KNACK", "target/release/knack"))
 
 
-def knack(*words):
-    return json.loads(subprocess.run([program, "--json", *words], check=True, capture_output=True).stdout)
+def knack(*words: str) -> dict[str, Any]:
+    return dict(json.loads(subprocess.run([program, "--json", *words], check=True, capture_output=True).stdout))
 
 
-def cpu_seconds():
+def cpu_seconds() -> float:
     usage = resource.getrusage(resource.RUSAGE_CHILDREN)
     return usage.ru_utime + usage.ru_stime
 
 
-def skills_of(occupation):
+def skills_of(occupation: str) -> list[str]:
     job = knack("job", "new", "--occupation", occupation)
     names = [need["label"] for need in job["must"] + job["nice"] if "/occupation/" not in need["skill"]]
     return [name for name in names if not set(name) & set(",;()")]
 
 
-def write(name, headings, rows):
+def write(name: str, headings: list[str], rows: list[list[str]]) -> None:
     with open(name, "w", newline="", encoding="utf-8") as file:
         csv.writer(file).writerows([headings, *rows])
 
 
-def course(number, skills, groups, flat, asking, draw):
+def course(number: int, skills: list[str], groups: float, flat: float, asking: float, draw: random.Random) -> list[str]:
     taught = draw.sample(skills, min(len(skills), draw.choice([1, 1, 2, 2, 3])))
-    price, per, size = sum(draw.randint(80, 400) for _ in taught), "person", ""
+    price, per, size = sum(draw.randint(80, 400) for _ in taught), "person", 0
     if draw.random() < groups:
-        size = "" if draw.random() < flat else draw.randint(6, 24)
+        size = 0 if draw.random() < flat else draw.randint(6, 24)
         price, per = round(price * (size or draw.randint(10, 120)) * draw.uniform(0.5, 0.95)), "group"
     asks = draw.choice(skills) if draw.random() < asking else ""
-    return [f"{taught[0]} {number}", "; ".join(taught), asks, f"{price} GBP per {per}", size, 2]
+    return [f"{taught[0]} {number}", "; ".join(taught), asks, f"{price} GBP per {per}", str(size or ""), "2"]
 
 
-def measure(shape, known):
+def measure(shape: str, known: dict[str, list[str]]) -> None:
     count, width, lacking, groups, flat, asking, planned = SHAPES[shape]
     draw = random.Random(f"{shape} {args.seed}")
     jobs = [(title, known[title][:width]) for title in draw.sample(OCCUPATIONS, count)]
