@@ -175,6 +175,7 @@ test("somebody sees why a job fits, the way there, and what an application shows
   await press(german, "Zurückziehen");
   await until(page, page.getByRole("heading", { name: "This job is no longer posted" }));
   await press(german, "Data");
+  await german.getByRole("button", { name: "Zurückziehen", exact: true }).click();
   await german.getByRole("heading", { name: "Data" }).waitFor({ state: "detached" });
   assert.equal(hospital.run("course", "list").length, 2);
 });
