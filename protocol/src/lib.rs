@@ -12,7 +12,7 @@ extern crate knackmesh_base;
 pub use knackmesh_base::at_rest;
 use knackmesh_base::{base58, memo, percent};
 #[doc(inline)]
-pub use knackmesh_base::{id, key, skill, terms, text, time, wire};
+pub use knackmesh_base::{career, id, key, skill, terms, text, time, wire};
 #[doc(inline)]
 pub use knackmesh_credentials::{
     claim_path, credential, dcql, did, evidence, jose, json, ledger, log, rdf, x509,

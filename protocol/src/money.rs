@@ -54,6 +54,18 @@ pub struct Currency(String);
 #[error("a currency is three letters: EUR, CHF")]
 pub struct NotACurrency;
 
+impl Per {
+    /// What an amount for this time comes to in a year of full-time work: 260 days of 8 hours.
+    pub fn yearly(self, amount: u64) -> u64 {
+        amount.saturating_mul(match self {
+            Per::Hour => 2080,
+            Per::Day => 260,
+            Per::Month => 12,
+            Per::Year => 1,
+        })
+    }
+}
+
 impl Pay {
     /// Whether the lesser amount comes first, and both are within the bound.
     pub fn is_legal(&self) -> bool {

@@ -34,6 +34,7 @@ mod encoding;
 mod identifiers;
 mod introduction;
 mod month;
+mod particulars;
 mod reduction;
 mod renewal;
 mod selection;
@@ -44,9 +45,11 @@ pub use self::{
     identifiers::Identifier,
     introduction::{CareerStage, Introduction, IntroductionError},
     month::{Month, NotAMonth},
+    particulars::{Contract, Particulars, ParticularsError, PayWish, Start},
     selection::Selection,
     tombstone::Tombstone,
 };
+pub use crate::career::{Education, Experience, Fluency};
 
 /// What a summary, or its consent, has besides the content: view, times, node and the like.
 const OVERHEAD_BYTES: usize = 232;
@@ -192,13 +195,14 @@ pub struct Content {
     details: Box<Details>,
 }
 
-/// What a person states besides claims and terms. Each part is legal by its type.
+/// What a person states besides claims and terms. Each part but the particulars is legal by its type.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Details {
     pub area: Option<Area>,
     pub hours: Option<Hours>,
     pub introduction: Introduction,
     pub words: OwnWords,
+    pub particulars: Particulars,
 }
 
 /// A content that has not been checked.
@@ -243,6 +247,9 @@ pub enum SummaryError {
     /// The headline is too long or holds control characters.
     #[error("the headline is over {HEADLINE_BYTES_MAX} bytes or holds control characters")]
     Headline,
+    /// A particular is out of its bounds, or a list of them is unsorted.
+    #[error("a particular is out of its bounds, unsorted or repeated")]
+    Particulars,
     /// Too many proofs, one too long, a claim of one that is not there, or one that is no claim's.
     #[error(
         "a summary has at most {SUMMARY_PROOFS_MAX} proofs of {SUMMARY_PROOF_BYTES_MAX} bytes, each of some claim"
@@ -278,6 +285,8 @@ impl TryFrom<ContentDraft> for Content {
             Err(SummaryError::Modes)
         } else if d.headline.len() > HEADLINE_BYTES_MAX || d.headline.chars().any(char::is_control) {
             Err(SummaryError::Headline)
+        } else if !d.details.particulars.is_legal() {
+            Err(SummaryError::Particulars)
         } else if !proofs_are_legal(&d) {
             Err(SummaryError::Proofs)
         } else {
@@ -349,6 +358,11 @@ impl Content {
     /// What the person says about themselves.
     pub fn introduction(&self) -> &Introduction {
         &self.details.introduction
+    }
+
+    /// Experience, education and wishes. None of them earns points.
+    pub fn particulars(&self) -> &Particulars {
+        &self.details.particulars
     }
 
     /// Roughly where the person lives.

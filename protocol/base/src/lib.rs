@@ -19,5 +19,6 @@ pub mod text;
 pub mod id;
 pub mod key;
 
+pub mod career;
 pub mod skill;
 pub mod terms;

@@ -112,7 +112,7 @@ pub fn lift_content(literal: Content) -> Result<Content, SummaryError> {
     let mut parts: Vec<SkillId> = std::iter::from_fn(part).take(INTRODUCTION_CLAIMS).collect();
     parts.reverse();
     let (labels, words) = split(&headline).unwrap_or_else(|| (headline.as_str(), OwnWords::default()));
-    let details = Details { area, hours, introduction: introduction(&parts), words };
+    let details = Details { area, hours, introduction: introduction(&parts), words, ..Details::default() };
     ContentDraft { claims, headline: labels.to_owned(), terms, proofs, details }.try_into()
 }
 

@@ -7,7 +7,7 @@ use std::borrow::Cow;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
-use super::{CareerStage, Claim, Content, ContentDraft, Details, Introduction, Terms};
+use super::{CareerStage, Claim, Content, ContentDraft, Details, Introduction, Particulars, Terms};
 use crate::{
     keywords::OwnWords,
     limits::SKILL_ID_BYTES_MAX,
@@ -41,6 +41,8 @@ struct Fields<'a> {
     titles: Cow<'a, [String]>,
     #[serde(default, skip_serializing_if = "<[String]>::is_empty")]
     keywords: Cow<'a, [String]>,
+    #[serde(default, skip_serializing_if = "Particulars::is_empty")]
+    particulars: Cow<'a, Particulars>,
 }
 
 impl Serialize for Content {
@@ -56,6 +58,7 @@ impl Serialize for Content {
             introduction: Cow::Borrowed(self.introduction().text()),
             titles: Cow::Borrowed(self.own_words().titles()),
             keywords: Cow::Borrowed(self.own_words().keywords()),
+            particulars: Cow::Borrowed(self.particulars()),
         };
         if s.is_human_readable() {
             fields.claims.to_mut().extend(self.details.as_claims());
@@ -76,6 +79,7 @@ impl<'de> Deserialize<'de> for Content {
                 .map_err(de::Error::custom)?,
             words: OwnWords::exactly(fields.titles.into_owned(), fields.keywords.into_owned())
                 .map_err(de::Error::custom)?,
+            particulars: fields.particulars.into_owned(),
         };
         let mut draft = ContentDraft {
             claims: fields.claims.into_owned(),

@@ -11,7 +11,8 @@ use crate::{
 };
 
 impl Content {
-    /// The same with no other claims than those that `keep` names, and a headline of these. Own words and the introduction go.
+    /// The same with no other claims than those that `keep` names, and a headline of these. Own words, the introduction and the
+    /// particulars go.
     ///
     /// # Errors
     /// When nothing is left to publish.

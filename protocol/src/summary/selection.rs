@@ -3,8 +3,8 @@
 use std::{cmp::Reverse, collections::BTreeSet};
 
 use super::{
-    Backing, Claim, Content, ContentDraft, Details, Introduction, Month, OVERHEAD_BYTES, Opening, Salt,
-    SummaryError, Terms,
+    Backing, Claim, Content, ContentDraft, Details, Introduction, Month, OVERHEAD_BYTES, Opening,
+    Particulars, Salt, SummaryError, Terms,
 };
 use crate::{
     credential::VerifiedCredential,
@@ -106,6 +106,11 @@ impl Selection {
     /// States own job titles and keywords.
     pub fn set_words(&mut self, words: OwnWords) {
         self.details.words = words;
+    }
+
+    /// States particulars, which must be [legal](Particulars::is_legal).
+    pub fn set_particulars(&mut self, particulars: Particulars) {
+        self.details.particulars = particulars;
     }
 
     /// Has the content name no issuer, month or commitment. The openings still say which credentials an answer can present.
