@@ -83,6 +83,10 @@ pub fn fill(home: &Home, members: usize) -> NodeId {
                     leases: series.leases.remove(0),
                     tombstones: series.tombstones,
                     standby_for: None,
+                    standby: None,
+                    partners: false,
+                    hidden: None,
+                    card: None,
                 },
             ] {
                 let order =

@@ -85,19 +85,60 @@ pub enum Purpose {
 }
 
 /// Who may see the published content.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Audience {
     /// Every node of the network.
-    Network,
+    Everybody,
+    /// The employers that a hub has confirmed.
+    Employers {
+        /// The hub that keeps the profile.
+        hub: NodeId,
+        /// Whether also those that the hubs which it follows have confirmed.
+        partners: bool,
+    },
 }
 
-/// The audience on the wire. [`Audience`] is released and exhaustive, so it cannot name a hub.
+impl Audience {
+    /// The only hub that may keep the content; `None` if it is for everybody.
+    pub fn hub(&self) -> Option<&NodeId> {
+        match self {
+            Audience::Everybody => None,
+            Audience::Employers { hub, .. } => Some(hub),
+        }
+    }
+
+    /// The choice behind it.
+    pub fn readers(&self) -> Readers {
+        match self {
+            Audience::Everybody => Readers::Everybody,
+            Audience::Employers { partners: true, .. } => Readers::Employers,
+            Audience::Employers { partners: false, .. } => Readers::OwnEmployers,
+        }
+    }
+}
+
+/// A member's choice of [`Audience`], for whichever hubs she uses.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Readers {
+    /// Every node of the network.
+    Everybody,
+    /// The employers that her hub, or a hub that it follows, has confirmed.
+    #[default]
+    Employers,
+    /// Only the employers that her hub has confirmed.
+    OwnEmployers,
+}
+
+/// The audience on the wire.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Scope {
     Network,
+    /// The employers of this hub alone.
     Members(NodeId),
+    /// Those of its partners too.
+    Partners(NodeId),
 }
 
 /// A consent record, signed by the view's key.
@@ -161,12 +202,14 @@ impl Consent {
         consent.within_bound()
     }
 
-    /// The same consent, for those alone whom a members-only hub admits.
+    /// The same consent, only for the employers that `hub` has confirmed, and with `partners` for those of the hubs that it
+    /// follows.
     ///
     /// # Errors
     /// When the record would be too large to be signed.
-    pub fn for_members_of(self, hub: NodeId) -> Result<Self, ConsentError> {
-        Consent { audience: Scope::Members(hub), ..self }.within_bound()
+    pub fn for_employers_of(self, hub: NodeId, partners: bool) -> Result<Self, ConsentError> {
+        let audience = if partners { Scope::Partners(hub) } else { Scope::Members(hub) };
+        Consent { audience, ..self }.within_bound()
     }
 
     fn within_bound(self) -> Result<Self, ConsentError> {
@@ -188,16 +231,12 @@ impl Consent {
         self.purpose
     }
 
-    /// To whom, unless [`Consent::members_of`] narrows it to one hub.
+    /// To whom.
     pub fn audience(&self) -> Audience {
-        Audience::Network
-    }
-
-    /// The members-only hub whose members and admitted employers alone may see the content; `None` for the whole network.
-    pub fn members_of(&self) -> Option<&NodeId> {
         match &self.audience {
-            Scope::Network => None,
-            Scope::Members(hub) => Some(hub),
+            Scope::Network => Audience::Everybody,
+            Scope::Members(hub) => Audience::Employers { hub: hub.clone(), partners: false },
+            Scope::Partners(hub) => Audience::Employers { hub: hub.clone(), partners: true },
         }
     }
 

@@ -553,7 +553,7 @@ impl Summary {
         application: Option<Applicant>,
     ) -> Result<Self, SummaryError> {
         let (id, consent) = (consent.id(), consent.body());
-        if !consent.covers(now) || consent.members_of().is_some_and(|hub| hub != reach.node()) {
+        if !consent.covers(now) || consent.audience().hub().is_some_and(|hub| hub != reach.node()) {
             return Err(SummaryError::NoConsent);
         }
         let summary = Summary::try_from(SummaryDraft {
@@ -574,12 +574,12 @@ impl Summary {
         Ok(summary)
     }
 
-    /// Signs it for the audience that its consent names: restricted if that is the members of a hub.
+    /// Signs it for the audience that its consent names: restricted if that is the employers of a hub.
     ///
     /// # Panics
     /// When `view` is not the key of its view.
     pub fn sign(self, consent: &Consent, view: &SecretKey) -> Signed<Summary> {
-        Signed::sign_for(self, view, consent.members_of().is_some())
+        Signed::sign_for(self, view, consent.audience().hub().is_some())
     }
 
     /// The pseudonym: the key of this view.

@@ -195,6 +195,24 @@ pub struct Found {
     pub held: u32,
     /// Whether it reached everything that the query needs.
     pub complete: bool,
+    /// When a limit on reading ends, if one has withheld profiles.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub limit_until: Option<Timestamp>,
+}
+
+/// How well a hub's profiles for employers match a search. It names nobody.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Scores {
+    /// How many match.
+    pub matched: u32,
+    /// How many profiles the hub holds for this reader.
+    pub held: u32,
+    /// The points of the best [`Search::top`] by their stated claims, descending. They depend on no other profile.
+    pub best: Vec<u32>,
+    /// When a limit on reading ends, if the reader has reached one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub limit_until: Option<Timestamp>,
 }
 
 /// A hub's answer.
@@ -207,6 +225,8 @@ pub enum Response {
     Done,
     /// The candidates of a search.
     Found(Found),
+    /// To [`Action::Scores`].
+    Scores(Scores),
     /// How the signer's mailbox stands.
     Mailbox(Mailbox),
     /// Messages, oldest first.

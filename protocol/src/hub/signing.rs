@@ -4,7 +4,7 @@
 
 use super::series::{Leases, Tombstones, hub_of, signed_at};
 use crate::{
-    consent::{Consent, ConsentError, Present},
+    consent::{Consent, ConsentError, Present, Readers},
     id::NodeId,
     key::{PublicKey, SecretKey, SigningKey},
     limits::{HUBS_MAX, LEASE_MAX_MS, LEASE_MIN_MS, SERIES_LENGTH_MAX, SERIES_MAX_MS, SERIES_STEP_MS},
@@ -39,8 +39,8 @@ pub struct Plan {
     pub last_sequence: u64,
     /// The greatest expiry that the view may have signed.
     pub greatest_expiry: Timestamp,
-    /// Whether the audience is the members of the hubs, and not the network.
-    pub members_only: bool,
+    /// Who may read the leases.
+    pub readers: Readers,
     /// The keys that the proofs in the content are bound to.
     pub proof_keys: Vec<SigningKey>,
 }
@@ -89,7 +89,7 @@ impl Plan {
             end,
             last_sequence: 0,
             greatest_expiry: Timestamp::EPOCH,
-            members_only: false,
+            readers: Readers::Everybody,
             proof_keys: Vec::new(),
         }
     }
@@ -125,7 +125,10 @@ impl Plan {
             for (rank, (hub, leases)) in (0..).zip(self.hubs.iter().zip(&mut leases)) {
                 let lease_ms = expiry.map_or(end, |at| at.min(end)).since_ms(issued).min(LEASE_MAX_MS);
                 let given = Consent::give(view.public(), content.clone(), Present::Ask, issued, lease_ms)?;
-                let given = if self.members_only { given.for_members_of(hub.clone())? } else { given };
+                let given = match self.readers {
+                    Readers::Everybody => given,
+                    readers => given.for_employers_of(hub.clone(), readers == Readers::Employers)?,
+                };
                 let given = Signed::sign(given, view);
                 ceiling = start + step * HUBS_MAX as u64 + rank;
                 let lease = Summary::new(&given, ceiling, Reach::Direct(hub.clone()), issued)?;

@@ -55,7 +55,7 @@ fn consent(hub: Option<u8>) -> Signed<Consent> {
     let (content, _) = Content::draft(&[], &claims, Terms::default(), &Vocabulary::sample(), &view).unwrap();
     let consent = Consent::give(view.public(), content, Present::Ask, NOW, LEASE_MAX_MS).unwrap();
     let consent = match hub {
-        Some(hub) => consent.for_members_of(node(hub)).unwrap(),
+        Some(hub) => consent.for_employers_of(node(hub), false).unwrap(),
         None => consent,
     };
     Signed::sign(consent, &view)
@@ -183,7 +183,7 @@ fn the_mark_of_a_restricted_summary_is_signed_and_survives_storage() {
 fn a_consent_for_one_hub_allows_no_summary_at_another() {
     let consent = consent(Some(HUB));
     let read: Signed<Consent> = wire::decode(&consent.encode(), usize::MAX).unwrap();
-    assert_eq!(read.body().members_of(), Some(&node(HUB)));
+    assert_eq!(read.body().audience().hub(), Some(&node(HUB)));
     assert_eq!(Summary::new(&consent, 1, Reach::Direct(node(STRANGER)), NOW), Err(SummaryError::NoConsent));
 }
 

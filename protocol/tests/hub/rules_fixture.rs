@@ -80,6 +80,10 @@ pub fn deposit(series: &Series) -> Action {
         leases: series.leases[0].clone(),
         tombstones: series.tombstones.clone(),
         standby_for: None,
+        standby: None,
+        partners: false,
+        hidden: None,
+        card: None,
     }
 }
 

@@ -100,7 +100,15 @@ fn a_standby_announces_only_while_the_first_hub_has_been_silent_for_six_hours() 
     let (leases, standby_for) = (series.leases[1].clone(), Some(HubAddress::of(first.clone())));
     bench.order(
         &member,
-        Action::Deposit { leases: leases.clone(), tombstones: series.tombstones, standby_for },
+        Action::Deposit {
+            leases: leases.clone(),
+            tombstones: series.tombstones,
+            standby_for,
+            standby: None,
+            partners: false,
+            hidden: None,
+            card: None,
+        },
     );
     let probe = |bench: &mut Bench, hours: u64, answered| {
         bench.wait(hours * HOUR_MS);
@@ -132,7 +140,7 @@ fn a_change_of_audience_withdraws_what_was_signed_for_the_other() {
     bench.wait(HOUR_MS);
     assert_eq!(bench.order(&member, deposit(&series(&member, bench.now, 7))), denied(Denial::Illegal));
     let mut plan = plan(&member, &[node(&hub_key())], bench.now.plus_ms(DAY_MS));
-    plan.members_only = true;
+    plan.readers = knackmesh_protocol::consent::Readers::OwnEmployers;
     bench.order(&member, deposit(&plan.sign(&member, bench.now).unwrap()));
     assert!(bench.announcements()[0].is_restricted());
 }

@@ -165,7 +165,7 @@ impl OpenHome {
                     return self.write_record(id, given, consent.body().issued(), view);
                 }
                 given.contact = self.names_of_hubs()?;
-                if consent.body().members_of().is_some() {
+                if consent.body().audience().hub().is_some() {
                     given.purpose = OrText::Value(Purpose::AmongMembers);
                 }
                 self.write_record(id, given, signed_at(publication.summary.body()).min(now()), view)

@@ -130,7 +130,15 @@ impl Caller {
         let mut series = plan.sign(&member(), now()).expect("a series");
         let (leases, tombstones) = (series.leases.remove(0), series.tombstones);
         let first = leases.all()[0].clone();
-        let deposit = Action::Deposit { leases, tombstones: tombstones.clone(), standby_for: None };
+        let deposit = Action::Deposit {
+            leases,
+            tombstones: tombstones.clone(),
+            standby_for: None,
+            standby: None,
+            partners: false,
+            hidden: None,
+            card: None,
+        };
         assert!(matches!(self.order(&member(), deposit), Response::Mailbox(_)));
         (first, tombstones)
     }

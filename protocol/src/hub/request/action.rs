@@ -11,6 +11,8 @@ use crate::{
     hub::{
         HubAddress,
         alerts::JobRequest,
+        audience::HideList,
+        card::Card,
         cases::Submission,
         directory::Introduction,
         federation::Greeting,
@@ -52,8 +54,20 @@ pub enum Action {
     },
     /// Signed by any node: makes it a guest, whose sealed requests to and from any node the hub carries. It admits to nothing.
     Guest,
-    /// Signed by a member or by any node: has the hub search for candidates. Answered by [`Response::Found`].
+    /// Signed by a member or by any node: has the hub search the open network. Answered by [`Response::Found`].
     Search(Search),
+    /// Signed by an employer's root key: asks how well the hub's profiles for employers match. Answered by
+    /// [`Response::Scores`].
+    Scores(Search),
+    /// Signed by the same: asks for some of those profiles, in the order of their scores. Answered by [`Response::Found`].
+    Profiles {
+        /// As for `Scores`.
+        search: Search,
+        /// How many of the best to pass over.
+        skip: u16,
+        /// How many to return.
+        take: u16,
+    },
     /// Signed by a member or by any node: has the hub pass a request on to another hub, answered by [`Response::Forwarded`].
     /// One for this hub itself is answered as if it came from the signer's node.
     Proxy {
@@ -121,7 +135,7 @@ pub enum Action {
         /// Random, and different in each process.
         token: Id,
     },
-    /// Replaces the leases that the hub announces. Answered by [`Response::Mailbox`].
+    /// Replaces the leases that the hub keeps. Answered by [`Response::Mailbox`].
     Deposit {
         /// The leases.
         leases: Leases,
@@ -130,6 +144,18 @@ pub enum Action {
         /// The first hub, if this one is the standby.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         standby_for: Option<HubAddress>,
+        /// The standby, if this one is the first hub. It is told when restricted leases are withdrawn here.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        standby: Option<HubAddress>,
+        /// Whether the employers of the hubs that this one follows may read restricted leases.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        partners: bool,
+        /// Whom she hides from, which may be nobody. `None` if she has not confirmed who reads her.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        hidden: Option<Signed<HideList>>,
+        /// What strangers get in place of restricted leases.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        card: Option<Card>,
     },
     /// Deletes the leases that the tombstones cover, and spreads these. Answered by [`Response::Withdrawn`].
     Withdraw(Tombstones),
@@ -363,7 +389,8 @@ pub enum Action {
     Manifest(PublicKey),
     /// Signed by a hub's node: asks for status lists to mirror. Answered by [`Response::StatusLists`].
     StatusLists(crate::hub::mirror::ListsWanted),
-    /// Signed by a member or by any node: asks for the summaries of these views. Answered by [`Response::Found`].
+    /// Signed by a member or by any node: asks for the summaries of these views. Answered by [`Response::Found`], which has
+    /// restricted ones only for the root key of an employer that may read them.
     Summaries(Vec<PublicKey>),
     /// Replaces the ends of the signer's consents to staff maps. The hub e-mails her before each.
     Remind(Vec<Timestamp>),
@@ -389,6 +416,8 @@ impl Action {
                 | Advert(_)
                 | Action::Issuers
                 | Action::Summaries(_)
+                | Action::Scores(_)
+                | Action::Profiles { .. }
                 | Action::Jobs(_)
                 | Folder { .. }
                 | StatusList { .. }
@@ -411,7 +440,8 @@ impl Action {
         )
     }
 
-    /// Whether another hub may pass it on: it holds no code, key, e-mail address or query, opens nothing, and is no such request.
+    /// Whether another hub may pass it on: it holds no code, key or e-mail address, opens nothing, and is neither such a
+    /// request nor a search of the open network.
     pub fn may_be_proxied(&self) -> bool {
         use Action::{
             Confirm, Folder, Guest, Invite, Join, Notify, Open, Proxy, Resume, Search, StatusList, Upload,

@@ -128,7 +128,8 @@ impl Hub {
                 done(Vec::new())
             }
             Action::CheckIn { token } => self.check_in(storage, now, &account?.view, token)?.into(),
-            Action::Deposit { leases, tombstones, standby_for } => {
+            Action::Scores(_) | Action::Profiles { .. } => return Err(Denial::Unsupported.into()),
+            Action::Deposit { leases, tombstones, standby_for, .. } => {
                 self.deposit(storage, now, account?, &leases, &tombstones, standby_for)?;
                 Outcome::new(Response::Mailbox(self.status(storage, now, &signer)?), vec![Effect::LeasesDue])
             }

@@ -280,7 +280,7 @@ impl Peer {
             self.has_covered(&search.coverage)
         };
         let (matched, held) = (count(matched), count(self.summaries()));
-        let found = Found { summaries, matched, held, complete };
+        let found = Found { summaries, matched, held, complete, limit_until: None };
         self.delegation.for_clients.insert(id, Some(Response::Found(found)));
     }
 }

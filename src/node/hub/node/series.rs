@@ -143,13 +143,16 @@ impl Node {
         plan.stages = stages;
         plan.last_sequence = self.known_ceiling(&state);
         plan.greatest_expiry = self.known_until(&state)?;
-        plan.members_only = hubs.iter().any(|hub| hub.members_only);
+        let members_only = hubs.iter().any(|hub| hub.members_only);
+        if members_only {
+            plan.readers = knackmesh_protocol::consent::Readers::OwnEmployers;
+        }
         plan.proof_keys = self.own.proof_keys(&plan.content)?;
         let series = plan.sign(&self.own.identity.view, now).map_err(unsigned)?;
 
         let published = self.peer.publication().map(|one| self.own.published_content(one)).transpose()?;
         let is_extension = self.current_series(&state).zip(published).is_some_and(|(old, published)| {
-            (&old.hubs, old.members_only) == (&plan.hubs, plan.members_only)
+            (&old.hubs, old.members_only) == (&plan.hubs, members_only)
                 && plan.greatest_expiry <= series.end()
                 && is_same_but_for_bindings(&published, &plan.content)
         });
@@ -167,7 +170,7 @@ impl Node {
             expiring,
             first: series.first().sequence(),
             ceiling: series.tombstones.ceiling(),
-            members_only: plan.members_only,
+            members_only,
             hubs: plan.hubs,
             confirmed: Vec::new(),
         });
@@ -365,7 +368,15 @@ impl Node {
             self.own.used_hubs()?.into_iter().map(|one| one.hub).find(|hub| Some(&hub.node) == first_hub);
         let tombstones =
             Tombstones::sign(&self.own.identity.view, series.ceiling, series.signed, state.until);
-        Ok(Some(Cbor(Action::Deposit { leases, tombstones, standby_for })))
+        Ok(Some(Cbor(Action::Deposit {
+            leases,
+            tombstones,
+            standby_for,
+            standby: None,
+            partners: false,
+            hidden: None,
+            card: None,
+        })))
     }
 
     /// Learns whether a hub has the series, and of a "Hide me" or another copy of this home.

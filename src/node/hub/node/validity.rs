@@ -91,7 +91,7 @@ impl Node {
             Some(series) => (series.hubs.clone(), series.members_only),
             None => {
                 let hub = publication.is_series().then(|| summary.reach().node().clone());
-                (Vec::from_iter(hub), publication.consent.body().members_of().is_some())
+                (Vec::from_iter(hub), publication.consent.body().audience().hub().is_some())
             }
         };
         Ok(Scope { end: summary.expires(), present: summary.present(), hubs, members_only })

@@ -116,6 +116,10 @@ impl Hosted {
                 leases: series.leases.remove(0),
                 tombstones: series.tombstones,
                 standby_for: None,
+                standby: None,
+                partners: false,
+                hidden: None,
+                card: None,
             }
         };
         self.order(member, deposit).await
