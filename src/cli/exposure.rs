@@ -1,9 +1,9 @@
 //! What singles the owner out, in the words of `knack preview` and `knack publish`.
 
-use knackmesh_protocol::{summary::Identifier, text::counted, vocabulary::Vocabulary};
+use knackmesh_protocol::summary::Identifier;
 
 use super::screen::{STRONG, Screen};
-use crate::client::privacy::{Crowd, Exposure, Fact, Warning};
+use crate::client::privacy::{Exposure, Fact, Warning};
 
 pub(super) fn fact(fact: &Fact) -> String {
     match fact {
@@ -78,18 +78,4 @@ pub(super) fn notices(exposure: &Exposure) -> Vec<&'static str> {
         ),
     ];
     all.into_iter().filter_map(|(is_true, notice)| is_true.then_some(notice)).collect()
-}
-
-pub(super) fn print_crowd(crowd: &Crowd, vocabulary: &Vocabulary) {
-    data!(
-        "{STRONG}{}{}{STRONG:#} in your {} with the occupation {}",
-        if crowd.at_least { "at least " } else { "" },
-        counted(crowd.others, "other profile"),
-        if crowd.in_area { "area" } else { "region" },
-        vocabulary.display_name(&crowd.occupation)
-    );
-    if crowd.is_small() && crowd.in_area {
-        data!("  that is few: `knack profile --publish-area no --region CODE` publishes your region instead");
-    }
-    data!("  your employer compares with their staff, not with these");
 }

@@ -17,7 +17,7 @@ use super::{
 use crate::{
     api::{PreviewReport, ProofsOrder, hub::membership::Membership, place, publication::GetPublication},
     client::{
-        privacy::{Crowd, Exposure},
+        privacy::Exposure,
         publication::{OfferedPreview, ProofOffer, Publish},
     },
     home::Home,
@@ -26,7 +26,7 @@ use crate::{
 
 /// Show exactly what a stranger would see if you published now
 ///
-/// Nothing is sent, unless you ask for --count. The preview ends with the facts by which your employer could
+/// Nothing is published. The preview ends with the facts by which your employer could
 /// recognise you. With --verbose it spells out every identifier too: the published record contains nothing else.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Examples:\n  knack preview\n  knack preview --leave-out 2")]
@@ -45,10 +45,6 @@ pub struct Args {
     /// Also include proofs that link your pseudonym to your DID, or to an earlier publication
     #[arg(long, requires = "proofs")]
     linkable: bool,
-
-    /// Count the others with your occupation in your area; your hub is told those two facts
-    #[arg(long)]
-    count: bool,
 }
 
 #[derive(Serialize)]
@@ -60,8 +56,6 @@ struct Report<'a> {
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     proof_offers: &'a [ProofOffer],
     exposure: &'a Exposure,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    crowd: Option<Crowd>,
 }
 
 impl Args {
@@ -78,20 +72,17 @@ impl Args {
             client(home).publication().preview_with_offers(draft).await?;
         let hubs = client(home).publication().hubs().await?;
         let exposure = client(home).privacy().exposure(Some(&preview.content)).await?;
-        let crowd = if self.count { Some(client(home).privacy().count_similar().await?) } else { None };
         let report = Report {
             preview: &preview,
             hubs: hubs.iter().map(Membership::label).collect(),
             proof_offers: &proof_offers,
             exposure: &exposure,
-            crowd,
         };
         screen.show(&report, || {
             let vocabulary = taxonomies::vocabulary(home);
             print(&preview, &hubs, &vocabulary, screen);
             exposure::print(&exposure, screen);
             super::publish::tell_offers(&proof_offers, screen);
-            report.crowd.iter().for_each(|crowd| exposure::print_crowd(crowd, &vocabulary));
             exposure::notices(&exposure).iter().for_each(|line| screen.say(line));
         });
         lease::warn_of_hubs(&hubs, screen);

@@ -169,7 +169,7 @@ impl Associations<'_> {
         }
         let ask = async |own: &Gateway| match known.iter().find(|(hub, _)| *hub == own.hub.node) {
             // A guest that follows nothing has no business with the operator.
-            Some((_, known)) if own.is_member || own.members_only || known.choice == Choice::Follows => {
+            Some((_, known)) if own.is_admitted || known.choice == Choice::Follows => {
                 self.ask(own, known, hears_anybody, is_thorough).await
             }
             _ => Ok(()),
@@ -213,7 +213,7 @@ impl Associations<'_> {
         let (hubs, hub, key) = (self.client.hub(), &own.hub, own.key(self.client.home()?.keys()?));
         let selective = known.choice == Choice::Follows && !hears_anybody;
         let mut answer = self.decisions(hub, &key, selective).await?;
-        if !own.is_member && own.members_only && !answer.introduced && self.introduce(hub).await? {
+        if !own.is_member && own.is_admitted && !answer.introduced && self.introduce(hub).await? {
             answer = self.decisions(hub, &key, selective).await?;
         }
         let may_differ =
@@ -332,13 +332,13 @@ impl Associations<'_> {
             return Err(invalid("the note is too long"));
         }
         let (own, known) = self.first().await?;
-        let is_shared = passes_on && (own.is_member || own.members_only);
+        let is_shared = passes_on && own.is_admitted;
         let submission =
             if is_shared { Submission::SharedReport(report) } else { Submission::Report(report) };
         self.submit(&own, submission.clone()).await?;
         let kept = AssociationChange::AddReport(submission.id(), Bytes(wire::encode(&submission)));
         // A hub does not tell a guest which of its reports are open.
-        if own.is_member || own.members_only {
+        if own.is_admitted {
             self.client.call(ChangeAssociation { hub: own.hub.node.clone(), change: kept }).await?;
         }
         Ok((known.name, is_shared))

@@ -11,14 +11,12 @@ use knackmesh_node::inquiry::conversation::is_within;
 use knackmesh_protocol::{summary::Content, vocabulary::licence};
 
 pub use self::export::{DataExport, Section};
-use super::{Client, inquiry::Rules, publication::Publish, search::Query};
+use super::{Client, inquiry::Rules};
 pub use crate::api::privacy::{
-    Caution, Crowd, Erase, ErasePlan, EraseReport, Exposure, Fact, Recipient, Step, Unconfirmed, Warning,
+    Caution, Erase, ErasePlan, EraseReport, Exposure, Fact, Recipient, Step, Unconfirmed, Warning,
 };
 use crate::api::{
-    Code, Error, Exit, ProfileOrder,
-    hub::{FindSimilar, search::Subject},
-    place::{GetPlace, Place},
+    Code, Error, Exit,
     privacy::ListRecipients,
     publication::{GetExposure, GetPublication, SetDiscreet},
 };
@@ -115,65 +113,6 @@ impl Privacy<'_> {
         }
         facts.sort();
         Ok(Exposure { facts, warnings: Warning::of(content), ..exposure })
-    }
-
-    /// Counts the others who publish the draft's occupation of the highest level in its area, or else its region. The home's
-    /// hubs are told those two facts; without one, the own index answers.
-    ///
-    /// # Errors
-    /// [`Code::NOTHING_TO_COUNT`], or when no hub and no node can be asked.
-    pub async fn count_similar(&self) -> Result<Crowd, Error> {
-        let own = self.client.publication().preview(Publish::default()).await?.content;
-        let occupations = own.claims().iter().filter(|claim| claim.skill().is_occupation());
-        let occupation =
-            occupations.min_by_key(|claim| std::cmp::Reverse(claim.level())).map(|claim| claim.skill());
-        let (area, region) = (own.area(), own.terms().region.as_ref());
-        let place =
-            area.map(|area| format!("area:{area}")).or(region.map(|region| format!("region:{region}")));
-        let (Some(occupation), Some(place)) = (occupation, place) else {
-            let message = "counting needs an occupation, and a town or a region";
-            let error =
-                Error::new(Exit::Usage, message, "state them: `knack profile --claim JOB --town TOWN`");
-            return Err(error.with_code(Code::NOTHING_TO_COUNT));
-        };
-        let query =
-            Query { top: 50, exact: true, ..Query::new(format!("<{occupation}> {place}")) }.into_order().0;
-        let hub = self.client.hub();
-        let search = async {
-            let hubs = hub.search(Subject::Query(query.clone())).await?;
-            let has_answer = match &hubs {
-                Some(hubs) => !hubs.found.is_empty(),
-                None => self.client.admin().status().await?.peers > 0,
-            };
-            if !has_answer {
-                let hint = "see `knack status`; without a hub, `knack up` has to run";
-                return Err(Error::new(Exit::Network, "nobody can be asked for the count", hint));
-            }
-            self.client.call(FindSimilar { query: query.query, hubs }).await
-        };
-        let (found, at_least) =
-            if hub.is_member().await? { hub.with_node(Box::pin(search)).await } else { search.await }?;
-        let is_similar =
-            |other: &Content| other.claim(occupation).is_some() && (area.is_none() || other.area() == area);
-        let mut views: BTreeSet<_> =
-            found.iter().filter(|(_, other)| is_similar(other)).map(|(view, _)| *view).collect();
-        for home in self.client.home()?.profiles()? {
-            views.remove(&home.keys()?.view.public());
-        }
-        Ok(Crowd { occupation: occupation.clone(), in_area: area.is_some(), others: views.len(), at_least })
-    }
-
-    /// Has later publications state the region in place of the area.
-    ///
-    /// # Errors
-    /// When the home cannot be written.
-    pub async fn use_region(&self) -> Result<(), Error> {
-        let wallet = self.client.wallet();
-        let (place, mut terms) =
-            (self.client.call(GetPlace).await?, wallet.profile(ProfileOrder::default()).await?.terms);
-        terms.region = terms.region.or_else(|| place.country());
-        wallet.profile(ProfileOrder { terms: Some(terms), ..ProfileOrder::default() }).await?;
-        wallet.set_place(Place { hide_area: true, ..place }).await.map(drop)
     }
 
     /// What speaks against showing a credential to the employer with this DID.

@@ -106,8 +106,8 @@ pub mod openid4vp {
 /// Discreet publication, exports of personal data, and erasing everything.
 pub mod privacy {
     pub use knackmesh_client::privacy::{
-        Caution, Crowd, DataExport, Erase, ErasePlan, EraseReport, Exposure, Fact, Privacy, Recipient,
-        Section, Step, Unconfirmed, Warning,
+        Caution, DataExport, Erase, ErasePlan, EraseReport, Exposure, Fact, Privacy, Recipient, Section,
+        Step, Unconfirmed, Warning,
     };
 }
 

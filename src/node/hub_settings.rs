@@ -42,8 +42,11 @@ pub struct HubSettings {
     pub time_zone: Option<Zone>,
     /// Who gets a mailbox.
     pub members: Members,
-    /// Who can find and contact the members.
+    /// Whether the hub announces its members' cards and public profiles.
     pub audience: Audience,
+    /// Whether the hub has a public job board; without this, unless it is members-only.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub board: Option<bool>,
     /// What the operator has chosen to run the hub without. An entry counts only while that is not set up.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub without: BTreeSet<Safeguard>,
@@ -95,7 +98,7 @@ impl IndexSettings {
         *self == Self::default()
     }
 
-    fn check(&self, audience: Audience) -> Result<(), String> {
+    fn check(&self) -> Result<(), String> {
         if self.hubs.len() > INDEX_HUBS_MAX || self.hubs.iter().any(|address| node_at(address).is_none()) {
             return Err(format!(
                 "`index.hubs` lists at most {INDEX_HUBS_MAX} addresses that end in /p2p/PEER_ID; ask each operator for the `address` in `knack hub status`"
@@ -106,10 +109,7 @@ impl IndexSettings {
                 "the keys of `index.quotas` are peer ids of hubs, which begin with 12D3Koo".to_owned()
             );
         }
-        match audience == Audience::Members && (self.serve || !self.hubs.is_empty()) {
-            true => Err("a members-only hub neither is nor uses an index hub".to_owned()),
-            false => Ok(()),
-        }
+        Ok(())
     }
 }
 
@@ -232,14 +232,14 @@ pub enum Members {
     Invited,
 }
 
-/// Who can find and contact a hub's members.
+/// Whether a hub announces its members to the open network.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Audience {
-    /// Every node of the network.
+    /// It announces their cards and public profiles.
     #[default]
     Network,
-    /// Members and employers who joined with a code.
+    /// It announces neither: only confirmed employers find them.
     Members,
 }
 
@@ -297,6 +297,11 @@ impl Default for HttpsSettings {
 impl HubSettings {
     /// The file's name in the home.
     pub const FILE: &str = "hub.toml";
+
+    /// Whether strangers see the hub's job board, its lists of organisations and its trends.
+    pub fn has_board(&self) -> bool {
+        self.board.unwrap_or(self.audience == Audience::Network)
+    }
 
     /// The file of a home.
     pub fn path(home: &Home) -> PathBuf {
@@ -398,7 +403,7 @@ impl HubSettings {
                 ));
             }
         }
-        self.index.check(self.audience)?;
+        self.index.check()?;
         self.backup.iter().try_for_each(BackupSettings::check)?;
         if let Some(hosting) = &self.workspaces
             && (hosting.domain.is_empty()

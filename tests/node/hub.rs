@@ -8,7 +8,6 @@ mod index;
 mod leases;
 pub(crate) mod mailbox;
 mod member;
-mod members_only;
 mod ninety_days;
 mod outage;
 mod postings;

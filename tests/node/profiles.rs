@@ -108,27 +108,6 @@ async fn the_preview_names_an_issuer_that_she_hides_from() {
 
 #[test]
 #[virtual_time]
-fn others_are_counted_in_her_area_without_herself() {
-    let hub = hub("hub");
-    let homes = ["Delmenhorst", "Delmenhorst", "Munich"].map(|town| {
-        let nurse = member(town, &hub);
-        assert_eq!(refusal(&nurse, &["preview", "--count"]), "nothing_to_count");
-        nurse.json(&["profile", "--claim", "nurse", "--town", town]);
-        nurse.json(&["publish"]);
-        nurse
-    });
-    let counted = |others: u64, in_area: bool| {
-        let crowd = homes[0].json(&["preview", "--count"])["crowd"].clone();
-        (crowd["others"] == others && crowd["in_area"] == in_area).then_some(())
-    };
-    homes[0].json(&["profile", "--discreet", "yes"]);
-    until("two others in the region", || counted(2, false));
-    homes[0].json(&["profile", "--discreet", "no"]);
-    assert!(counted(1, true).is_some());
-}
-
-#[test]
-#[virtual_time]
 fn profiles_are_bounded_backed_up_and_never_without_a_hub() {
     let [mut hub, mut ann, school, copy] = Knack::cast(["hub", "ann", "school", "copy"]);
     fs::write(hub.home().join("hub.toml"), "members = \"invited\"").expect("written");

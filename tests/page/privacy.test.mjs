@@ -137,9 +137,6 @@ after(async () => {
 test("a discreet card has no issuer, month or area, and is verified after acceptance", async () => {
   await go(own, "/others-see");
   assert.equal(await own.locator("#exposed li").count(), 5);
-  await press(own, "Count the profiles like mine");
-  await own.getByText("in your area: 0.").waitFor();
-  await own.getByRole("button", { name: "Show my region instead" }).waitFor();
   await look(own, "exposed");
   await own.getByRole("switch", { name: "My employer must not recognise me", checked: false }).click();
   await own.getByRole("switch", { checked: true }).waitFor();

@@ -346,7 +346,7 @@ pub struct Info {
     pub contact: String,
     /// Whether a mailbox needs an invitation code.
     pub invited_only: bool,
-    /// Whether only those who joined by a code can find and contact its members.
+    /// Whether it announces no cards and no public profiles.
     pub members_only: bool,
     /// Whether it can send e-mail notifications.
     pub mail: bool,

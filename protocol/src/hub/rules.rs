@@ -349,7 +349,7 @@ impl Hub {
             address: self.settings.address.clone(),
             name: self.settings.name.clone(),
             contact: self.settings.contact.clone(),
-            invited_only: self.settings.needs_code(),
+            invited_only: self.settings.invited_only,
             members_only: self.settings.members_only,
             mail: self.settings.mail,
             caveats: self.caveats(),

@@ -73,7 +73,7 @@ fn an_alert_is_bounded_and_needs_a_mailbox() {
 }
 
 #[test]
-fn trends_are_bounded_and_a_members_only_hub_keeps_them_from_strangers() {
+fn trends_are_bounded_and_a_hub_without_a_board_keeps_them_from_strangers() {
     let mut bench = Bench::with_member(&key(1));
     let query = |top: usize| TrendQuery {
         since: "2026-01-05".parse().unwrap(),
@@ -87,7 +87,7 @@ fn trends_are_bounded_and_a_members_only_hub_keeps_them_from_strangers() {
         assert_eq!(bench.outcome(&party(0), &order).errand, Some(Errand::ReportTrends(query(5), member)));
     }
     assert_eq!(bench.order(&key(1), action(TREND_ROWS_MAX + 1)), denied(Denial::Illegal));
-    bench.hub.settings_mut().members_only = true;
+    bench.hub.settings_mut().board = false;
     assert_eq!(bench.order(&key(77), action(5)), denied(Denial::NotMember));
 }
 

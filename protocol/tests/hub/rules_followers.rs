@@ -100,7 +100,7 @@ fn the_listing_has_all_partners_with_their_terms_and_decisions_name_six() {
         samples.push(("hub-response", wire::encode(&bench.order(&key(1), action))));
     }
     validate(&samples).unwrap();
-    bench.hub.settings_mut().members_only = true;
+    bench.hub.settings_mut().board = false;
     for action in actions {
         assert_eq!(bench.order(&key(1), action), denied(Denial::NotMember));
     }

@@ -45,19 +45,11 @@ fn a_member_gets_one_code_a_month_which_opens_one_mailbox() {
 }
 
 #[test]
-fn at_a_members_only_hub_the_operator_alone_invites() {
-    let member = key(1);
-    let mut bench = by_invitation(&member);
-    bench.hub.settings_mut().members_only = true;
-    assert_eq!(bench.order(&member, Action::Invite), denied(Denial::Unsupported));
-}
-
-#[test]
 fn the_link_of_a_member_list_admits_only_with_the_code_for_its_address() {
     const CODE: &str = "4d1f-a93c-77e0";
-    for members_only in [false, true] {
+    for board in [false, true] {
         let (mut bench, people) = (by_invitation(&key(1)), [10, 11, 12, 13, 14, 15].map(key));
-        bench.hub.settings_mut().members_only = members_only;
+        bench.hub.settings_mut().board = board;
         let (until, listed) = (bench.now.plus_ms(DAY_MS), ("dana@clinic.example", CODE));
         let link = bench.hub.invite_personally(&mut bench.storage, b"1", until, listed).unwrap();
         for one in &people {
@@ -67,7 +59,7 @@ fn the_link_of_a_member_list_admits_only_with_the_code_for_its_address() {
             }
             assert!(bench.status(one).is_visitor);
             assert_eq!(bench.order(one, deposit(&series(one, bench.now, 7))), denied(Denial::Code));
-            assert_eq!(bench.hub.is_admitted(&bench.storage, &node(one)).unwrap(), !members_only);
+            assert_eq!(bench.hub.is_admitted(&bench.storage, &node(one)).unwrap(), board);
         }
         let [stranger, .., dana] = &people;
         for one in [dana, stranger] {
@@ -75,9 +67,8 @@ fn the_link_of_a_member_list_admits_only_with_the_code_for_its_address() {
         }
         assert!(bench.status(stranger).is_visitor && !bench.status(dana).is_visitor);
         assert!(bench.hub.is_admitted(&bench.storage, &node(dana)).unwrap());
-        // A members-only hub takes only restricted summaries.
         let answer = bench.order(dana, deposit(&series(dana, bench.now, 7)));
-        assert!(answer != denied(Denial::Code) && (members_only || matches!(answer, Response::Mailbox(_))));
+        assert!(matches!(answer, Response::Mailbox(_)));
     }
 }
 

@@ -89,7 +89,7 @@ fn a_hub_passes_on_what_is_missing_of_its_confirmed_issuers_and_counts_their_cha
     host.rule(Measure::Bar(key(SCHOOL).did())).unwrap();
     assert_eq!(ask(&mut host, Vec::new()), page(Vec::new()));
     assert!(!takes(&mut follower(&host), &last));
-    host.hub.settings_mut().members_only = true;
+    host.hub.settings_mut().board = false;
     assert_eq!(ask(&mut host, Vec::new()), denied(Denial::NotMember));
 }
 

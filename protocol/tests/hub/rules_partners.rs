@@ -147,7 +147,7 @@ impl Hubs {
 #[test]
 fn a_request_changes_nothing_until_the_operator_agrees_and_a_declined_one_does_not_return() {
     let mut hubs = Hubs::default();
-    hubs.at(1).hub.settings_mut().members_only = true;
+    hubs.at(1).hub.settings_mut().board = false;
     hubs.add(2, 1, PartnerTerms::default());
     hubs.add(3, 1, PartnerTerms::default());
     assert_eq!((hubs.row(1, 2).relation, hubs.row(1, 2).alarm), (Relation::Requested, Alarm::Due));

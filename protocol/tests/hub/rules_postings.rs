@@ -328,10 +328,10 @@ fn the_board_shows_what_was_opted_in_and_never_what_the_operator_removed() {
     bench.host(&owner, &Job { title: "Without an advert", text: "", ..job(3) }, true);
     assert_eq!(bench.board(), [waiter.key.public(), cook.key.public()]);
     assert_eq!(bench.hub.board(&bench.storage, Some(&waiter.key.public()), 9).unwrap(), [cook.key.public()]);
-    bench.hub.settings_mut().members_only = true;
+    bench.hub.settings_mut().board = false;
     let hosted = bench.hub.hosted_posting(&bench.storage, bench.now, &cook.key.public()).unwrap().unwrap();
     assert!(bench.board().is_empty() && !hosted.is_on_board);
-    bench.hub.settings_mut().members_only = false;
+    bench.hub.settings_mut().board = true;
 
     assert_eq!(bench.hub.remove_posting(&mut bench.storage, bench.now, &cook.key.public()), Ok(true));
     bench.wait(DAY_MS);

@@ -237,7 +237,7 @@ fn a_visitor_comes_by_a_job_on_the_board_or_a_school_and_publishes_only_with_an_
     bench.order(&visitor, opening(&visitor, &code));
     assert!(matches!(bench.order(&visitor, published), Response::Mailbox(_)));
 
-    bench.hub.settings_mut().members_only = true;
+    bench.hub.settings_mut().board = false;
     assert!(!open(&mut bench, 4, node(&key(7)).to_string()));
 }
 

@@ -6,7 +6,6 @@ use knackmesh_protocol::{
         directory::Introduction,
         moves::Moved,
         request::{Action, Denial},
-        rules::Errand,
     },
     limits::{HUBS_MAX, SHARED_MESSAGES_PER_MAILBOX, STRANGER_MESSAGES_PER_MAILBOX},
     request::TypedRequest,
@@ -43,15 +42,6 @@ fn a_hub_with_any_number_of_organisations_has_a_limit_too() {
     let mut bench = Bench::with_member(&key(1));
     assert_eq!((20..50).filter(|n| writes(&mut bench, 1, *n, *n)).count(), SHARED_MESSAGES_PER_MAILBOX);
     assert!(writes(&mut bench, 2, 50, 50), "another hub's employer");
-}
-
-#[test]
-fn a_members_only_hub_looks_summaries_up_only_for_those_whom_it_admits() {
-    let (mut bench, views) = (Bench::with_member(&key(1)), vec![key(2).public()]);
-    bench.hub.settings_mut().members_only = true;
-    assert_eq!(bench.order(&key(20), Action::Summaries(views.clone())), denied(Denial::NotMember));
-    let order = bench.signed(&key(1), Action::Summaries(views.clone()));
-    assert_eq!(bench.outcome(&party(0), &order).errand, Some(Errand::FindSummaries(views)));
 }
 
 proptest! {

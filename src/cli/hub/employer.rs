@@ -4,7 +4,7 @@ use std::process::ExitCode;
 
 use crate::{Outcome, Screen, api::hub::employer::JoinedHub, client, home::Home};
 
-/// Join a members-only hub as an employer, to find its members
+/// Join a hub as an employer, to find its members
 ///
 /// Takes the invitation that the hub's operator made for employers. From then on every search and every saved job asks
 /// that hub too, and its operator sees what you search for. Without an invitation, lists the hubs that you have joined.

@@ -51,7 +51,7 @@ pub struct Invite {
     #[arg(long = "for", value_name = "DURATION", default_value = "30d", value_parser = lasting_ms)]
     valid_ms: u64,
 
-    /// Invite employers or schools, to post jobs, search a members-only hub or open a workspace; they get no mailbox
+    /// Invite employers or schools, to post jobs, find members or open a workspace; they get no mailbox
     #[arg(long)]
     employer: bool,
 

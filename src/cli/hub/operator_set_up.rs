@@ -59,13 +59,17 @@ pub struct Args {
     #[arg(long, value_name = "ZONE")]
     time_zone: Option<Zone>,
 
-    /// Let only members and invited employers find the members
+    /// Announce no cards or public profiles, so that only confirmed employers find the members
     #[arg(long)]
     members_only: bool,
 
-    /// Let the whole network find the members (the default; undoes --members-only)
+    /// Announce members' cards and public profiles (the default; undoes --members-only)
     #[arg(long, conflicts_with = "members_only")]
     public: bool,
+
+    /// Show everybody the job board and the confirmed organisations [default: yes, unless --members-only]
+    #[arg(long, value_name = "yes|no", value_parser = clap::builder::BoolishValueParser::new())]
+    board: Option<bool>,
 
     #[command(flatten)]
     mail: MailOptions,
@@ -141,6 +145,7 @@ impl Args {
                 .members_only
                 .then_some(Audience::Members)
                 .or(self.public.then_some(Audience::Network)),
+            board: self.board,
             mail: self.mail.settings()?,
             workspaces: self.workspaces,
             backup_folder: self.backup_to,

@@ -33,7 +33,7 @@ use crate::{
     },
     clock::now,
     duties::Pass,
-    hub_settings::{Audience, HubSettings},
+    hub_settings::HubSettings,
     inconsistent,
     jobs::{AdvertAnswer, Input, PostingOptions},
     language::{Language, Translate},
@@ -189,7 +189,7 @@ impl Console<'_> {
         let draft = OutsideDraft { origin, employer, source: links::domain(&link), region: None, advert };
         let key = self.client.call(PutOutsideJob { draft }).await?.map_err(refusal)?;
         self.record("post_job", &subject).await?;
-        let site = hub.url.as_ref().filter(|_| hub.audience != Audience::Members);
+        let site = hub.url.as_ref().filter(|_| hub.has_board());
         let url = site.map(|site| format!("{site}{JOBS_PATH}/{}", job_code(&key)));
         Ok(PostedForEmployer { key, title, url, questions })
     }

@@ -24,7 +24,7 @@ use crate::{
     clock::now,
     fetch::{FetchConfig, FetchError, Fetcher, Freshness, Kind},
     home::{Config, Home},
-    hub_settings::{Audience, HttpsSettings, HubSettings},
+    hub_settings::{HttpsSettings, HubSettings},
     partial::Partial,
     store::{
         Items,
@@ -396,8 +396,8 @@ fn allow_no_peers(checks: &mut [CheckRow], settings: &HubSettings) {
             "peers" if check.state == State::Wrong => {
                 *check = good("peers", "none is connected at the moment")
             }
-            "bootstrap" if settings.audience == Audience::Members => {
-                *check = good("bootstrap", "a members-only hub needs none");
+            "bootstrap" if !settings.has_board() => {
+                *check = good("bootstrap", "a hub without a job board needs none");
             }
             // Its addresses are those of partners, whose silence has an e-mail of its own.
             "bootstrap" if check.state == State::Wrong => check.state = State::Weak,

@@ -1,4 +1,4 @@
-//! Joining a members-only hub as an employer.
+//! Joining a hub as an employer.
 
 use knackmesh_protocol::hub::{
     HubAddress,
@@ -25,7 +25,7 @@ pub(crate) fn is_employer_code(code: &str) -> bool {
 
 #[knackmesh_macros::boxed]
 impl Hubs<'_> {
-    /// Joins a members-only hub by an invitation for employers: a link, or `ADDRESS#CODE`. From then on every search and every saved
+    /// Joins a hub by an invitation for employers: a link, or `ADDRESS#CODE`. From then on every search and every saved
     /// job asks that hub too. Joining again updates its addresses.
     ///
     /// # Errors

@@ -19,7 +19,7 @@ use super::{
 use crate::{
     Client, Connection,
     api::{
-        Code, Error, Exit,
+        Code, Error,
         admin::ListPeers,
         hub::{
             AddJoinedHub, HubNote, ListAllJoinedHubs, NoteHubs, OwnHubs,
@@ -39,7 +39,8 @@ pub(crate) struct Gateway {
     pub hub: HubAddress,
     pub label: String,
     pub is_member: bool,
-    pub members_only: bool,
+    /// Whether the owner is a member, or has joined by an invitation for employers. Otherwise it is a guest.
+    pub is_admitted: bool,
 }
 
 impl Gateway {
@@ -47,17 +48,12 @@ impl Gateway {
     pub fn all(own: OwnHubs) -> Vec<Gateway> {
         let used = own.memberships.into_iter().filter(Membership::is_used);
         let mut hubs: Vec<Gateway> = used
-            .map(|one| Gateway {
-                label: one.label(),
-                is_member: true,
-                members_only: one.members_only,
-                hub: one.hub,
-            })
+            .map(|one| Gateway { label: one.label(), is_member: true, is_admitted: true, hub: one.hub })
             .collect();
         for joined in own.joined {
             let (label, Admission { hub, is_guest, .. }) = (joined.label(), joined);
             if hubs.iter().all(|own| own.hub.node != hub.node) {
-                hubs.push(Gateway { hub, label, is_member: false, members_only: !is_guest });
+                hubs.push(Gateway { hub, label, is_member: false, is_admitted: !is_guest });
             }
         }
         hubs
@@ -120,14 +116,6 @@ impl Hubs<'_> {
         let joined = self.client.call(ListAllJoinedHubs {}).await?;
         let info = self.info(&hub).await?;
         let is_guest = joined.iter().all(|known| known.hub.node != hub.node || known.is_guest);
-        if info.members_only && is_guest {
-            let error = Error::new(
-                Exit::Refused,
-                "that hub is for members only",
-                "ask its operator for an invitation",
-            );
-            return Err(error.with_code(Code::HUB_NOT_MEMBER));
-        }
         match self.greet_as_guest(&hub).await {
             // A hub that has no room for a guest still searches, and one that has admitted this node needs none.
             Err(error) if is_guest && error.code != Code::HUB_FULL => return Err(error),
@@ -166,7 +154,7 @@ impl Hubs<'_> {
         if self.connected().await.is_empty() {
             for own in self.gateways().await?.iter().filter(|own| !own.is_member && own.hub.url.is_some()) {
                 let mut greeted = self.info(&own.hub).await.map(drop);
-                if greeted.is_ok() && !own.members_only {
+                if greeted.is_ok() && !own.is_admitted {
                     greeted = self.greet_as_guest(&own.hub).await;
                 }
                 if let Err(error) = greeted {

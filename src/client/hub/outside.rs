@@ -20,7 +20,7 @@ use crate::{
     api::{Code, Error, admin::ListPeers, carried::Cbor, hub::SetOutsideHubs},
     duties::Pass,
     fetch::{FetchConfig, Fetcher},
-    hub_settings::{Audience, HubSettings},
+    hub_settings::HubSettings,
 };
 
 /// Peers that are asked in one pass.
@@ -46,7 +46,7 @@ impl Neighbours {
 #[knackmesh_macros::boxed]
 impl Hubs<'_> {
     pub(crate) async fn outside_pass(self, pass: &mut Pass<'_>, state: &mut Neighbours) -> Result<(), Error> {
-        if HubSettings::load(self.client.home()?)?.is_none_or(|own| own.audience == Audience::Members) {
+        if HubSettings::load(self.client.home()?)?.is_none_or(|own| !own.has_board()) {
             return Ok(());
         }
         let peers = self.client.call(ListPeers {}).await?;
@@ -102,7 +102,7 @@ impl Hubs<'_> {
             return Ok(known);
         }
         let info = self.info(&hub).await?;
-        let origin = info.address.url.as_deref().and_then(location::origin).filter(|_| !info.members_only);
+        let origin = info.address.url.as_deref().and_then(location::origin);
         let Some((origin, signer)) = origin.zip(node.key()) else { return Ok(None) };
         // Anybody can state a name or a domain, so the site has to name this node.
         let web = Fetcher::new(&FetchConfig::from(&self.client.home()?.config()?.fetch), None);

@@ -60,13 +60,13 @@ impl Hubs<'_> {
         let results = join_all(searches).await;
         answers.waited_ms = u64::try_from(began.elapsed().as_millis()).unwrap_or(u64::MAX);
         errand.save_notes(errand.take_notes()).await;
-        for (Gateway { hub, label, members_only, .. }, result) in hubs.into_iter().zip(results) {
+        for (Gateway { hub, label, .. }, result) in hubs.into_iter().zip(results) {
             let matched = result.as_ref().map_or(0, |found| found.matched as usize);
             let outcome = result.as_ref().map_or_else(|outcome| *outcome, |found| outcome_of(found, wanted));
             answers.hubs.push(HubSearch {
                 node: hub.node.to_string(),
                 label,
-                members_only,
+                members_only: false,
                 outcome,
                 matched,
             });

@@ -78,7 +78,7 @@ impl Hubs<'_> {
 
         home.init()?;
         let owner = service_user(home)?;
-        self.check_ready(earlier.as_ref(), &hub).await?;
+        self.check_ready().await?;
         let recovery = home.recovery()?;
         hub.backup.iter_mut().for_each(|backup| backup.passphrase.clone_from(&recovery.secret));
         self.serve(&hub).await?;
@@ -149,18 +149,11 @@ impl Hubs<'_> {
     }
 
     /// Refuses what the home's node could not follow.
-    async fn check_ready(&self, earlier: Option<&HubSettings>, hub: &HubSettings) -> Result<(), Error> {
+    async fn check_ready(&self) -> Result<(), Error> {
         if self.is_member().await? {
             return Err(usage(
                 "this home uses a hub, so it cannot be one",
                 "name another folder with --home DIR",
-            ));
-        }
-        let audience = earlier.map(|earlier| earlier.audience).unwrap_or_default();
-        if audience != hub.audience && self.client.admin().node_status().await?.is_some() {
-            return Err(usage(
-                "the audience cannot change while the node runs",
-                "stop it, and run this again",
             ));
         }
         Ok(())
@@ -270,6 +263,7 @@ fn plan(
         }
     }
     hub.audience = options.audience.unwrap_or(hub.audience);
+    hub.board = options.board.or(hub.board);
     hub.time_zone =
         options.time_zone.clone().or(hub.time_zone).or(Some(Zone::of_machine()).filter(Zone::is_regional));
     if let Some(mail) = &options.mail {
@@ -423,8 +417,8 @@ fn effects_on_members(earlier: &HubSettings, hub: &HubSettings) -> Vec<String> {
     if let Some(url) = earlier.url.as_ref().filter(|_| earlier.url != hub.url) {
         effects.push(format!("printed certificates and sign-in links name {url}, so redirect it here if you can; Knack on computers follows by itself while the server keeps its address"));
     }
-    if earlier.audience != hub.audience {
-        effects.push("the audience has changed, so members are hidden until they publish again".to_owned());
+    if earlier.audience != hub.audience && hub.audience == crate::hub_settings::Audience::Members {
+        effects.push("members' cards and public profiles leave the open network within 7 days".to_owned());
     }
     effects
 }

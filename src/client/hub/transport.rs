@@ -63,8 +63,6 @@ enum Route {
 /// A hub, and how it may be reached.
 struct Target {
     hub: HubAddress,
-    /// The same hub, if it is members-only and has admitted the owner.
-    admitting: Option<Gateway>,
     /// The owner's hubs that may pass the request on.
     gateways: Vec<Gateway>,
 }
@@ -90,7 +88,7 @@ impl Target {
         let needs_gateway =
             if is_browser() || is_confined { same.is_none() } else { stored.is_none() && hub.url.is_none() };
         own.retain(|own| may_proxy && needs_gateway && own.hub.url.is_some());
-        Target { hub, admitting: same.filter(|own| own.members_only), gateways: own }
+        Target { hub, gateways: own }
     }
 }
 
@@ -128,7 +126,7 @@ impl Hubs<'_> {
 
     /// A denial is an answer too.
     async fn answers(&self, hub: &HubAddress) -> bool {
-        let target = |hub| Target { hub, admitting: None, gateways: Vec::new() };
+        let target = |hub| Target { hub, gateways: Vec::new() };
         let (usual, mut without_site) = (target(hub.clone()), target(hub.clone()));
         let has_site = without_site.hub.url.take().is_some();
         let hedge = async {
@@ -183,7 +181,7 @@ impl Hubs<'_> {
 
     /// Whether another profile has a mailbox. It signs a challenge of its own, and this one does not countersign.
     pub(crate) async fn has_mailbox(&self, hub: &HubAddress, view: &SecretKey) -> Result<bool, Error> {
-        let target = Target { hub: hub.clone(), admitting: None, gateways: Vec::new() };
+        let target = Target { hub: hub.clone(), gateways: Vec::new() };
         let response = self.send_order(&target, None, view, Action::Fetch { member: view.public() }).await;
         self.client.contacts.recent().sessions.remove(&hub.node);
         match response? {
@@ -352,7 +350,7 @@ impl Hubs<'_> {
                     _ => continue,
                 },
                 (Route::Https, None) => continue,
-                (Route::Https, Some(url)) => self.over_https(target, url, request).await,
+                (Route::Https, Some(url)) => self.post(&hub.node, url, request).await,
                 // The site has failed too.
                 (Route::Libp2p, Some(_)) if failure.is_some() && !is_browser() => tokio::select! {
                     answer = self.over_libp2p(hub, request) => answer,
@@ -377,22 +375,6 @@ impl Hubs<'_> {
         }
         self.client.contacts.recent().sessions.remove(&hub.node);
         Err(failure.unwrap_or_else(unexpected))
-    }
-
-    /// A members-only hub takes a conversation's order only from an admitted node, which HTTPS does not name. The owner
-    /// therefore countersigns it.
-    async fn over_https(&self, target: &Target, url: &str, request: &Request) -> Result<Response, Error> {
-        let node = &target.hub.node;
-        let (Request::Order(order), Some(own)) = (request, &target.admitting) else {
-            return self.post(node, url, request).await;
-        };
-        let keys = self.client.home()?.keys()?;
-        if [keys.view.public(), keys.node.public()].contains(&order.body().signer) {
-            return self.post(node, url, request).await;
-        }
-        let action = Action::Proxy { hub: node.clone(), request: wire::encode(request) };
-        let order = self.sign_order(&own.key(keys), node, order.body().challenge, action)?;
-        self.post(node, url, &order).await
     }
 
     /// One request, repeated for as long as a busy hub's `Retry-After` is within the patience.

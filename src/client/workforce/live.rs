@@ -241,7 +241,7 @@ impl Workforce<'_> {
     /// The first hub with a website that has admitted this home. A guest is neither a member nor let in by a code.
     async fn staff_hub(&self) -> Result<Option<Gateway>, Error> {
         let all = self.client.hub().gateways().await?;
-        Ok(all.into_iter().find(|own| own.hub.url.is_some() && (own.is_member || own.members_only)))
+        Ok(all.into_iter().find(|own| own.hub.url.is_some() && own.is_admitted))
     }
 
     /// Asks the hub which of the consents' certificates are revoked. Returns whether it answered about all.

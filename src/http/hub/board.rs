@@ -47,7 +47,7 @@ use crate::{
         jobs::{Advert, PayBound, read_pay_bound},
         partial::Partial,
     },
-    hub_settings::{Audience, HubSettings},
+    hub_settings::HubSettings,
     page::stated_pay,
     public::ClientAddress,
     words::{Language, Translate},
@@ -63,7 +63,7 @@ pub(super) fn routes() -> Router<State> {
 }
 
 pub(super) fn is_open(settings: &HubSettings) -> bool {
-    settings.audience != Audience::Members
+    settings.has_board()
 }
 
 pub(super) fn origin(state: &State) -> &str {
@@ -441,7 +441,7 @@ fn gone(state: &State, language: Language) -> Response {
 
 pub(super) fn closed(state: &State, language: Language) -> Response {
     let body = html! {
-        p { (language.say("vacancies-members-only")) }
+        p { (language.say("vacancies-no-board")) }
     };
     (StatusCode::NOT_FOUND, page(state, language, &language.say("vacancies-title"), body)).into_response()
 }

@@ -160,8 +160,8 @@ operations! {
     POST "/board/feeds/remove", Board, Owner [Ending] => feeds::remove, "Remove a job feed and its jobs, as `knack hub feed --remove`";
     POST "/board/jobs", Board, Owner => feeds::post, "Post a job for an employer, as `knack hub post`";
     POST "/board/jobs/close", Board, Owner [Ending] => feeds::close, "Close such a job, as `knack hub post --close`";
-    GET "/joined-hubs", Read, Local => joined_hubs::list, "The members-only hubs that searches ask, as `knack hub join`";
-    POST "/joined-hubs", Publish, Local => joined_hubs::join, "Join a members-only hub as an employer, as `knack hub join LINK`";
+    GET "/joined-hubs", Read, Local => joined_hubs::list, "The joined hubs that searches ask, as `knack hub join`";
+    POST "/joined-hubs", Publish, Local => joined_hubs::join, "Join a hub as an employer, as `knack hub join LINK`";
     POST "/joined-hubs/mail", Publish, Local => joined_hubs::set_mail, "Have a joined hub e-mail about replies, as `knack hub join --mail`";
     POST "/joined-hubs/confirm", Publish, Local => joined_hubs::confirm, "Confirm that address, as `knack hub confirm`";
     POST "/query", Query, Recruiter [Independent] => search::query, "Search the network for candidates, as `knack query`";
@@ -232,7 +232,6 @@ operations! {
 
     GET "/exposure", Profiles, Local => privacy::exposure, "What could tell an employer who is behind the draft, as in `knack preview`";
     POST "/exposure", Profiles, Local => privacy::set_discreet, "Leave out what a staff file holds, as `knack profile --discreet`";
-    POST "/exposure/count", Profiles, Local => privacy::count, "Count others with the occupation in the area, as `knack preview --count`";
     GET "/profiles", Profiles, Local => privacy::profiles, "The home's profiles, as `knack profile list`";
     POST "/profiles", Profiles, Local => privacy::create, "Create a profile, as `knack profile new`";
     POST "/profiles/renew", Profiles, Local => privacy::renew, "Get a fresh pseudonym, as `knack profile renew`";

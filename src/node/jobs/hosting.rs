@@ -225,14 +225,11 @@ impl OpenHome {
         let unavailable = |message: &str, hint: &str| {
             Err(Error::new(Exit::Refused, message, hint).with_code(Code::BOARD_UNAVAILABLE))
         };
-        let Some(hub) = self.posting_hub()? else {
+        if self.posting_hub()?.is_none() {
             return unavailable(
                 "a job board belongs to a hub, and you use none",
                 "ask an association for an employer's invitation, then `knack join LINK`",
             );
-        };
-        if self.used_hubs()?.iter().any(|one| one.hub.node == hub && one.members_only) {
-            return unavailable("your hub is members-only, and has no public job board", "post without it");
         }
         BoardNeed::of(content, details).map_or(Ok(()), |need| Err(need.error()))
     }

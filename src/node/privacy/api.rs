@@ -4,7 +4,6 @@ use knackmesh_protocol::{
     forget::Forget,
     id::NodeId,
     key::{Did, PublicKey},
-    skill::SkillId,
     summary::{Content, Identifier},
     text::counted,
     time::Timestamp,
@@ -24,8 +23,6 @@ impl Code {
     pub const NOT_DISCREET: Code = Code::new("not_discreet");
     /// Credentials would identify a discreet profile or link two, so they have to be chosen, or declined.
     pub const CHOOSE_CREDENTIALS: Code = Code::new("choose_credentials");
-    /// Counting needs an occupation, and an area or a region.
-    pub const NOTHING_TO_COUNT: Code = Code::new("nothing_to_count");
     /// Others depend on this home, which runs a hub or has issued credentials.
     pub const HOME_HAS_DEPENDANTS: Code = Code::new("home_has_dependants");
     /// The home holds nothing on this candidate.
@@ -125,30 +122,6 @@ impl Caution {
     /// Whether there is any reason.
     pub fn applies(&self) -> bool {
         self.discreet || !self.known_from.is_empty()
-    }
-}
-
-/// How many others publish the owner's main occupation in the owner's area, or else region.
-#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
-pub struct Crowd {
-    /// That occupation.
-    #[schemars(with = "String")]
-    pub occupation: SkillId,
-    /// Whether the area was compared, and not the region.
-    pub in_area: bool,
-    /// How many were found.
-    pub others: usize,
-    /// Whether there may be more: the count is cut off, or not every node answered.
-    pub at_least: bool,
-}
-
-impl Crowd {
-    /// Below this many others, the region is offered in place of the area.
-    pub const FEW: usize = 5;
-
-    /// Whether few enough were found that the owner stands out.
-    pub fn is_small(&self) -> bool {
-        self.others < Crowd::FEW
     }
 }
 

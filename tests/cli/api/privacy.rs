@@ -24,7 +24,6 @@ fn a_script_takes_profiles_from_their_creation_to_their_erasure() {
     let (mut own, mut theirs) = (Script::of(&ann), Script::of(&employer));
 
     assert_eq!(own.get("exposure")["facts"], json!([{"kind": "issuers"}, {"kind": "area"}]));
-    assert_eq!(own.post("exposure/count", json!({}))["others"], 0);
     assert_eq!(own.post("exposure", json!({"discreet": true}))["facts"], json!([]));
     own.post("publish", json!({}));
     let view = until("she is found", || employer.finds("first aid").pop());

@@ -40,14 +40,14 @@ pub enum Action {
     Open {
         /// An invitation code; empty for none.
         code: String,
-        /// The member's node, which a members-only hub then admits.
+        /// The member's node, which the hub then admits.
         node: NodeId,
     },
     /// Asks how the mailbox stands. Answered by [`Response::Mailbox`].
     Status,
     /// Deletes the mailbox, its messages, its leases and its e-mail address.
     Close,
-    /// Signed by an employer's node: a members-only hub admits that node from now on.
+    /// Signed by an employer's node: the hub admits that node from now on.
     Join {
         /// An invitation code for employers.
         code: String,

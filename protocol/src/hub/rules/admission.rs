@@ -1,4 +1,4 @@
-//! Invitation codes, and the nodes that a members-only hub admits.
+//! Invitation codes, and the nodes that a hub admits.
 
 use serde::{Deserialize, Serialize};
 
@@ -473,8 +473,6 @@ impl Hub {
         now: Timestamp,
         member: &PublicKey,
     ) -> Result<String, Failure> {
-        // There a mailbox admits its owner to everybody's summaries, which the operator alone decides.
-        require(!self.settings.members_only, Denial::Unsupported)?;
         let earlier = self.last_invitation(storage, now, member)?;
         let at = earlier.unwrap_or(start_of_day(now));
         let code = code_of(self.keyed("invitation", &[member.as_bytes(), &at.unix_ms().to_be_bytes()]));

@@ -137,6 +137,8 @@ impl Hub {
             JobRequest::Suggestions => by_node(Errand::SuggestJobs(account?.view)),
             JobRequest::Trends(query) => {
                 require(usize::from(query.top) <= TREND_ROWS_MAX, Denial::Illegal)?;
+                let may_read = self.settings.board || self.is_admitted(storage, &client.contact.node)?;
+                require(may_read, Denial::NotMember)?;
                 self.admit_reader(storage, now, client)?;
                 by_node(Errand::ReportTrends(query, account.ok().map(|one| one.view)))
             }

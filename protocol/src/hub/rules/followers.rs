@@ -61,7 +61,7 @@ impl Hub {
         now: Timestamp,
         signer: &PublicKey,
     ) -> Result<(), Failure> {
-        if self.settings.members_only {
+        if !self.settings.board {
             self.require_owner(storage, signer)?;
         }
         Ok(self.tend_directory(storage, now)?)

@@ -233,8 +233,7 @@ impl Hub {
         let known = partners::load(storage, signer)?;
         let mut update =
             Update { follows: known.as_ref().is_some_and(Partner::is_followed), ..Update::default() };
-        let held =
-            if update.follows || !self.settings.members_only { self.versions(storage)? } else { Vec::new() };
+        let held = if update.follows || self.settings.board { self.versions(storage)? } else { Vec::new() };
         let (mut room, mut is_behind) = (HUB_ORDER_BYTES_MAX, false);
         for (hub, directory, manifest) in held {
             let Some(theirs) = greeting.versions.iter().find(|version| version.0 == hub) else { continue };
@@ -284,9 +283,9 @@ impl Hub {
         partners::save(storage, &Partner { is_mutual: true, last_contact: Some(now), alarm, ..new })
     }
 
-    /// A members-only hub shows its lists to members, employers and partners.
+    /// A hub without a board shows its lists only to members, employers and partners.
     pub(super) fn require_reader(&self, storage: &dyn Storage, signer: &PublicKey) -> Result<(), Failure> {
-        if self.settings.members_only && partners::followed(storage, signer)?.is_none() {
+        if !self.settings.board && partners::followed(storage, signer)?.is_none() {
             self.require_owner(storage, signer)?;
         }
         Ok(())

@@ -231,7 +231,7 @@ impl Hub {
         }
         let withdrawn =
             self.withdrawals(storage, now, owner)?.into_iter().map(|(posting, _)| posting).collect();
-        let board = self.settings.address.url.clone().filter(|_| !self.settings.members_only);
+        let board = self.settings.address.url.clone().filter(|_| self.settings.board);
         Ok(Response::Hosted { postings, withdrawn, board })
     }
 
@@ -434,7 +434,7 @@ impl Hub {
             return Ok(None);
         }
         let is_on_board =
-            record.is_on_board && !self.settings.members_only && self.is_approved(storage, lease.body())?;
+            record.is_on_board && self.settings.board && self.is_approved(storage, lease.body())?;
         let edited = record.edited.unwrap_or(record.posted);
         Ok(Some(HostedPosting { lease, owner: record.owner, ends: record.ends, edited, is_on_board }))
     }
@@ -460,7 +460,7 @@ impl Hub {
         posting: &PublicKey,
     ) -> Result<bool> {
         let is_meant =
-            load(storage, posting)?.is_some_and(|record| record.is_on_board) && !self.settings.members_only;
+            load(storage, posting)?.is_some_and(|record| record.is_on_board) && self.settings.board;
         Ok(is_meant && self.hosted_posting(storage, now, posting)?.is_some_and(|hosted| !hosted.is_on_board))
     }
 
@@ -601,7 +601,7 @@ impl Hub {
         after: Option<&PublicKey>,
         limit: usize,
     ) -> Result<Vec<PublicKey>> {
-        if self.settings.members_only {
+        if !self.settings.board {
             return Ok(Vec::new());
         }
         let after = after.map(|posting| load(storage, posting)).transpose()?.flatten();

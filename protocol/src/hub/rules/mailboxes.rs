@@ -333,12 +333,12 @@ impl Hub {
                     let is_expected = self.expects_visitor(storage, now, awaits)?;
                     is_visitor = match awaits {
                         Some(_) => {
-                            self.settings.needs_code()
+                            self.settings.invited_only
                                 && (is_expected || self.has_room_for_visitor(storage)?)
                         }
                         None => self.admits_visitor(storage, now, code, &view)?,
                     };
-                    let is_open = !self.settings.needs_code() && !code.starts_with(EMPLOYER_CODE_PREFIX);
+                    let is_open = !self.settings.invited_only && !code.starts_with(EMPLOYER_CODE_PREFIX);
                     require(is_open || is_visitor, Denial::Code)?;
                     let party = Party::of(from).number().to_be_bytes();
                     let openings = self.allowance(now, "openings", &[&party], HUB_OPENINGS_PER_PARTY.into());

@@ -288,7 +288,7 @@ impl Hub {
     ) -> Result<Response, Failure> {
         require(wanted.held.len() <= 2 * MIRROR_HUB_LISTS_MAX, Denial::Illegal)?;
         let is_partner = partners::followed(storage, signer)?.is_some();
-        require(is_partner || !self.settings.members_only, Denial::NotMember)?;
+        require(is_partner || self.settings.board, Denial::NotMember)?;
         if is_partner && wanted.changed {
             count_change(storage, signer)?;
         }

@@ -117,7 +117,7 @@ impl Hub {
         let is_own = self.has_mailbox(storage, signer)? || self.is_admitted(storage, &NodeId::of(signer))?;
         let is_outward = !self.is_admitted(storage, to)?;
         // Where anybody can open a mailbox, demanding one would only shut out an office that joined without a code.
-        if !is_own && is_outward && self.settings.needs_code() {
+        if !is_own && is_outward && self.settings.invited_only {
             let is_for_guest = self.is_guest(storage, &NodeId::of(signer))? || self.is_guest(storage, to)?;
             require(is_for_guest, Denial::NotMember)?;
             require(self.has_room_for_guests(storage)?, Denial::Full)?;

@@ -7,7 +7,7 @@ use super::{
     marks::{Allowance, MARK_BYTES},
 };
 use crate::{
-    hub::{directory::Introduction, request::Denial, storage::Storage},
+    hub::{directory::Introduction, storage::Storage},
     id::NodeId,
     key::PublicKey,
     limits::{
@@ -71,10 +71,6 @@ impl Hub {
                 true => allowance("listed senders", &[&party], LISTED_MESSAGES_PER_HUB),
                 false => allowance("hub", &[&party], STRANGER_MESSAGES_PER_HUB),
             });
-        }
-        if self.settings.members_only {
-            let payer = admission::payer(storage, &from.node)?.ok_or(Denial::NotMember)?;
-            allowances.push(self.allowance(now, "puts", &[&payer], self.settings.puts_per_day.into()));
         }
         Ok(allowances)
     }

@@ -19,8 +19,10 @@ pub struct Settings {
     pub address: HubAddress,
     /// Whether a mailbox needs an invitation code.
     pub invited_only: bool,
-    /// Whether only those who joined by a code can find and contact members. It implies `invited_only`.
+    /// Whether the hub announces no cards and no public profiles.
     pub members_only: bool,
+    /// Whether the hub has a public job board. Without one, strangers also get no lists of its organisations, and no trends.
+    pub board: bool,
     /// Whether e-mail can be sent.
     pub mail: bool,
     /// What the operator has chosen to run the hub without.
@@ -57,6 +59,7 @@ impl Settings {
             address,
             invited_only: false,
             members_only: false,
+            board: true,
             mail: false,
             declined: BTreeSet::new(),
             trial_lacks: BTreeSet::new(),
@@ -69,9 +72,5 @@ impl Settings {
             listed_senders_only: false,
             document_key: [0; 32],
         }
-    }
-
-    pub(super) fn needs_code(&self) -> bool {
-        self.invited_only || self.members_only
     }
 }

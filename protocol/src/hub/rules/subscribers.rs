@@ -39,7 +39,7 @@ impl Hub {
         }
         let node = NodeId::of(&signer);
         let is_admitted = admission::has_joined(storage, &node)?
-            || (!self.settings.needs_code() && self.is_guest(storage, &node)?);
+            || (!self.settings.invited_only && self.is_guest(storage, &node)?);
         require(is_admitted, Denial::NotMember)?;
         let new = || Account { is_subscriber: true, ..Account::new(signer, node, now) };
         Ok(storage.read(&key(&signer))?.unwrap_or_else(new))

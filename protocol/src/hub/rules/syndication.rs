@@ -66,7 +66,7 @@ pub(super) fn note_posting(storage: &mut dyn Storage, now: Timestamp, hub: Optio
 #[doc(hidden)]
 impl Hub {
     fn shows_jobs_of(&self, partner: &Partner) -> bool {
-        partner.terms.jobs && partner.address.url.is_some() && !self.settings.members_only
+        partner.terms.jobs && partner.address.url.is_some() && self.settings.board
     }
 
     /// When the board of each partner is to be read. It forgets the boards that are not shown any more.

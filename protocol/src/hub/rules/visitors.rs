@@ -46,9 +46,9 @@ impl Hub {
         storage.spend(&[self.allowance(now, "openings of link", &[&code.0], PERSONAL_INVITATION_USES.into())])
     }
 
-    /// At a members-only hub this opens everybody's summaries, so a visitor's node is left out.
+    /// At a hub without a board this opens the trends, so a visitor's node is left out.
     pub(super) fn admit_node_of(&self, storage: &mut dyn Storage, account: &Account) -> Result<()> {
-        if account.is_visitor && self.settings.members_only {
+        if account.is_visitor && !self.settings.board {
             return Ok(());
         }
         storage.write(&admission::member_key(&account.node, &account.view), &account.view, None)
@@ -61,8 +61,8 @@ impl Hub {
         code: &str,
         view: &PublicKey,
     ) -> Result<bool> {
-        // At a members-only hub a mailbox admits its owner to everybody's summaries.
-        if !self.settings.invited_only || self.settings.members_only {
+        // A mailbox opens the lists that a hub without a board keeps from strangers.
+        if !self.settings.invited_only || !self.settings.board {
             return Ok(false);
         }
         if self.had_mailbox(storage, view)? {
@@ -96,7 +96,7 @@ impl Hub {
             return Ok(self.admit_proven(storage, now, account, "")?);
         }
         require(
-            self.admit_member(storage, now, code, &account.view)? || !self.settings.needs_code(),
+            self.admit_member(storage, now, code, &account.view)? || !self.settings.invited_only,
             Denial::Code,
         )?;
         Ok(self.make_member(storage, account)?)
@@ -126,7 +126,7 @@ impl Hub {
     }
 
     pub(super) fn is_visitor(&self, storage: &dyn Storage, account: Option<&Account>) -> Result<bool> {
-        match account.filter(|one| one.is_visitor && self.settings.needs_code()) {
+        match account.filter(|one| one.is_visitor && self.settings.invited_only) {
             Some(visitor) => Ok(!self.was_member(storage, &visitor.view)?),
             None => Ok(false),
         }

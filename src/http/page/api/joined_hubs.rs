@@ -1,4 +1,4 @@
-//! The members-only hubs that an employer has joined.
+//! The hubs that an employer has joined.
 
 use schemars::JsonSchema;
 use serde::Deserialize;

@@ -9,7 +9,7 @@ use crate::{
     client::{
         Client,
         inquiry::Attachment,
-        privacy::{Crowd, Erase, ErasePlan, EraseReport, Exposure},
+        privacy::{Erase, ErasePlan, EraseReport, Exposure},
         profiles::{CreatedProfile, NewProfile, ProfileRow},
     },
 };
@@ -67,10 +67,6 @@ pub(super) async fn exposure(client: Client) -> Result<Exposure, Error> {
 pub(super) async fn set_discreet(client: Client, Body(body): Body<Discreet>) -> Result<Exposure, Error> {
     client.privacy().set_discreet(body.discreet).await?;
     exposure(client).await
-}
-
-pub(super) async fn count(client: Client) -> Result<Crowd, Error> {
-    client.privacy().count_similar().await
 }
 
 pub(super) async fn profiles(client: Client) -> Result<Vec<ProfileRow>, Error> {

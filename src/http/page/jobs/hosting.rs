@@ -17,7 +17,7 @@ use crate::{
         jobs::{hosting::BoardNeed, postings::Listing},
     },
     client::jobs::{BoardState, HostingState, PostingAtHub},
-    hub_settings::{Audience, HubSettings},
+    hub_settings::HubSettings,
     page::shown::Shown,
 };
 
@@ -29,7 +29,7 @@ pub(crate) async fn has_hub(site: &Site) -> Result<bool, Error> {
 
 /// Whether this is a workspace of a hub that has a public job board. Its jobs go there by default.
 pub(crate) fn is_hosted_with_board(site: &Site) -> Result<bool, Error> {
-    Ok(HubSettings::of_host(site.home())?.is_some_and(|hub| hub.audience == Audience::Network))
+    Ok(HubSettings::of_host(site.home())?.is_some_and(|hub| hub.has_board()))
 }
 
 pub(crate) fn board_checkbox(form: &Form) -> Markup {

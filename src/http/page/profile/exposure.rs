@@ -1,17 +1,14 @@
-//! "My employer must not recognise me": the switch, the facts that single the owner out, and the count of others.
+//! "My employer must not recognise me": the switch, and the facts that single the owner out.
 
 use maud::{Markup, html};
 
 use super::{
-    frame,
-    labels::Labels,
     sent::Sent,
     site::{Answer, Outcome, Site},
     words::{Language, Translate},
 };
 use crate::{
-    api::Error,
-    client::privacy::{Crowd, Exposure, Fact},
+    client::privacy::{Exposure, Fact},
     page::profiles::called,
 };
 
@@ -41,9 +38,7 @@ pub(super) fn form(sent: &Sent) -> Markup {
     html! { form #exposure method="post" action="/others-see/discreet" { input type="hidden" name="step" value=(sent.get("step")); } }
 }
 
-pub(super) async fn section(site: &Site, language: Language, exposure: &Exposure, sent: &Sent) -> Markup {
-    let crowd =
-        if sent.get("count").is_empty() { None } else { Some(site.client().privacy().count_similar().await) };
+pub(super) fn section(language: Language, exposure: &Exposure) -> Markup {
     // Proofs come with their issuers, and have the same sentence.
     let facts = exposure.facts.iter().filter(|one| !matches!(one, Fact::Proofs));
     let (links, facts): (Vec<_>, Vec<_>) = facts.partition(|one| one.links_profiles());
@@ -68,34 +63,6 @@ pub(super) async fn section(site: &Site, language: Language, exposure: &Exposure
                     a href="/profiles/renew" { (language.say("renew")) }
                 }
             }
-            @match &crowd {
-                Some(crowd) => { (counted(site, language, crowd)) }
-                None => {
-                    p {
-                        button.as-link form="exposure" formmethod="get" formaction="/others-see#discreet" name="count" value="yes" { (language.say("crowd-ask")) }
-                        " " span.soft { (language.say(if exposure.direct { "crowd-local" } else { "crowd-tells" })) }
-                    }
-                }
-            }
-        }
-    }
-}
-
-fn counted(site: &Site, language: Language, crowd: &Result<Crowd, Error>) -> Markup {
-    let crowd = match crowd {
-        Ok(crowd) => crowd,
-        Err(error) => return frame::fault(language, error),
-    };
-    let occupation = Labels::new(site, language).everyday(&crowd.occupation);
-    let message = if crowd.in_area { "crowd-area" } else { "crowd-region" };
-    html! {
-        p role="status" {
-            b { (language.with(message, [("n", crowd.others.into()), ("job", occupation.into())])) }
-            @if crowd.at_least { " " (language.say("crowd-more")) }
-            " " (language.say("crowd-staff"))
-        }
-        @if crowd.is_small() && crowd.in_area {
-            p { button.slim form="exposure" formaction="/others-see/region" { (language.say("crowd-region-instead")) } }
         }
     }
 }
@@ -109,10 +76,5 @@ fn back(sent: &Sent) -> Outcome {
 
 pub(super) async fn switch(site: &Site, sent: &Sent) -> Outcome {
     site.client().privacy().set_discreet(sent.get("discreet") == "true").await?;
-    back(sent)
-}
-
-pub(super) async fn use_region(site: &Site, sent: &Sent) -> Outcome {
-    site.client().privacy().use_region().await?;
     back(sent)
 }

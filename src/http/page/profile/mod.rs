@@ -37,7 +37,6 @@ screens! { v:
     get "/others-see" Local => review::show(&v.site, v.language, v.sent).await,
     post "/others-see" Local => review::publish(&v.site, v.language, v.sent).await,
     post "/others-see/discreet" Local [Independent] => exposure::switch(&v.site, &v.sent).await,
-    post "/others-see/region" Local [Independent] => exposure::use_region(&v.site, &v.sent).await,
     post "/others-see/level" Local [Independent] => levels::choose(&v.site, &v.sent).await,
     get "/portfolio" Local => portfolio::begin(&v.site, v.language).await,
     post "/portfolio" Local [Independent] => portfolio::create(&v.site, v.language, v.sent).await,

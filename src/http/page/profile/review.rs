@@ -109,7 +109,7 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
     };
     let exposed = site.client().privacy().exposure(preview.as_ref().map(|preview| &preview.content)).await?;
     let warnings = exposed.warnings.clone();
-    let (is_discreet, exposed) = (exposed.discreet, exposure::section(site, language, &exposed, sent).await);
+    let (is_discreet, exposed) = (exposed.discreet, exposure::section(language, &exposed));
     let Some(preview) = preview else {
         let body = html! {
             (head)

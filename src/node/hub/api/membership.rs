@@ -265,7 +265,7 @@ pub struct HubRow {
     pub role: HubRole,
     /// Where its operator is reached; may be empty.
     pub contact: String,
-    /// Whether only those whom it admitted can find its members.
+    /// Whether it announces no cards and no public profiles.
     pub members_only: bool,
     /// Whether it can send e-mail notifications.
     pub offers_mail: bool,

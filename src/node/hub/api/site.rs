@@ -160,8 +160,10 @@ pub struct SetUp {
     pub name: Option<String>,
     /// The time zone that decides which day it is; by default the machine's.
     pub time_zone: Option<Zone>,
-    /// Who can find the members; by default the whole network.
+    /// Whether the hub announces its members' cards and public profiles; by default it does.
     pub audience: Option<Audience>,
+    /// Whether the hub has a public job board; by default it has, unless it is members-only.
+    pub board: Option<bool>,
     /// How notifications are sent; by default they are not.
     pub mail: Option<MailSettings>,
     /// Where the replica goes: an existing folder, or `s3://BUCKET/PREFIX` with the `AWS_*` variables. By default there is none.

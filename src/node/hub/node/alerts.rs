@@ -172,8 +172,7 @@ impl Node {
             None => server.hub.partner_job(&table, now(), key)?.is_some(),
         };
         let party = self.own.poster(&listing);
-        let is_known =
-            party.standing == PartyStanding::Confirmed || (settings.members_only && hosted.is_some());
+        let is_known = party.standing == PartyStanding::Confirmed || (!settings.board && hosted.is_some());
         let is_endorsed = is_on_board || (is_known && settings.approval != Approval::All);
         Ok(Some(Offer { listing, party, is_on_board, is_endorsed }))
     }

@@ -43,7 +43,7 @@ impl Node {
         }
     }
 
-    /// Tells the peer its part. A member leaves searches to its hubs, and a members-only hub shows nobody.
+    /// Tells the peer its part. A member leaves searches to its hubs.
     pub(crate) fn set_index_role(&mut self) {
         let index = self.index_settings().cloned().unwrap_or_default();
         let role = IndexRole {
@@ -57,8 +57,7 @@ impl Node {
             }),
         };
         self.peer.set_footing(role.is_hub, !self.mode.config.bootstrap.is_empty() || !role.chosen.is_empty());
-        let takes_part =
-            !(is_browser() || self.is_hosted || self.is_hub_member() || self.peer.is_members_only());
+        let takes_part = !(is_browser() || self.is_hosted || self.is_hub_member());
         self.peer.set_index_role(now(), takes_part.then_some(role));
         if index.serve {
             self.peer.recall_index_sources(now(), self.shelf.items.index_sources());

@@ -16,7 +16,7 @@ use crate::{
     },
     clock::now,
     home::HomeError,
-    hub_settings::{Audience, HubSettings},
+    hub_settings::HubSettings,
     runtime::Node,
     socket,
     store::Store,
@@ -42,10 +42,6 @@ impl Node {
     pub(crate) async fn reload_hub(&mut self) -> Result<(), Error> {
         let settings = HubSettings::load(&self.own.home)?.ok_or_else(no_hub)?;
         self.own.store.seal(&self.own.home);
-        if self.network.is_some() && self.peer.is_members_only() != (settings.audience == Audience::Members) {
-            let message = "the settings are saved, but a running node cannot change its audience";
-            return Err(Error::new(Exit::Refused, message, "restart the node"));
-        }
         if self.network.is_some() && self.serves_index() != settings.index.serve {
             let message =
                 "the settings are saved, but a running node cannot begin or cease to be an index hub";

@@ -99,7 +99,8 @@ impl Node {
 
     /// Has the network dial some partners as it dials bootstrap nodes. Others take the place of silent ones.
     async fn join_partners(&mut self) -> Result<(), Error> {
-        if self.network.is_none() || self.peer.is_members_only() {
+        // Gossip would spread the jobs of a hub that shows them on no board.
+        if self.network.is_none() || self.hub_server.as_ref().is_some_and(|one| !one.settings().has_board()) {
             return Ok(());
         }
         let mut all = self.moderate(|hub, table| hub.partners(table))?;

@@ -2,11 +2,7 @@
 
 use knackmesh_protocol::{
     hub::request::{Denial, Response, Search},
-    key::PublicKey,
-    limits::LEADS_MAX,
-    peer::{Command, CommandId, Coverage, Index, Input, Specification},
-    signed::Signed,
-    summary::{Content, Summary},
+    peer::{Command, CommandId, Coverage, Input, Specification},
 };
 
 use super::server::Requester;
@@ -19,9 +15,8 @@ use crate::{
             search::{HubAnswers, HubOutcome, HubSearch, PreparedSearch, Subject},
         },
     },
-    clock::now,
     runtime::{
-        Node, read_query,
+        Node,
         requests::{Searcher, Wait},
     },
 };
@@ -65,32 +60,6 @@ impl Node {
         let connected = peers.into_iter().map(|peer| peer.peer_id).collect();
         let search = Cbor(Search::new(query, top, deadline_ms - deadline_ms / 4));
         Ok(Some(PreparedSearch { hubs, connected, search, known }))
-    }
-
-    /// The summaries that match a query, in the own index and among what hubs found, and whether there may be more.
-    ///
-    /// Leads alone: no holder is asked, and the last query stays as it is.
-    #[operation(role = Recruiter)]
-    pub(crate) fn find_similar(
-        &self,
-        query: String,
-        hubs: Option<HubAnswers>,
-    ) -> Result<(Vec<(PublicKey, Content)>, bool), Error> {
-        let query = read_query(&query, &self.own.vocabulary)?.query;
-        let own = self.shelf.nominate(&query, LEADS_MAX, now());
-        let (mut leads, hubs) = (own.summaries, hubs.unwrap_or_default());
-        let is_whole = self.peer.is_complete_replica(now())
-            && !self.peer.peers().is_empty()
-            && own.matched <= leads.len();
-        let mut is_cut = false;
-        for (_, Cbor(found)) in &hubs.found {
-            is_cut |= found.matched as usize > found.summaries.len();
-            leads.extend(found.summaries.iter().filter_map(|envelope| Signed::decode(&envelope.0).ok()));
-        }
-        let is_complete =
-            is_whole || (!is_cut && hubs.hubs.iter().any(|hub| hub.outcome == HubOutcome::Complete));
-        let leads = leads.iter().map(Signed::<Summary>::body).filter(|lead| now() < lead.expires());
-        Ok((leads.map(|lead| (lead.view(), lead.content().clone())).collect(), !is_complete))
     }
 
     /// Begins a search with what the hubs found, in the time that they have left.

@@ -158,8 +158,8 @@ impl Server {
         rules.address.url.clone_from(&settings.url);
         rules.members_only = settings.audience == Audience::Members;
         rules.invited_only = rules.members_only || settings.members == Members::Invited;
-        (rules.approval, rules.listed_senders_only) =
-            (settings.moderation.approve, settings.moderation.senders == Senders::Listed);
+        (rules.board, rules.approval) = (settings.has_board(), settings.moderation.approve);
+        rules.listed_senders_only = rules.members_only || settings.moderation.senders == Senders::Listed;
         rules.mail = matches!(mail, Some(Ok(())));
         rules.declined = settings.declined();
         (rules.mailboxes_max, rules.bytes_max) = (settings.quotas.mailboxes, settings.quotas.bytes);

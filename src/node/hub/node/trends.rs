@@ -126,7 +126,7 @@ impl Node {
         let Some(server) = &self.hub_server else { return Ok(None) };
         let table = self.own.store.mailboxes();
         let found = match server.hub.hosted_posting(&table, now(), key)? {
-            Some(hosted) => Some((hosted.lease, hosted.is_on_board || server.hub.settings().members_only)),
+            Some(hosted) => Some((hosted.lease, hosted.is_on_board || !server.hub.settings().board)),
             None => server.hub.partner_job(&table, now(), key)?.map(|(lease, _)| (lease, true)),
         };
         let Some((lease, is_admitted)) = found else { return Ok(None) };

@@ -70,7 +70,7 @@ pub enum BoardState {
     Waiting,
     /// The posting lacks an advert, an organisation's name, or a town or region although it is not remote.
     Incomplete,
-    /// The hub is members-only, or has no web site.
+    /// The hub has turned its board off, or has no web site.
     Unavailable,
     /// It will once the hub's operator has approved it.
     Held,
@@ -95,7 +95,7 @@ impl PostingAtHub {
         }
         match self.board {
             BoardState::Unavailable => {
-                let message = format!("{hub} has no job board: it is members-only, or has no web site");
+                let message = format!("{hub} has no job board: it has turned it off, or has no web site");
                 let error = Error::new(Exit::Refused, message, "the job is posted, but on no board");
                 Some(error.with_code(Code::BOARD_UNAVAILABLE))
             }

@@ -115,7 +115,6 @@ phone-paper-photo = Upload the certificate as a PDF with text to have this fille
 phone-paper-expires-hint = Leave it empty if the certificate does not expire. The issuer and the date are not published.
 phone-portfolio-ending = Your hub has not been reached yet, so the link still works. Keep this app open.
 phone-check-link-pending = Your hub has not been reached yet, so this link does not work yet. Keep this app open.
-phone-crowd-local = At most your occupation and your area or region are sent to your hub.
 phone-erase-what = This hides your profiles, asks everyone who has your data to delete it, ends your portfolio links and closes your mailboxes. Then it deletes your keys and data at the hub and on this device.
 phone-erase-waiting-why = Your profile is hidden. Knack keeps your keys until the steps below are confirmed. Come back in a few days and erase again.
 phone-erase-done-why = Your keys and data are deleted at the hub and on this device, and your sign-in key no longer works. Delete your backups and downloads yourself. This page is not shown again.
