@@ -30,6 +30,7 @@ use crate::{
     wire::{self, WireError},
 };
 
+mod card;
 mod encoding;
 mod identifiers;
 mod introduction;
@@ -258,6 +259,9 @@ pub enum SummaryError {
     /// The lease ends before it begins or is too long.
     #[error("a lease lasts at most {} days", LEASE_MAX_MS / 86_400_000)]
     Lease,
+    /// A card says more than a card may.
+    #[error("a card has an occupation, a country, licences and a few skills, and nothing else")]
+    Card,
     /// The consent does not cover this moment.
     #[error("the consent has ended")]
     NoConsent,
@@ -481,6 +485,8 @@ pub struct Summary {
     consent: Id,
     #[serde(skip_serializing_if = "Option::is_none")]
     application: Option<Applicant>,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    card: bool,
 }
 
 #[derive(Deserialize)]
@@ -497,6 +503,8 @@ pub(crate) struct SummaryDraft {
     pub consent: Id,
     #[serde(default)]
     pub application: Option<Applicant>,
+    #[serde(default)]
+    pub card: bool,
 }
 
 impl TryFrom<SummaryDraft> for Summary {
@@ -514,6 +522,7 @@ impl TryFrom<SummaryDraft> for Summary {
             present,
             consent,
             application,
+            card,
         } = d;
         let is_in_time = match application {
             Some(_) => expires == issued,
@@ -525,7 +534,20 @@ impl TryFrom<SummaryDraft> for Summary {
         if content.claims.is_empty() && application.is_none() {
             return Err(SummaryError::Empty);
         }
-        Ok(Summary { format, view, sequence, issued, expires, content, reach, present, consent, application })
+        Summary {
+            format,
+            view,
+            sequence,
+            issued,
+            expires,
+            content,
+            reach,
+            present,
+            consent,
+            application,
+            card,
+        }
+        .checked_as_card()
     }
 }
 
@@ -567,6 +589,7 @@ impl Summary {
             present: consent.present(),
             consent: id,
             application,
+            card: false,
         })?;
         if wire::encode(&summary).len() > SUMMARY_BYTES_MAX {
             return Err(SummaryError::TooLarge);

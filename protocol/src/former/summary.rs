@@ -78,6 +78,7 @@ impl Summary1 {
             present,
             consent,
             application: None,
+            card: false,
         };
         if sequence <= 1 && expires.since_ms(issued) == LEASE_MIN_MS {
             let signed = issued.plus_ms(LEASE_MAX_MS);

@@ -16,7 +16,7 @@ use crate::{
 };
 
 /// How long after its signing a series begins. It keeps each sequence below the time of issue.
-const LEAD_MS: u64 = 1000;
+pub(super) const LEAD_MS: u64 = 1000;
 
 /// How long a lease outlasts the issue of the next one, at least, so that the next can spread.
 const OVERLAP_MS: u64 = 3_600_000;

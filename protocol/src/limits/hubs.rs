@@ -231,6 +231,14 @@ limits! {
     HOSTED_PART: usize = 8;
     /// Leases or tombstones in a series.
     SERIES_LENGTH_MAX: usize = 32;
+    /// Skills on a card, besides its occupation and licences.
+    CARD_SKILLS_MAX: usize = 3;
+    /// Cards of one occupation and country that a hub must have before it announces any of them.
+    CARD_GROUP_MIN: usize = 5;
+    /// Invitations to apply that a hub keeps for one member. The oldest gives way.
+    CARD_INVITATIONS_MAX: usize = 50;
+    /// How long it keeps one.
+    CARD_INVITATION_TTL_MS: u64 = 2_592_000_000;
     /// How long the first hub must be silent before the standby announces its leases.
     STANDBY_SILENCE_MS: u64 = 21_600_000;
 }
