@@ -71,10 +71,7 @@ async fn start(dir: std::path::PathBuf, bootstrap: Vec<String>) -> Running {
     let node = Node::open(&home).expect("a store");
     let node = node.start(&Config { listen, bootstrap, ..Config::default() }).await.expect("a network");
     let claim = vec![("rust".to_owned(), Level::MAX)];
-    client(&node)
-        .call(ChangeProfile(ProfileOrder { terms: None, claim, drop: Vec::new() }))
-        .await
-        .expect("a profile");
+    client(&node).call(ChangeProfile(ProfileOrder::claiming(claim))).await.expect("a profile");
     node
 }
 

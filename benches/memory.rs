@@ -152,7 +152,7 @@ fn content(person: &Person<'_>, vocabulary: &Vocabulary) -> Result<Content> {
         };
         let backing = (at % 3 == 1).then_some(backing);
         let tier = if backing.is_some() { Tier::Issuer } else { Tier::Claimed };
-        claims.push(ClaimDraft { skill: claim.skill().clone(), level: claim.level(), tier, backing });
+        claims.push(ClaimDraft { skill: claim.skill().clone(), level: claim.counted_level(), tier, backing });
     }
     let draft = ContentDraft {
         claims,

@@ -23,7 +23,8 @@ pub async fn main() -> Result<(), Box<dyn std::error::Error>> {
 
     let found = employer.search().search(Query::new("rust>=3")).await?;
     let best = found.results.first().ok_or("nobody found")?;
-    println!("{}: {} {}", best.holder, best.claims[0].label, best.claims[0].level);
+    let level = best.claims[0].level.map(|level| level.to_string()).unwrap_or_default();
+    println!("{}: {} {level}", best.holder, best.claims[0].label);
     second.stop().await?;
     Ok(first.stop().await?)
 }

@@ -619,6 +619,6 @@ fn open(
         return Err("the credential states no such skill");
     }
     let stated = achieved.and_then(|achieved| achieved.level);
-    let level = stated.unwrap_or(Level::MIN).min(claim.level());
+    let level = stated.unwrap_or(Level::MIN).min(claim.level().unwrap_or(Level::MAX));
     Ok(ProvenClaim { skill: opening.skill.clone(), credential: at, level, has_level: stated.is_some() })
 }

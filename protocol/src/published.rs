@@ -32,7 +32,7 @@ use crate::{
     },
     limits::{CLOCK_SKEW_MAX_MS, LEASE_MAX_MS, NEEDS_MAX, SUMMARY_PROOF_BYTES_MAX},
     skill::{Level, SkillId, Tier},
-    summary::{Claim, Month, Summary},
+    summary::{Claim, Month, Summary, proven_level},
     time::Timestamp,
 };
 
@@ -384,7 +384,7 @@ fn check_claims<'a>(
             return Err(ProofRejection::Issuer);
         }
         let stated = proof.skills.iter().find(|achieved| achieved.skill == *claim.skill());
-        if stated.ok_or(ProofRejection::Skill)?.proven_level() < claim.level() {
+        if Some(stated.ok_or(ProofRejection::Skill)?.proven_level()) < claim.level() {
             return Err(ProofRejection::Level);
         }
     }
@@ -461,7 +461,7 @@ pub struct PublishedClaim {
     /// The claim's skill.
     pub skill: SkillId,
     /// The level that the proof states, at most the claim's.
-    pub level: Level,
+    pub level: Option<Level>,
     /// The tier that the proof has, at most the claim's.
     pub tier: Tier,
     /// Whose signature it bears.
@@ -510,7 +510,7 @@ impl Proofs {
             let stated = proof.skills.iter().find(|achieved| achieved.skill == *claim.skill())?;
             Some(PublishedClaim {
                 skill: claim.skill().clone(),
-                level: stated.proven_level().min(claim.level()),
+                level: proven_level(claim.level(), stated.level),
                 tier: claim.tier().min(proof.credential.tier()),
                 issuer: proof.issuer()?.clone(),
                 awarded: proof.awarded(),

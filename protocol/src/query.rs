@@ -126,8 +126,8 @@ impl SkillTerm {
     }
 
     /// Whether a claim of `skill` at `level` satisfies the term.
-    pub fn is_met_by(&self, skill: &SkillId, level: Level) -> bool {
-        (self.min..=self.max).contains(&level) && self.any_of.contains(skill)
+    pub fn is_met_by(&self, skill: &SkillId, level: impl Into<Option<Level>>) -> bool {
+        Level::is_within(level.into(), self.min, self.max) && self.any_of.contains(skill)
     }
 }
 

@@ -34,6 +34,7 @@ mod card;
 mod encoding;
 mod identifiers;
 mod introduction;
+mod level;
 mod month;
 mod particulars;
 mod reduction;
@@ -41,7 +42,10 @@ mod renewal;
 mod selection;
 mod tombstone;
 
-pub(crate) use self::encoding::{CAREER_URI, INTRODUCTION_URI};
+pub(crate) use self::{
+    encoding::{CAREER_URI, INTRODUCTION_URI},
+    level::proven_level,
+};
 pub use self::{
     identifiers::Identifier,
     introduction::{CareerStage, Introduction, IntroductionError},
@@ -91,7 +95,8 @@ pub struct Backing {
 #[serde(try_from = "ClaimDraft", deny_unknown_fields)]
 pub struct Claim {
     skill: SkillId,
-    level: Level,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    level: Option<Level>,
     tier: Tier,
     #[serde(skip_serializing_if = "Option::is_none")]
     backing: Option<Backing>,
@@ -103,7 +108,8 @@ pub struct Claim {
 #[serde(deny_unknown_fields)]
 struct ClaimDraft {
     skill: SkillId,
-    level: Level,
+    #[serde(default)]
+    level: Option<Level>,
     tier: Tier,
     #[serde(default)]
     backing: Option<Backing>,
@@ -125,18 +131,13 @@ impl TryFrom<ClaimDraft> for Claim {
 
 impl Claim {
     /// The holder's word and nothing else.
-    pub fn bare(skill: SkillId, level: Level) -> Self {
-        Claim { skill, level, tier: Tier::Claimed, backing: None, proof: None }
+    pub fn bare(skill: SkillId, level: impl Into<Option<Level>>) -> Self {
+        Claim { skill, level: level.into(), tier: Tier::Claimed, backing: None, proof: None }
     }
 
     /// The skill.
     pub fn skill(&self) -> &SkillId {
         &self.skill
-    }
-
-    /// The level stated.
-    pub fn level(&self) -> Level {
-        self.level
     }
 
     /// The tier stated. Until a presentation or the published proof proves it, it counts as *claimed*.

@@ -199,7 +199,7 @@ fn stated_levels_are_read() {
             "!SQL=4; !Python=2",
         )],
     );
-    assert_eq!(read("Skills\nSQL", Genre::Cv).claims()[0].1.get(), 3);
+    assert_eq!(read("Skills\nSQL", Genre::Cv).claims()[0].1, None);
 }
 
 #[test]
@@ -270,13 +270,13 @@ fn titles_and_prose_of_structured_cvs_are_read() {
 fn an_import_lowers_nothing_and_reports_what_does_not_fit() {
     let id = |n: usize| format!("urn:skill:{n}").parse::<SkillId>().unwrap();
     let level = |n: u8| Level::try_from(n).unwrap();
-    let held: BTreeMap<_, _> = (1..CLAIMS_MAX).map(|n| (id(n), level(2))).collect();
+    let held: BTreeMap<_, _> = (1..CLAIMS_MAX).map(|n| (id(n), Some(level(2)))).collect();
     let proposed =
         [(1, None), (2, Some(1)), (90, None), (91, None), (3, Some(5))].map(|(n, l)| (id(n), l.map(level)));
-    let kept = Merged::Kept(level(2));
+    let kept = Merged::Kept(Some(level(2)));
     assert_eq!(
         merge(held, &proposed),
-        [kept, kept, Merged::Claimed(level(3)), Merged::NoRoom, Merged::Claimed(level(5))]
+        [kept, kept, Merged::Claimed(None), Merged::NoRoom, Merged::Claimed(Some(level(5)))]
     );
 }
 

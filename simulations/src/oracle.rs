@@ -81,7 +81,7 @@ impl World {
         let decides = truth.present() != Present::Anyone;
         let mut standing = ranking::stated(summary, trust);
         for claim in standing.iter_mut().filter(|claim| claim.award.is_some()) {
-            let is_awarded = awards.get(&claim.skill).is_some_and(|(level, _)| claim.level <= *level);
+            let is_awarded = awards.get(&claim.skill).is_some_and(|(level, _)| claim.level <= Some(*level));
             if decides || !is_awarded || !self.runs(truth.node) {
                 (claim.tier, claim.award) = (Tier::Claimed, None);
             }

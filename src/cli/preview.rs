@@ -138,7 +138,12 @@ fn print(p: &PreviewReport, hubs: &[Membership], vocabulary: &Vocabulary, screen
             _ => "",
         };
         let name = vocabulary.display_name(claim.skill());
-        data!("  claim {number:<5} {name}: {kind}level {}, tier {}", claim.level(), claim.tier());
+        let level = match claim.level().filter(|_| !licence::is_exact(claim.skill())) {
+            Some(weight) if claim.skill().is_occupation() => format!("weight {weight}, "),
+            Some(level) => format!("level {level}, "),
+            None => String::new(),
+        };
+        data!("  claim {number:<5} {name}: {kind}{level}tier {}", claim.tier());
         detail!(screen, "    {WEAK}{}{WEAK:#}", claim.skill());
         if let Some(backing) = claim.backing() {
             let issuer = backing.issuer.to_string();

@@ -197,6 +197,7 @@ impl Args {
             languages,
             modes: self.mode,
             available: self.available,
+            particulars: None,
             claim: self.claim,
             drop: self.drop,
             titles: self.title,

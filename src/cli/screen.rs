@@ -597,22 +597,26 @@ pub fn print_why(result: &Candidate) {
 }
 
 pub fn skills(result: &Candidate) -> String {
-    let one = |c: &crate::api::ClaimRow| match (c.proven, c.own_level) {
-        (proven, _) if c.skill.is_occupation() || licence::is_exact(&c.skill) => {
+    let one = |c: &crate::api::ClaimRow| match (c.proven, c.own_level, c.level) {
+        (proven, ..) if c.skill.is_occupation() || licence::is_exact(&c.skill) => {
             format!("{}{}", c.label, if proven { "" } else { "?" })
         }
+        (proven, _, None) => format!("{}{}", c.label, if proven { "" } else { "?" }),
         // The badge states no level, and the person none above the lowest.
-        (true, true) if c.level.get() == 1 => c.label.clone(),
-        (true, true) => format!("{} {}? (the level is self-asserted)", c.label, c.level),
-        (true, false) => format!("{} {}", c.label, c.level),
-        (false, _) => format!("{} {}?", c.label, c.level),
+        (true, true, Some(level)) if level.get() == 1 => c.label.clone(),
+        (true, true, Some(level)) => format!("{} {level}? (the level is self-asserted)", c.label),
+        (true, false, Some(level)) => format!("{} {level}", c.label),
+        (false, _, Some(level)) => format!("{} {level}?", c.label),
     };
     let tier = |c: &crate::api::ClaimRow| if c.tier == Tier::Evidence { " (evidence)" } else { "" };
     // Of a long profile, show what earned the most.
     let mut claims: Vec<_> = result.claims.iter().collect();
     if claims.len() > 4 {
-        let main =
-            claims.iter().filter(|c| c.skill.is_occupation()).max_by_key(|c| c.level).map(|c| &c.skill);
+        let main = claims
+            .iter()
+            .filter(|c| c.skill.is_occupation())
+            .max_by_key(|c| knackmesh_protocol::skill::Level::counted(c.level))
+            .map(|c| &c.skill);
         claims.sort_by_cached_key(|c| {
             let terms = result.score_lines.iter().filter(|line| line.skill.as_ref() == Some(&c.skill));
             (Some(&c.skill) != main, -terms.map(|term| term.points).sum::<i64>())

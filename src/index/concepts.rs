@@ -114,7 +114,7 @@ impl Concepts {
         for claim in claims.iter().filter(|claim| is_part(claim.skill())) {
             let number = self.enter(claim.skill().as_str());
             let unknown = || Concept::unknown(claim.skill().is_occupation());
-            parts.push((self.meaning(number).cloned().unwrap_or_else(unknown), claim.level().get()));
+            parts.push((self.meaning(number).cloned().unwrap_or_else(unknown), claim.counted_level().get()));
         }
         Some(Focus::of(parts.iter().map(|(concept, level)| (concept, *level))))
     }

@@ -21,12 +21,13 @@ use super::{
 
 /// Ages in months that a class tells apart. An older award counts as the oldest of these, which is never less.
 const AGES: usize = 64;
-/// Levels and tiers there are.
-const GRADES: usize = 5;
+const TIERS: usize = Tier::ALL.len();
+/// The five levels, and none.
+const LEVELS: usize = 6;
 /// All classes are below this.
 pub(super) const CLASSES: usize = 1 << CLASS_BITS;
 const CLASS_BITS: u32 = 13;
-const _: () = assert!(WorkRole::ALL.len() * GRADES * GRADES * AGES <= CLASSES);
+const _: () = assert!(WorkRole::ALL.len() * TIERS * LEVELS * AGES <= CLASSES);
 
 /// Unused phrases that are not worth reading all segments again.
 const SPARE_PHRASES: usize = if cfg!(test) { 4 } else { 1 << 16 };
@@ -154,25 +155,25 @@ pub(super) struct Class(pub usize);
 impl Class {
     fn of(facts: Facts, role: WorkRole, month: u32) -> Class {
         let age = facts.awarded.map_or(0, |awarded| month.saturating_sub(awarded) as usize).min(AGES - 1);
-        let (level, tier) = (usize::from(facts.level.saturating_sub(1)), usize::from(facts.tier));
-        Class(((role as usize * GRADES + tier.min(GRADES - 1)) * AGES + age) * GRADES + level.min(GRADES - 1))
+        let (level, tier) = (usize::from(facts.level), usize::from(facts.tier));
+        Class(((role as usize * TIERS + tier.min(TIERS - 1)) * AGES + age) * LEVELS + level.min(LEVELS - 1))
     }
 
     /// The facts of the strongest claim of this class.
     pub fn facts(self, month: u32) -> Facts {
-        let (level, age, tier) = (self.0 % GRADES, self.0 / GRADES % AGES, self.0 / GRADES / AGES % GRADES);
-        Facts { level: level as u8 + 1, tier: tier as u8, awarded: Some(month.saturating_sub(age as u32)) }
+        let (level, age, tier) = (self.0 % LEVELS, self.0 / LEVELS % AGES, self.0 / LEVELS / AGES % TIERS);
+        Facts { level: level as u8, tier: tier as u8, awarded: Some(month.saturating_sub(age as u32)) }
     }
 
     /// The weights of that claim in a job that asks for `levels`.
     pub fn weights(self, levels: Levels, signals: &mut Signals) -> ClaimWeights {
         let facts = self.facts(signals.month);
         let tier = Tier::ALL.get(usize::from(facts.tier)).copied().unwrap_or(Tier::Claimed);
-        ClaimWeights::new(facts.level, tier, signals.apply(SCALE, levels, facts, None), self.role())
+        ClaimWeights::new(facts.counted_level(), tier, signals.apply(SCALE, levels, facts, None), self.role())
     }
 
     pub fn role(self) -> WorkRole {
-        WorkRole::ALL.get(self.0 / GRADES / AGES / GRADES).copied().unwrap_or(WorkRole::None)
+        WorkRole::ALL.get(self.0 / LEVELS / AGES / TIERS).copied().unwrap_or(WorkRole::None)
     }
 }
 
@@ -231,7 +232,8 @@ impl Claims {
             rows[span[0].first_row as usize..span[1].first_row as usize].iter().map(move |row| Entry {
                 document,
                 concept: row.concept(),
-                level: row.class().facts(month).level,
+                // A claim without a level is found where the lowest is asked for.
+                level: row.class().facts(month).level.max(Level::MIN.get()),
                 strength: weights[row.class().0].strength(),
             })
         });

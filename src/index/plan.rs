@@ -152,7 +152,8 @@ fn skill(term: &SkillTerm, scope: &Scope<'_>, fields: &Fields) -> Box<dyn Search
     if scope.is_empty() && term.max == Level::MAX {
         return claimants;
     }
-    bound(Some(&term.any_of), term.min.get()..=term.max.get(), scope, claimants, fields)
+    let least = if Level::is_within(None, term.min, term.max) { 0 } else { term.min.get() };
+    bound(Some(&term.any_of), least..=term.max.get(), scope, claimants, fields)
 }
 
 /// The search for a claim of whatever skill.
@@ -165,7 +166,7 @@ fn any_claim(scope: &Scope<'_>, fields: &Fields) -> Box<dyn Search> {
         (None, None) => Box::new(AllQuery),
         (Some(tier), None) => any_of(vec![fields.tier(tier)]),
         (None, Some(search)) => search,
-        (Some(_), Some(search)) => bound(None, Level::MIN.get()..=Level::MAX.get(), scope, search, fields),
+        (Some(_), Some(search)) => bound(None, 0..=Level::MAX.get(), scope, search, fields),
     }
 }
 

@@ -27,7 +27,7 @@ use tantivy::{
 };
 
 /// Grows with every change of what is kept, so that an index of an earlier form is made anew.
-pub(super) const VERSION: u32 = 5;
+pub(super) const VERSION: u32 = 6;
 
 /// The name under which [`WordsTokenizer`] is registered.
 const WORDS: &str = "words";
@@ -149,7 +149,7 @@ impl Fields {
             document.add_u64(self.facts, Facts::of(claim).pack());
             document.add_text(self.issuer, claim.backing().map_or(NO_ISSUER, |b| b.issuer.as_str()));
             let skill = digest(claim.skill());
-            for level in Level::MIN.get()..=claim.level().get() {
+            for level in Level::MIN.get()..=claim.level().unwrap_or(Level::MIN).get() {
                 document.add_bytes(self.grade, &grade(skill, level));
             }
             best = best.max(claim.tier());
@@ -179,7 +179,7 @@ impl Fields {
         for mode in &terms.modes {
             document.add_text(self.mode, mode.name());
         }
-        if let Some(day) = terms.available {
+        if let Some(day) = summary.available() {
             document.add_u64(self.available, u64::from(day.days()));
         }
         document
@@ -255,7 +255,7 @@ fn grade([a, b, c, d, e, f, g, h]: [u8; 8], level: u8) -> [u8; 9] {
 /// What a claim states besides skill and issuer, as numbers that compare as what they stand for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Facts {
-    /// 1 to 5.
+    /// 1 to 5, or 0 where none is stated.
     pub level: u8,
     /// The place in [`Tier::ALL`].
     pub tier: u8,
@@ -266,10 +266,15 @@ pub(super) struct Facts {
 impl Facts {
     fn of(claim: &Claim) -> Self {
         Facts {
-            level: claim.level().get(),
+            level: claim.level().map_or(0, Level::get),
             tier: claim.tier() as u8,
             awarded: claim.backing().map(|b| months_since_epoch(b.awarded)),
         }
+    }
+
+    /// The level with which the claim counts in a score.
+    pub fn counted_level(self) -> u8 {
+        Level::counted(Level::try_from(self.level).ok()).get()
     }
 
     /// Three bits of level, three of tier, and above them the month plus one or zero.

@@ -156,7 +156,7 @@ impl<'q> Scoring<'q> {
             // A level outside the term's range has no strength.
             let strength = signals.apply(SCALE, levels, facts, self.request.id(meaning.0));
             let tier = *Tier::ALL.get(usize::from(facts.tier))?;
-            (strength > 0).then(|| relevance.claimed(facts.level, tier, strength))
+            (strength > 0).then(|| relevance.claimed(facts.counted_level(), tier, strength))
         });
         claims.collect()
     }

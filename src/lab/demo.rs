@@ -495,7 +495,7 @@ async fn equip(actor: &Actor, role: &Role, issuers: &[Actor], life_ms: u64) -> R
         )?;
         issued += 1;
     }
-    let profile = ProfileOrder { terms: Some(terms), claim, drop: Vec::new() };
+    let profile = ProfileOrder { terms: Some(terms), ..ProfileOrder::claiming(claim) };
     actor.named(actor.client.wallet().profile(profile).await)?;
     Ok(issued)
 }

@@ -101,8 +101,18 @@ impl Level {
     pub const MIN: Level = Level(1);
     /// Level 5.
     pub const MAX: Level = Level(5);
-    /// The level of a skill that a document names without stating one: competent.
+    /// What a claim without a level counts as in a score: competent. Nobody stated it, so it is never shown or published.
     pub const UNSTATED: Level = Level(3);
+
+    /// The level with which a claim counts in a score.
+    pub fn counted(stated: Option<Level>) -> Level {
+        stated.unwrap_or(Level::UNSTATED)
+    }
+
+    /// Whether a claim's level is in a range. An absent one is only in that of all levels, so it meets no `>=`.
+    pub fn is_within(stated: Option<Level>, min: Level, max: Level) -> bool {
+        stated.map_or((min, max) == (Level::MIN, Level::MAX), |level| (min..=max).contains(&level))
+    }
 
     /// 1 to 5.
     pub const fn get(self) -> u8 {

@@ -112,6 +112,12 @@ pub fn lift_content(literal: Content) -> Result<Content, SummaryError> {
     let part = || take_last(&mut claims, |id| is_of_introduction(id).then(|| id.clone()));
     let mut parts: Vec<SkillId> = std::iter::from_fn(part).take(INTRODUCTION_CLAIMS).collect();
     parts.reverse();
+    // Format 1 required a level, and gave this one where its holder had stated none.
+    for claim in
+        claims.iter_mut().filter(|one| one.backing().is_none() && one.level() == Some(Level::UNSTATED))
+    {
+        *claim = Claim::bare(claim.skill().clone(), None);
+    }
     let (labels, words) = split(&headline).unwrap_or_else(|| (headline.as_str(), OwnWords::default()));
     let details = Details { area, hours, introduction: introduction(&parts), words, ..Details::default() };
     ContentDraft { claims, headline: labels.to_owned(), terms, proofs, details }.try_into()
@@ -141,7 +147,8 @@ fn is_of_introduction(id: &SkillId) -> bool {
 /// Removes the last claim if it is bare and `read` knows it. The first claim was always a skill.
 fn take_last<T>(claims: &mut Vec<Claim>, read: impl Fn(&SkillId) -> Option<T>) -> Option<T> {
     let [_, .., last] = claims.as_slice() else { return None };
-    let value = read(last.skill()).filter(|_| last.backing().is_none() && last.level() == Level::MIN)?;
+    let value =
+        read(last.skill()).filter(|_| last.backing().is_none() && last.level() == Some(Level::MIN))?;
     claims.pop();
     Some(value)
 }

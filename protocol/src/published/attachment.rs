@@ -38,7 +38,9 @@ impl Attachable {
                 && claim
                     .backing()
                     .is_some_and(|backing| self.credential.issuer_did() == Some(&backing.issuer))
-                && stated.iter().any(|one| one.skill == *claim.skill() && one.proven_level() >= claim.level())
+                && stated
+                    .iter()
+                    .any(|one| one.skill == *claim.skill() && Some(one.proven_level()) >= claim.level())
         };
         content.claims().iter().filter(proves).collect()
     }

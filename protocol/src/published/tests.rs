@@ -251,7 +251,7 @@ fn a_proof_counts_while_it_holds_and_nothing_is_open() {
     let (trust, summary) = (TrustList::default(), case.summary());
     let standing = |now| ranking::standing(&summary, None, &published(&case, now), &trust);
     let proven = &standing(NOW)[0];
-    assert_eq!((proven.tier, proven.level.get()), (Tier::Issuer, 4));
+    assert_eq!((proven.tier, proven.level.map(Level::get)), (Tier::Issuer, Some(4)));
     let award = proven.award.as_ref().unwrap();
     assert_eq!((&award.issuer, award.awarded), (&key(1).did(), Month::of(case.from)));
     let claimed = &standing(NOW.plus_ms(1000))[0];

@@ -35,8 +35,8 @@ pub struct Profile<'a> {
 pub struct ClaimFacts<'a> {
     /// The skill.
     pub skill: &'a SkillId,
-    /// The level.
-    pub level: Level,
+    /// The level, if one is stated.
+    pub level: Option<Level>,
     /// The tier as it is established, not as it is stated: without a verified proof, `claimed`.
     pub tier: Tier,
     /// Who backs the claim.

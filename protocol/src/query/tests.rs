@@ -89,7 +89,7 @@ impl OwnedProfile {
     fn facts(&self) -> Profile<'_> {
         let claims = self.claims.iter().map(|claim| ClaimFacts {
             skill: &claim.skill,
-            level: claim.level,
+            level: claim.level.into(),
             tier: claim.tier,
             issuer: claim.issuer.as_ref(),
         });
@@ -335,7 +335,7 @@ proptest! {
         let profile = Profile {
             claims: claims
                 .iter()
-                .map(|(skill, level, tier, issuer)| ClaimFacts { skill, level: *level, tier: *tier, issuer: Some(issuer) })
+                .map(|(skill, level, tier, issuer)| ClaimFacts { skill, level: Some(*level), tier: *tier, issuer: Some(issuer) })
                 .collect(),
             ..Profile::default()
         };

@@ -36,6 +36,8 @@ pub enum Reason {
         /// The query's level; `None` for a job.
         asked: Option<Level>,
     },
+    /// The claim states no level, and counts as one in the middle.
+    NoLevel,
     /// Only the holder says so.
     Claimed,
     /// The holder names an issuer, and shows the proof on request.
@@ -149,6 +151,7 @@ impl fmt::Display for Reason {
             Reason::Covered => f.write_str("covered"),
             Reason::Level { level, asked: Some(asked) } => write!(f, "level {level}, asked {asked}"),
             Reason::Level { level, asked: None } => write!(f, "level {level}"),
+            Reason::NoLevel => f.write_str("no level stated"),
             Reason::Claimed => f.write_str("claimed, not proven"),
             Reason::IssuerNamed => f.write_str("claimed, an issuer is named, and the proof can be asked for"),
             Reason::Proven { tier } => write!(f, "proven, tier {tier}"),

@@ -47,7 +47,7 @@ use crate::{
     published::{ProofState, Published},
     query::{ClaimFacts, JobTerm, Profile, Query, SkillTerm, Words},
     skill::{Level, SkillId, Tier},
-    summary::{Month, Summary},
+    summary::{Month, Summary, proven_level},
     time::Timestamp,
     vocabulary::Vocabulary,
 };
@@ -81,8 +81,9 @@ pub const SCALE: u64 = 1_000_000;
 pub struct Standing {
     /// The skill.
     pub skill: SkillId,
-    /// The level that counts.
-    pub level: Level,
+    /// The level that its holder or its issuer stated. Without one it counts as [`Level::UNSTATED`].
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub level: Option<Level>,
     /// The tier that counts.
     pub tier: Tier,
     /// What stands behind it, when it is more than the holder's word.
@@ -151,9 +152,10 @@ pub fn standing(
             recognition: trust.recognition(issuer, skill),
             awarded,
         };
+        let has_level = !proven.is_some_and(|p| p.leaves_level_open(skill));
         let presented = proven.and_then(|p| p.verified_claim(skill)).map(|proof| Standing {
             skill: skill.clone(),
-            level: proof.level,
+            level: proven_level(claim.level(), has_level.then_some(proof.level)),
             tier: claim.tier().min(proof.credential.tier()),
             award: Some(award(proof.issuer, Month::of_award(proof.credential))),
             named: false,
@@ -183,7 +185,7 @@ pub fn standing(
     // Where a credential proves a skill and states no level, the level is the holder's word beside it.
     let word = |claim: &crate::summary::Claim| {
         let is_open = proven.is_some_and(|proven| proven.leaves_level_open(claim.skill()))
-            && claim.level() > Level::MIN;
+            && claim.level() > Some(Level::MIN);
         let (skill, level) = (claim.skill().clone(), claim.level());
         is_open.then_some(Standing { skill, level, tier: Tier::Claimed, award: None, named: false })
     };
@@ -217,10 +219,11 @@ pub fn add_presented(standing: &mut Vec<Standing>, presented: &[Standing]) {
     for proof in presented {
         let Some(at) = standing.iter().position(|claim| claim.skill == proof.skill) else { continue };
         let claim = &standing[at];
-        if claim.award.is_none() && claim.level > proof.level {
-            standing.insert(at, proof.clone());
+        let proven = Standing { level: proven_level(claim.level, proof.level), ..proof.clone() };
+        if claim.award.is_none() && claim.level > proven.level {
+            standing.insert(at, proven);
         } else if claim.award.is_none() {
-            standing[at] = Standing { level: claim.level, ..proof.clone() };
+            standing[at] = proven;
         }
     }
 }
@@ -247,7 +250,7 @@ pub fn matches(query: &Query, summary: &Summary, standing: &[Standing], vocabula
         hours: summary.content().hours(),
         languages: &terms.languages,
         modes: &terms.modes,
-        available: terms.available,
+        available: summary.available(),
     })
 }
 
@@ -418,8 +421,8 @@ impl Scorer<'_> {
             return Scored::default();
         };
         let relevance = |skill: &SkillId| job.relevance(skill, self.vocabulary);
-        let levels = term.claims().min..=term.claims().max;
-        let claims = self.standing.iter().filter(|s| levels.contains(&s.level));
+        let SkillTerm { min, max, .. } = *term.claims();
+        let claims = self.standing.iter().filter(|s| Level::is_within(s.level, min, max));
         let mut score = job.scorer.score(claims, relevance, self.is_explained, self.vocabulary, self.now);
         job.scorer.add_words(self.summary.content(), self.vocabulary, self.is_explained, &mut score);
         score

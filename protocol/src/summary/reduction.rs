@@ -61,7 +61,7 @@ impl Content {
     pub fn without_backing(
         &self,
         skills: &BTreeSet<SkillId>,
-        own: &BTreeMap<SkillId, Level>,
+        own: &BTreeMap<SkillId, Option<Level>>,
         vocabulary: &Vocabulary,
     ) -> Result<Content, SummaryError> {
         let kept: Vec<&Claim> = self.claims().iter().filter(|claim| !skills.contains(&claim.skill)).collect();

@@ -56,7 +56,7 @@ impl Selection {
     /// For each skill the best-backed claim of the credentials, else the bare one. Salts come from the view's secret key.
     pub fn new(
         credentials: &[VerifiedCredential],
-        bare: &[(SkillId, Level)],
+        bare: &[(SkillId, impl Into<Option<Level>> + Copy)],
         vocabulary: &Vocabulary,
         view: &SecretKey,
     ) -> Selection {
@@ -64,9 +64,14 @@ impl Selection {
         for verified in credentials {
             for achieved in verified.credential().skills() {
                 let skill = achieved.known_by(vocabulary);
-                // Where the issuer states no level, the holder may.
-                let own = bare.iter().find(|(own, _)| *own == skill && !licence::is_exact(own));
-                let level = achieved.level.or(own.map(|(_, level)| *level)).unwrap_or(Level::MIN);
+                // Where the issuer states no level, the holder may. A licence has none, and always states the lowest.
+                let own: Option<Level> = match licence::is_exact(&skill) {
+                    true => Some(Level::MIN),
+                    false => {
+                        bare.iter().find(|(own, _)| *own == skill).and_then(|(_, level)| (*level).into())
+                    }
+                };
+                let level = achieved.level.or(own);
                 selection.back(skill, level, verified, view);
             }
         }
@@ -81,13 +86,13 @@ impl Selection {
     /// Adds the claim to hold a credential of this name, if it has a name to publish.
     pub fn add_name(&mut self, verified: &VerifiedCredential, view: &SecretKey) {
         if let Some(id) = verified.credential().name_claim() {
-            self.back(id, Level::MIN, verified, view);
+            self.back(id, Some(Level::MIN), verified, view);
         }
     }
 
     /// Claims `skill` at the holder's own `level` and without backing, if its credential states a lower one.
     pub fn prefer_own(&mut self, skill: &SkillId, level: Level) {
-        if let Some(claim) = self.claims.iter_mut().find(|c| c.skill == *skill && c.level < level) {
+        if let Some(claim) = self.claims.iter_mut().find(|c| c.skill == *skill && c.level < Some(level)) {
             *claim = Claim::bare(skill.clone(), level);
             self.openings.retain(|opening| opening.skill != *skill);
         }
@@ -143,7 +148,7 @@ impl Selection {
         ranked.sort_by_cached_key(|&claim| {
             let section = section(claim, &self.claims);
             let is_unproven_skill = section == Section::Skill && claim.backing.is_none();
-            (is_unproven_skill, section, Reverse((claim.tier, claim.level)), &claim.skill)
+            (is_unproven_skill, section, Reverse((claim.tier, claim.counted_level())), &claim.skill)
         });
         let fitting =
             ranked.iter().enumerate().filter(|(at, c)| *at < OCCUPATIONS_MAX || !c.skill.is_occupation());
@@ -186,6 +191,7 @@ impl Selection {
             self.openings = self.openings.into_iter().map(Opening::uncommitted).collect();
         }
         self.sort();
+        self.details.particulars.fluency.retain(|(language, _)| terms.languages.contains(language));
         let headline = headline(&self.claims, vocabulary);
         let draft =
             ContentDraft { claims: self.claims, headline, terms, proofs: Vec::new(), details: self.details };
@@ -195,12 +201,18 @@ impl Selection {
     fn sort(&mut self) {
         let all = self.claims.clone();
         self.claims.sort_by_cached_key(|claim| {
-            (section(claim, &all), Reverse((claim.tier, claim.level)), claim.skill.clone())
+            (section(claim, &all), Reverse((claim.tier, claim.counted_level())), claim.skill.clone())
         });
     }
 
     /// Adds a claim that a credential backs, unless an equal or better one is there.
-    fn back(&mut self, skill: SkillId, level: Level, verified: &VerifiedCredential, view: &SecretKey) {
+    fn back(
+        &mut self,
+        skill: SkillId,
+        level: Option<Level>,
+        verified: &VerifiedCredential,
+        view: &SecretKey,
+    ) {
         let (credential, tier) = (verified.credential(), verified.tier());
         // A claim names its issuer by a DID, so that seekers can recognise it.
         let Some(issuer) = credential.issuer_did() else { return };

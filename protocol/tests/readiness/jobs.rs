@@ -46,8 +46,9 @@ fn people_are_ready_for_their_own_job_and_for_no_other() {
             .filter(|one| licence::is_exact(&one.skill))
             .for_each(|one| one.is_guess = false);
         let claims = found.claims().into_iter();
-        let holdings: Vec<_> =
-            claims.map(|(skill, level)| Holding { skill, level, tier: Tier::Claimed }).collect();
+        let holdings: Vec<_> = claims
+            .map(|(skill, level)| Holding { skill, level: Level::counted(level), tier: Tier::Claimed })
+            .collect();
         let coverage = Coverage::new(&holdings, &vocabulary);
         for (job, must) in &jobs {
             let gap = coverage.readiness(must, |_| 0).gap;

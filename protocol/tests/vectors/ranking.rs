@@ -212,7 +212,7 @@ pub fn cases() -> Vec<Case> {
 fn standing(uri: &str, at: u8, tier: &str, award: Option<(Recognition, &str)>) -> Standing {
     Standing {
         skill: skill(uri),
-        level: level(at),
+        level: Some(level(at)),
         tier: tier.parse().unwrap(),
         award: award.map(|(recognition, month)| Award {
             issuer: Who::Issuer.key().did(),

@@ -68,8 +68,8 @@ fn standing(scene: &Scene<'_>, found: &Found) -> Result<(), String> {
             ensure(verified, || format!("{} counts, and a check did not pass", standing.skill))?;
         }
         let awarded = person.awards.get(&standing.skill);
-        ensure(awarded.is_some_and(|(level, _)| standing.level <= *level), || {
-            format!("{} at level {} was never awarded", standing.skill, standing.level)
+        ensure(awarded.is_some_and(|(level, _)| standing.level <= Some(*level)), || {
+            format!("{} at level {:?} was never awarded", standing.skill, standing.level)
         })?;
     }
     Ok(())

@@ -188,7 +188,7 @@ fn liars_claim_more_than_they_would_and_the_top_results_are_shared_out() {
         assert!(liar.len() >= honest.len());
         // The last claim is the area.
         let mut bare = liar[..liar.len() - 1].iter().filter(|claim| claim.backing().is_none());
-        assert!(bare.all(|claim| claim.level() == Level::MAX), "{liar:?}");
+        assert!(bare.all(|claim| claim.level() == Some(Level::MAX)), "{liar:?}");
         assert!(honest.iter().filter(|claim| claim.backing().is_some()).all(|claim| liar.contains(claim)));
     }
     let of_stated = shares(&stated);

@@ -185,13 +185,12 @@ fn print_claimed(claims: &Claims, known: &[&Claim]) {
     for claim in taken {
         let (level, why) = match (claim.outcome, &claim.unclear_level) {
             (Some(ClaimOutcome::Kept(level)), _) => (level, ", as you claimed before".to_owned()),
-            (Some(ClaimOutcome::Claimed(level)), _) if claim.level.is_some() || is_licence(claim) => {
-                (level, String::new())
-            }
-            (_, Some(said)) => (Level::UNSTATED, format!(", since `{said}` is not understood as a level")),
-            _ => (Level::UNSTATED, ", since no level is stated".to_owned()),
+            (Some(ClaimOutcome::Claimed(Some(level))), _) => (Some(level), String::new()),
+            (_, Some(said)) => (None, format!(", without a level, since `{said}` is not understood as one")),
+            _ => (None, String::new()),
         };
-        data!("  {} {level}{WEAK}{why}  ({}){WEAK:#}", title_of(claim), source(claim));
+        let level = level.filter(|_| !is_licence(claim)).map(|level| format!(" {level}")).unwrap_or_default();
+        data!("  {}{level}{WEAK}{why}  ({}){WEAK:#}", title_of(claim), source(claim));
     }
     if !left.is_empty() {
         let names: Vec<&str> = left.iter().map(|claim| title_of(claim)).collect();
@@ -218,7 +217,7 @@ fn print_proposed(claims: &Claims, known: &[&Claim], all: bool) {
         data!("  {} more found; --all shows them", known.len() - count);
     }
     if known.iter().any(|claim| claim.level.is_none() && !is_licence(claim)) {
-        data!("  {WEAK}LEVEL is 1 to 5; where none is stated, --claim-all takes {}{WEAK:#}", Level::UNSTATED);
+        data!("  {WEAK}to state a level, add =1 to =5 to the name; without one, none is shown{WEAK:#}");
     }
 }
 
@@ -260,7 +259,7 @@ pub(super) fn command(name: &str, skill: &SkillId, level: Option<Level>) -> Stri
     let level = match level {
         _ if licence::is_exact(skill) => String::new(),
         Some(level) => format!("={level}"),
-        None => "=LEVEL".to_owned(),
+        None => String::new(),
     };
     let quote = if name.contains('\'') && name.chars().all(is_plain) { '"' } else { '\'' };
     format!("knack profile --claim {quote}{name}{level}{quote}")

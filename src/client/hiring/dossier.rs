@@ -95,7 +95,7 @@ impl Dossier {
         let proven =
             listed.found.skills.iter().filter(|row| claims.iter().all(|claim| claim.skill != row.skill));
         let proven = proven.filter(|row| !origin::is_of_any(&row.skill, claims.iter().map(|one| &one.skill)));
-        let all = claims.iter().map(|claim| (&claim.skill, &claim.label, Some(claim.level), claim.support));
+        let all = claims.iter().map(|claim| (&claim.skill, &claim.label, claim.level, claim.support));
         let all = all.chain(proven.map(|row| (&row.skill, &row.label, row.level, Support::Certificate)));
         let occupation = all
             .clone()

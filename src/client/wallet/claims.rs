@@ -123,6 +123,8 @@ pub(super) fn of_paper(file: &str, reading: Reading, vocabulary: &Vocabulary) ->
 fn of_review(file: &str, review: Review, vocabulary: &Vocabulary) -> Claims {
     let Curriculum { format, skills, is_cut, dropped } = review.curriculum;
     let claim = |ClaimedSkill { name, skill, place, level, unclear_level }| {
+        let level =
+            skill.as_ref().map_or(level, |id| knackmesh_protocol::extraction::claimed_level(id, level));
         let label = skill.as_ref().map(|skill| vocabulary.label(skill).to_owned());
         let is_label_unique =
             label.as_ref().is_some_and(|label| names::claim(label, vocabulary).ok() == skill);

@@ -3,12 +3,12 @@
 //! The web UI, the phone app, `import --claim-all` and the benchmarks all take their claims from here.
 
 use knackmesh_protocol::{
-    extraction::{Merged, merge},
+    extraction::{Merged, claimed_level, merge},
     keywords::{Offers, OwnWords},
     limits::{CLAIMS_MAX, OCCUPATIONS_MAX},
     place::{Hours, Town},
     skill::{Level, SkillId},
-    summary::Terms,
+    summary::{Particulars, Terms},
     terms::Language,
     text::shown,
     titles,
@@ -90,12 +90,15 @@ pub struct DraftSkill {
 /// A profile as its owner confirmed it.
 #[derive(Clone, Debug)]
 pub struct ConfirmedProfile {
-    pub claims: Vec<(SkillId, Level)>,
+    /// Each with the level that the owner stated.
+    pub claims: Vec<(SkillId, Option<Level>)>,
     /// What was shown to the owner. These are removed unless they are in `claims`; all other claims stay.
     pub shown: Vec<SkillId>,
     /// The URIs and words that the owner decided on, each with whether it was left out.
     pub decided: Vec<(String, bool)>,
     pub terms: Terms,
+    /// A travel distance among them is published, and goes before that of the place.
+    pub particulars: Particulars,
     pub place: Place,
     pub words: WordsEdit,
     /// `None` leaves it as it is.
@@ -176,16 +179,19 @@ impl ProfileDraft {
         let mut skills: Vec<&DraftSkill> = self.skills.iter().filter(|one| one.is_stated).collect();
         skills.sort_by_key(|one| !licence::is_exact(&one.skill));
         let skills = skills.into_iter().map(|one| (one.skill.clone(), one.level));
-        jobs.map(|(id, level)| (id.clone(), Some(*level))).chain(skills).collect()
+        jobs.map(|(id, level)| (id.clone(), claimed_level(id, Some(*level)))).chain(skills).collect()
     }
 
     /// What an empty profile gets if its owner changes nothing. Room is left for the licences, which only the owner ticks.
-    pub fn claims(&self) -> Vec<(SkillId, Level)> {
+    pub fn claims(&self) -> Vec<(SkillId, Option<Level>)> {
         self.claims_beside([])
     }
 
     /// What is added to a profile that has these claims.
-    pub fn claims_beside(&self, held: impl IntoIterator<Item = (SkillId, Level)>) -> Vec<(SkillId, Level)> {
+    pub fn claims_beside(
+        &self,
+        held: impl IntoIterator<Item = (SkillId, Option<Level>)>,
+    ) -> Vec<(SkillId, Option<Level>)> {
         let stated = self.statements();
         let outcomes = merge(held.into_iter().collect(), &stated);
         let claim = |((id, _), outcome)| match outcome {
@@ -325,7 +331,9 @@ impl Wallet<'_> {
     /// Saves a profile. Nothing is saved if it adds to more claims than can be published.
     #[doc(hidden)]
     pub async fn save_profile(&self, profile: ConfirmedProfile) -> Result<(), Error> {
-        let ConfirmedProfile { claims, shown, decided, terms, place, words, introduction } = profile;
+        let ConfirmedProfile { claims, shown, decided, terms, particulars, place, words, introduction } =
+            profile;
+        let place = Place { travel_km: particulars.travel_km.or(place.travel_km), ..place };
         let words = self.edited_words(&words).await?;
         let held = self.profile(ProfileOrder::default()).await?.claims;
         let is_dropped = |id: &SkillId| shown.contains(id) && claims.iter().all(|(kept, _)| kept != id);
@@ -340,9 +348,10 @@ impl Wallet<'_> {
         }
         let changed = claims
             .iter()
-            .filter(|(id, level)| !held.iter().any(|row| row.skill == *id && row.level == Some(*level)));
+            .filter(|(id, level)| !held.iter().any(|row| row.skill == *id && row.level == *level));
         let order = ProfileOrder {
             terms: Some(terms),
+            particulars: Some(particulars),
             claim: changed.map(|(id, level)| (id.to_string(), *level)).collect(),
             drop: dropped.iter().map(ToString::to_string).collect(),
         };

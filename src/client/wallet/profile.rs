@@ -5,9 +5,8 @@ use knackmesh_protocol::{
     extraction::Merged,
     keywords::{OwnWords, is_same},
     skill::{Level, SkillId},
-    summary::{CareerStage, Introduction, Terms},
+    summary::{CareerStage, Introduction, Particulars, Terms},
     terms::{Language, Region, WorkMode},
-    text::shown,
     time::Day,
     titles,
     vocabulary::{Vocabulary, licence},
@@ -16,7 +15,7 @@ use knackmesh_protocol::{
 use super::Wallet;
 use crate::{
     api::{
-        Error, Exit, ProfileOrder, ProfileReport,
+        Error, ProfileOrder, ProfileReport,
         publication::{GetIntroduction, GetOwnWords, SetIntroduction, SetOwnWords},
     },
     taxonomies,
@@ -33,9 +32,11 @@ pub struct ProfileEdit {
     pub languages: Vec<Language>,
     /// Replaces the work modes, unless it is empty.
     pub modes: Vec<WorkMode>,
+    /// Replaces the experience, education and wishes.
+    pub particulars: Option<Particulars>,
     /// When the holder can start.
     pub available: Option<Day>,
-    /// By name or URI. An occupation or a licence needs no level.
+    /// By name or URI. Each has a level only if its owner states one.
     pub claim: Vec<(String, Option<Level>)>,
     /// The claims, own job titles and keywords to remove, by name or URI. An own word goes before a claim of its name.
     pub drop: Vec<String>,
@@ -87,7 +88,7 @@ impl Wallet<'_> {
         let terms = edit.terms(before.clone());
         let vocabulary = taxonomies::vocabulary(self.client.home()?);
         let introduction = self.edited_introduction(edit.introduction.as_deref(), edit.career).await?;
-        let ProfileEdit { claim: typed, mut drop, titles, mut keywords, .. } = edit;
+        let ProfileEdit { claim: typed, mut drop, titles, mut keywords, particulars, .. } = edit;
         let mut claim = Vec::new();
         for (name, level) in typed {
             if is_keyword(&name, &vocabulary) {
@@ -101,8 +102,9 @@ impl Wallet<'_> {
         let edited = self.edited_words(&WordsEdit { titles, keywords, drop: drop.clone() }).await?;
         // A claim of the same name stays, until it is dropped too.
         drop.retain(|name| words::named(&own, name).is_none());
-        let report =
-            self.profile(ProfileOrder { terms: (terms != before).then_some(terms), claim, drop }).await?;
+        let report = self
+            .profile(ProfileOrder { terms: (terms != before).then_some(terms), particulars, claim, drop })
+            .await?;
         self.store_words(edited).await?;
         self.store_introduction(introduction).await?;
         Ok(report)
@@ -198,14 +200,10 @@ fn read(
     level: Option<Level>,
     vocabulary: &Vocabulary,
     on_reading: &dyn Fn(Reading<'_>),
-) -> Result<(String, Level), Error> {
+) -> Result<(String, Option<Level>), Error> {
     let id = names::claim(name, vocabulary)?;
-    let (id, level) = match level {
-        Some(level) => (id, level),
-        None => names::without_level(name, id).ok_or_else(|| {
-            Error::new(Exit::Usage, format!("the skill `{}` needs a level", shown(name)), LEVEL_HINT)
-        })?,
-    };
+    // Without a level, a name that a licence has too means the licence.
+    let id = names::without_level(name, id.clone()).filter(|_| level.is_none()).map_or(id, |(id, _)| id);
     let kind = if id.is_occupation() {
         Some("occupation")
     } else if licence::is_exact(&id) {

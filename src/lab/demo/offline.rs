@@ -40,7 +40,7 @@ pub(super) async fn answered(
     let joining = UseHub::new(hub.node.listen.join(" "));
     retrying(|| async { member.named(member.client.hub().use_hub(&joining).await) }).await?;
     let claim = vec![(SKILL.to_owned(), Level::UNSTATED)];
-    member.named(member.client.wallet().profile(ProfileOrder { claim, ..ProfileOrder::default() }).await)?;
+    member.named(member.client.wallet().profile(ProfileOrder::claiming(claim)).await)?;
     member.publish(SERIES_DEFAULT_MS, None).await?;
     hub.knows(known + 1).await?;
     let view = member.view.clone();

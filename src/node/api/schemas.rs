@@ -126,6 +126,56 @@ pub struct Content {
     titles: Vec<String>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     keywords: Vec<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    particulars: Option<Particulars>,
+}
+
+/// Experience, education and wishes. Each is optional, and none earns points.
+#[derive(JsonSchema)]
+pub struct Particulars {
+    /// Years in this work: `under-1`, `1-2`, `3-5`, `6-9` or `10-plus`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    experience: Option<String>,
+    /// The title of the latest job.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    latest_role: Option<String>,
+    /// `school`, `vocational`, `bachelor`, `master` or `doctorate`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    education: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pay: Option<PayWish>,
+    /// Other jobs that the holder would take.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    wanted_titles: Vec<String>,
+    /// How far from the holder's area a job may be.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    travel_km: Option<u32>,
+    /// Whether the holder would move for a job.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    would_move: Option<bool>,
+    /// Of `permanent`, `fixed-term`, `contract` and `locum`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    contracts: Vec<String>,
+    /// `now`, `1-month`, `2-months` or `later`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    start: Option<String>,
+    /// Whether the holder needs an employer to sponsor a work permit in the profile's country.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    needs_sponsor: Option<bool>,
+    /// Pairs of a language of the terms and `basic`, `working` or `fluent`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    fluency: Vec<Vec<String>>,
+}
+
+/// The least pay that the holder would work for.
+#[derive(JsonSchema)]
+struct PayWish {
+    /// As in ISO 4217.
+    currency: String,
+    /// In the currency's smallest units.
+    minimum: u64,
+    /// `hour`, `day`, `month` or `year`.
+    per: String,
 }
 
 /// One skill that a holder states.
@@ -133,7 +183,9 @@ pub struct Content {
 struct PublishedClaim {
     /// The skill's URI.
     skill: String,
-    level: Level,
+    /// Absent unless the holder or an issuer stated one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    level: Option<Level>,
     tier: Tier,
     #[serde(skip_serializing_if = "Option::is_none")]
     backing: Option<Backing>,
@@ -397,6 +449,7 @@ pub struct ScoreLine {
 enum ScoreReason {
     Covered,
     Level { level: Level, asked: Option<Level> },
+    NoLevel,
     Claimed,
     IssuerNamed,
     Proven { tier: Tier },

@@ -96,6 +96,7 @@ fn reason(text: &str) -> Option<Reason> {
         "issuer not on the trust list" => Reason::Issuer { recognition: Recognition::Unlisted },
         "issuer distrusted" => Reason::Issuer { recognition: Recognition::Distrusted },
         "related to what was asked" => Reason::Related,
+        "no level stated" => Reason::NoLevel,
         "another issuer proved something like it" => Reason::FurtherIssuer,
         "stated, not proven" => Reason::StatedText,
         "proof of this work" => Reason::ProofOfWork,

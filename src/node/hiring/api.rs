@@ -539,9 +539,9 @@ pub struct CandidateClaim {
     pub skill: SkillId,
     /// Its name.
     pub label: String,
-    /// Its level.
-    #[schemars(with = "schemas::Level")]
-    pub level: Level,
+    /// Its level; null unless the candidate or an issuer stated one.
+    #[schemars(with = "Option<schemas::Level>")]
+    pub level: Option<Level>,
     /// What stands behind it.
     pub support: Support,
     /// The credential behind it, if this home has seen one.

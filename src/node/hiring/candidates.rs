@@ -192,7 +192,7 @@ impl<'a> Comparison<'a> {
         let claim = |(skill, words): (SkillId, String)| CandidateClaim {
             label: summary.content().label(&skill, &self.home.vocabulary),
             skill,
-            level: Level::MIN,
+            level: None,
             support: Support::SelfDeclared,
             proof: None,
             quote: Some(words),
@@ -399,7 +399,7 @@ impl OpenHome {
                     || summary.content().label(&standing.skill, &self.vocabulary),
                     |row| row.label.clone(),
                 ),
-                level: shown.and_then(|row| row.level).unwrap_or(standing.level),
+                level: shown.and_then(|row| row.level).or(standing.level),
                 support: match standing.named {
                     _ if shown.is_some() || standing.award.is_some() => Support::Certificate,
                     true => Support::OnRequest,

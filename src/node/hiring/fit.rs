@@ -263,7 +263,11 @@ pub fn in_force<'p>(
 pub fn holdings(summary: &Summary) -> Vec<Holding> {
     let claims = summary.content().claims().iter();
     claims
-        .map(|claim| Holding { skill: claim.skill().clone(), level: claim.level(), tier: claim.tier() })
+        .map(|claim| Holding {
+            skill: claim.skill().clone(),
+            level: claim.counted_level(),
+            tier: claim.tier(),
+        })
         .collect()
 }
 
@@ -271,7 +275,7 @@ pub fn holdings(summary: &Summary) -> Vec<Holding> {
 pub fn result_holdings(row: &Candidate) -> Vec<Holding> {
     let holding = |claim: &ClaimRow| Holding {
         skill: claim.skill.clone(),
-        level: claim.level,
+        level: knackmesh_protocol::skill::Level::counted(claim.level),
         tier: claim.stated_tier,
     };
     row.claims.iter().map(holding).collect()

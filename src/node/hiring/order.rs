@@ -57,7 +57,7 @@ impl<'a> MatchOrder<'a> {
     fn resemblance(&self, one: &Match) -> Resemblance {
         let content = one.summary.body().content();
         let claims: Vec<_> =
-            content.claims().iter().map(|claim| (claim.skill().clone(), claim.level())).collect();
+            content.claims().iter().map(|claim| (claim.skill().clone(), claim.counted_level())).collect();
         Resemblance::of(&claims, content.own_words(), self.vocabulary)
     }
 }

@@ -175,8 +175,7 @@ impl OpenHome {
         };
         let is_doubted =
             checks.reason(CheckName::TrustedIssuer).is_some_and(|why| why.code == Objection::DOUBT);
-        let skills =
-            credential.skills().into_iter().map(|one| (one.known_by(&self.vocabulary), one.proven_level()));
+        let skills = credential.skills().into_iter().map(|one| (one.known_by(&self.vocabulary), one.level));
         let awarded = Month::of_award(credential);
         let standing = |(skill, level)| {
             let recognition = match self.trust.for_candidates.recognition(issuer, &skill) {
@@ -186,7 +185,10 @@ impl OpenHome {
             let award = Some(Award { issuer: issuer.clone(), recognition, awarded });
             Standing { skill, level, tier: credential.tier(), award, named: false }
         };
-        skills.chain(credential.name_ids().into_iter().map(|id| (id, Level::MIN))).map(standing).collect()
+        skills
+            .chain(credential.name_ids().into_iter().map(|id| (id, Some(Level::MIN))))
+            .map(standing)
+            .collect()
     }
 
     /// The inner error says why it is no answer to that inquiry.

@@ -1,6 +1,9 @@
 //! Storing the answers to the skills checklist.
 
-use knackmesh_protocol::limits::{CHECKLIST_ANSWERS_MAX, CHECKLIST_WORDING_CHARACTERS_MAX};
+use knackmesh_protocol::{
+    limits::{CHECKLIST_ANSWERS_MAX, CHECKLIST_WORDING_CHARACTERS_MAX},
+    skill::Level,
+};
 
 use crate::{
     api::{
@@ -25,13 +28,16 @@ impl OpenHome {
     pub(crate) fn save_answers(&self, answers: SaveAnswers) -> Result<(), Error> {
         let (SaveAnswers { yes, no, drops_claims }, claimed) = (answers, self.claimed()?);
         // A yes lowers no level, and a no leaves a claim at a lower level alone.
-        let is_claimed = |one: &Question| claimed.get(&one.skill).is_some_and(|level| *level >= one.level);
+        let is_claimed =
+            |one: &Question| claimed.get(&one.skill).is_some_and(|level| Level::counted(*level) >= one.level);
         let added = yes.iter().filter(|one| !is_claimed(one));
         let dropped = no.iter().filter(|one| drops_claims && is_claimed(one));
+        // A question names its level only above the usual one.
+        let stated = |one: &Question| Some(one.level).filter(|level| *level != Level::UNSTATED);
         self.profile(&ProfileOrder {
-            terms: None,
-            claim: added.map(|one| (one.skill.to_string(), one.level)).collect(),
+            claim: added.map(|one| (one.skill.to_string(), stated(one))).collect(),
             drop: dropped.map(|one| one.skill.to_string()).collect(),
+            ..ProfileOrder::default()
         })?;
         let mut answered = self.answered_questions()?;
         for mut question in yes.into_iter().chain(no) {

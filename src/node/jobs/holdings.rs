@@ -16,7 +16,7 @@ impl OpenHome {
     #[operation(name = ListHoldings, role = Anyone)]
     pub(crate) async fn holdings(&mut self) -> Result<(Vec<Holding>, Vec<String>), Error> {
         let (mut own, badges) = (self.claimed()?, self.held_badges().await?);
-        own.extend(badges.iter().map(|badge| (badge.claim.clone(), Level::MIN)));
+        own.extend(badges.iter().map(|badge| (badge.claim.clone(), Some(Level::MIN))));
         let (mut found, mut left_out) = (Vec::new(), self.unproven(&badges)?);
         for digest in self.digests().await? {
             let tier = match &digest.tier {
@@ -28,12 +28,16 @@ impl OpenHome {
             };
             for (skill, level) in &digest.skills {
                 // Where the issuer states no level, the holder may.
-                let level = level.or(own.get(skill).copied()).unwrap_or(Level::MIN);
+                let level = level.or(own.get(skill).copied().map(Level::counted)).unwrap_or(Level::MIN);
                 found.push(Holding { skill: skill.clone(), level, tier });
             }
             found.extend(digest.name.clone().map(|skill| Holding { skill, level: Level::MIN, tier }));
         }
-        found.extend(own.into_iter().map(|(skill, level)| Holding { skill, level, tier: Tier::Claimed }));
+        found.extend(own.into_iter().map(|(skill, level)| Holding {
+            skill,
+            level: Level::counted(level),
+            tier: Tier::Claimed,
+        }));
         found.sort();
         found.dedup();
         Ok((found, left_out))

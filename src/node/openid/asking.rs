@@ -222,7 +222,7 @@ pub fn is_met(ask: &Ask, presented: &[(&str, &Credential)], vocabulary: &Vocabul
         presented.iter().map(|(_, credential)| (*credential, attained(credential))).collect();
     let claims = attained.iter().flat_map(|(credential, skills)| {
         let (tier, issuer) = (credential.tier(), credential.issuer_did());
-        skills.iter().map(move |(skill, level)| ClaimFacts { skill, level: *level, tier, issuer })
+        skills.iter().map(move |(skill, level)| ClaimFacts { skill, level: Some(*level), tier, issuer })
     });
     query.matches(&Profile { claims: claims.collect(), ..Profile::default() })
 }

@@ -9,7 +9,7 @@ use knackmesh_protocol::{
     keywords::OwnWords,
     limits::{CLAIMS_MAX, OCCUPATIONS_MAX, SUMMARY_BYTES_MAX},
     skill::{Level, SkillId},
-    summary::{Content, Opening, Selection, SummaryError, Terms},
+    summary::{Content, Opening, Particulars, ParticularsError, Selection, SummaryError, Terms},
     text::counted,
     vocabulary::{Vocabulary, licence},
 };
@@ -20,6 +20,7 @@ use crate::{
     api::{
         ClaimsOrder, Error, Exit, PreviewReport, ProfileOrder, ProfileReport, ProofsOrder, SkillRow,
         hub::series::publishing_hubs,
+        place::Place,
         publication::proofs::{Issuers, OfferedPreview},
         search::{candidate::SearchReport, explanation::WhyReport},
     },
@@ -37,13 +38,18 @@ const PROFILE: Key<Profile> = records::PROFILE.of();
 const CHOSEN: Key<Chosen> = records::CHOSEN_CLAIMS.of();
 
 const DISCREETLY: &str = "issuers, months and titles of credentials, own job titles and keywords, the introduction, the career \
-                          stage, the area and the availability date: your profile is discreet";
+                          stage, the area, the availability date, experience, education and pay: your profile is discreet";
 
 /// What the holder says besides credentials, as it is kept.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 struct Profile {
     terms: Terms,
-    claims: BTreeMap<SkillId, Level>,
+    claims: BTreeMap<SkillId, Option<Level>>,
+    #[serde(default, skip_serializing_if = "Particulars::is_empty")]
+    particulars: Particulars,
+    /// Not so where 0.6.0 stored it, which gave level 3 to a claim without one.
+    #[serde(default)]
+    has_only_stated_levels: bool,
 }
 
 /// Which of the claims are published.
@@ -98,6 +104,16 @@ pub(crate) struct Draft {
     pub attached: Attached,
     /// The claims for which there is no room.
     pub over_limit: Vec<SkillId>,
+}
+
+/// The particulars that a draft may state. A distance means nothing without an area, and a discreet profile keeps only
+/// wishes that many share.
+fn publishable(all: Particulars, place: &Place, is_discreet: bool) -> Particulars {
+    if is_discreet {
+        let Particulars { would_move, contracts, start, .. } = all;
+        return Particulars { would_move, contracts, start, ..Particulars::default() };
+    }
+    Particulars { travel_km: all.travel_km.filter(|_| place.area().is_some()), ..all }
 }
 
 #[knackmesh_macros::operations]
@@ -228,7 +244,7 @@ impl OpenHome {
         let (mut verified, mut unusable): (Vec<VerifiedCredential>, _) =
             (Vec::new(), self.unproven(&badges)?);
         unusable.extend(self.remove_expired(&mut profile.claims)?);
-        profile.claims.extend(badges.into_iter().map(|badge| (badge.claim, Level::MIN)));
+        profile.claims.extend(badges.into_iter().map(|badge| (badge.claim, Some(Level::MIN))));
         let mut left_out = unusable.clone();
         let (mut candidates, mut copies) = (Vec::new(), Vec::new());
         let Contenders { entries, unusable: others, outranked } = match proofs.attach {
@@ -271,14 +287,16 @@ impl OpenHome {
         // Of equals, what can be presented stands behind a claim. A copy cannot: nothing opens its commitment.
         let copied: BTreeSet<Id> = copies.iter().map(|copy| copy.credential().id()).collect();
         verified.extend(copies);
-        let bare: Vec<(SkillId, Level)> = profile.claims.into_iter().collect();
+        let bare: Vec<(SkillId, Option<Level>)> = profile.claims.into_iter().collect();
         let mut selection = Selection::new(&verified, &bare, &self.vocabulary, &self.identity.view);
         for original in verified.iter().filter(|one| !copied.contains(&one.credential().id())) {
             selection.add_name(original, &self.identity.view);
         }
         let own_levels = self.own_levels()?;
         for (skill, level) in bare.iter().filter(|(skill, _)| own_levels.contains(skill)) {
-            selection.prefer_own(skill, *level);
+            if let Some(level) = level {
+                selection.prefer_own(skill, *level);
+            }
         }
         selection.set_place(place.area().filter(|_| !is_discreet), place.hours);
         let (mut own, mut titled) = (self.own_words()?, Vec::new());
@@ -290,6 +308,8 @@ impl OpenHome {
             selection.set_introduction(&self.introduction()?);
         }
         selection.set_words(own.clone());
+        let mut particulars = publishable(profile.particulars, &place, is_discreet);
+        selection.set_particulars(particulars.clone());
         let mut all = selection.clone();
         all.truncate();
         let (all, _) = all.content(profile.terms.clone(), &self.vocabulary).map_err(|e| match e {
@@ -300,8 +320,13 @@ impl OpenHome {
             ),
             SummaryError::Empty => Error::new(
                 Exit::NoConsent,
-                [&["there is nothing to publish: no verified credential and no claim".to_owned()], &unusable[..]].concat().join("; "),
-                "import a credential (`knack import FILE`) or claim a skill (`knack profile --claim NAME=LEVEL`)",
+                [
+                    &["there is nothing to publish: no verified credential and no claim".to_owned()],
+                    &unusable[..],
+                ]
+                .concat()
+                .join("; "),
+                "import a credential (`knack import FILE`) or claim a skill (`knack profile --claim NAME`)",
             ),
             e => Error::new(Exit::Refused, e.to_string(), "see `knack credential list` and `knack profile`"),
         })?;
@@ -319,8 +344,16 @@ impl OpenHome {
         if !unsaid.is_empty() {
             left_out.push(format!("{}: by your choice; `--show all` shows everything", unsaid.join(", ")));
         }
-        let revealing =
+        let mut revealing =
             own.retain(|text| !self.reveals(text, titles.iter().any(|title| title == text), &hidden));
+        let gives_away = |title: &mut String| is_left_out(title) || self.reveals(title, true, &hidden);
+        let role = particulars.latest_role.take_if(gives_away);
+        for title in role.into_iter().chain(particulars.wanted_titles.extract_if(.., gives_away)) {
+            if !revealing.contains(&title) && !unsaid.contains(&title) {
+                revealing.push(title);
+            }
+        }
+        selection.set_particulars(particulars);
         if !revealing.is_empty() {
             left_out.push(format!(
                 "{}: these words would reveal a claim that you leave out",
@@ -441,11 +474,24 @@ impl OpenHome {
     }
 
     fn kept_profile(&self) -> Result<Profile, StoreError> {
-        Ok(self.store.get(PROFILE)?.unwrap_or_default())
+        let mut profile = self.store.get(PROFILE)?.unwrap_or_default();
+        if !std::mem::replace(&mut profile.has_only_stated_levels, true) {
+            for level in profile.claims.values_mut().filter(|level| **level == Some(Level::UNSTATED)) {
+                *level = None;
+            }
+        }
+        // The place has the one distance. Here it only says that she publishes it.
+        profile.particulars.travel_km = profile.particulars.travel_km.and(self.place()?.travel_km);
+        Ok(profile)
+    }
+
+    /// Her experience, education and wishes, published or not.
+    pub(crate) fn particulars(&self) -> Result<Particulars, StoreError> {
+        Ok(self.kept_profile()?.particulars)
     }
 
     /// The skills that the holder claims with nothing behind them.
-    pub(crate) fn claimed(&self) -> Result<BTreeMap<SkillId, Level>, StoreError> {
+    pub(crate) fn claimed(&self) -> Result<BTreeMap<SkillId, Option<Level>>, StoreError> {
         let mut claims = self.kept_profile()?.claims;
         self.remove_expired(&mut claims)?;
         Ok(claims)
@@ -459,11 +505,17 @@ impl OpenHome {
             profile.terms = terms.clone();
             changed = true;
         }
+        if let Some(particulars) = &order.particulars {
+            let invalid =
+                |e: ParticularsError| Error::new(Exit::Usage, e.to_string(), "see `knack profile --help`");
+            profile.particulars = particulars.clone().tidied().map_err(invalid)?;
+            changed = true;
+        }
         let mut adds_occupation = false;
         for (name, level) in &order.claim {
             let id = names::claim(name, &self.vocabulary)?;
             adds_occupation |= id.is_occupation();
-            let level = if licence::is_exact(&id) { Level::MIN } else { *level };
+            let level = if licence::is_exact(&id) { Some(Level::MIN) } else { *level };
             profile.claims.insert(id, level);
             changed = true;
         }
@@ -485,16 +537,23 @@ impl OpenHome {
         if changed {
             self.keep_crowded_out()?;
             self.store.put(PROFILE, &profile)?;
+            if let Some(km) = order.particulars.as_ref().and_then(|new| new.travel_km) {
+                self.set_place(Place { travel_km: Some(km), ..self.place()? })?;
+            }
             self.store.flush()?;
         }
         let claims = profile.claims.into_iter();
-        let row = |(skill, level): (SkillId, Level)| SkillRow {
+        let row = |(skill, level): (SkillId, Option<Level>)| SkillRow {
             label: self.vocabulary.display_name(&skill).into_owned(),
             skill,
-            level: Some(level),
+            level,
             evidence: false,
         };
-        Ok(ProfileReport { terms: profile.terms, claims: claims.map(row).collect() })
+        Ok(ProfileReport {
+            terms: profile.terms,
+            particulars: profile.particulars,
+            claims: claims.map(row).collect(),
+        })
     }
 
     /// A skill, licence or occupation by its URI or name.

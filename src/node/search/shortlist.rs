@@ -232,7 +232,7 @@ fn found_of(row: &Candidate) -> FoundRow {
     let skill = |claim: &crate::api::ClaimRow| SkillRow {
         skill: claim.skill.clone(),
         label: claim.label.clone(),
-        level: Some(claim.level),
+        level: claim.level,
         evidence: claim.tier == Tier::Evidence,
     };
     FoundRow {

@@ -86,7 +86,7 @@ impl ProfileReport {
     /// The order that adds imported claims to this profile, and the outcome of each.
     #[doc(hidden)]
     pub fn import(&self, proposed: &[(SkillId, Option<Level>)]) -> (ProfileOrder, Vec<Merged>) {
-        let held = self.claims.iter().filter_map(|row| Some((row.skill.clone(), row.level?)));
+        let held = self.claims.iter().map(|row| (row.skill.clone(), row.level));
         let outcomes = extraction::merge(held.collect(), proposed);
         let claim = proposed.iter().zip(&outcomes).filter_map(|((skill, _), outcome)| match outcome {
             Merged::Claimed(level) => Some((skill.to_string(), *level)),

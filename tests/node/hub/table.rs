@@ -298,7 +298,7 @@ async fn everything_arrives(column: Column) -> Result<(), Error> {
     let (mut story, vocabulary) = (Box::pin(Story::new(column)).await, Vocabulary::standard());
     // Of three parts.
     let cv = "Sample CV. ".repeat(30_000).into_bytes();
-    let level = 3.try_into().expect("a level");
+    let level = knackmesh_protocol::skill::Level::try_from(3).expect("a level");
 
     let organisation = story.begin(ORGANISATION).await;
     let did = organisation.admin().status().await?.did;
@@ -347,10 +347,7 @@ async fn everything_arrives(column: Column) -> Result<(), Error> {
     story.end(ORGANISATION, organisation).await;
 
     let person = story.begin(PERSON).await;
-    person
-        .wallet()
-        .profile(ProfileOrder { terms: None, claim: vec![("rust".to_owned(), level)], drop: Vec::new() })
-        .await?;
+    person.wallet().profile(ProfileOrder::claiming(vec![("rust".to_owned(), level)])).await?;
     let edit = ProfileEdit { introduction: Some(INTRODUCTION.to_owned()), ..ProfileEdit::default() };
     person.wallet().edit_profile(edit, &|_| {}).await?;
     person.publication().publish(Publish::default()).await?;

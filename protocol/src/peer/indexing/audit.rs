@@ -15,6 +15,7 @@ use crate::{
     query::{Expr, Query, SkillTerm},
     request::Request,
     signed::{self, Signed},
+    skill::Level,
     summary::Summary,
     time::Timestamp,
 };
@@ -126,7 +127,8 @@ impl Peer {
 fn query_for(lease: &Summary) -> Option<Query> {
     let claims = lease.content().claims().iter().take(CLAIMS);
     let terms = claims.map(|claim| {
-        Expr::Skill(SkillTerm { any_of: vec![claim.skill().clone()], min: claim.level(), max: claim.level() })
+        let (min, max) = claim.level().map_or((Level::MIN, Level::MAX), |level| (level, level));
+        Expr::Skill(SkillTerm { any_of: vec![claim.skill().clone()], min, max })
     });
     Query::new(Expr::And(terms.collect())).ok()
 }

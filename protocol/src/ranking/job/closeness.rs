@@ -63,7 +63,7 @@ impl JobScorer {
     ) -> Closeness {
         let relevances: Vec<Relevance> = content.claims().iter().map(|one| relevance(one.skill())).collect();
         let claims = relevances.iter().zip(content.claims()).map(|(relevance, claim)| {
-            relevance.claimed(claim.level().get(), Tier::Claimed, SCALE * BARE_WORD / 1000)
+            relevance.claimed(claim.counted_level().get(), Tier::Claimed, SCALE * BARE_WORD / 1000)
         });
         let (mut earned, required) =
             (self.points(&claims.collect::<Vec<_>>()), self.requirements.iter().sum::<u64>());

@@ -110,7 +110,7 @@ struct Sums {
 impl Phrase {
     /// The phrases of a summary.
     pub fn of(content: &Content, vocabulary: &Vocabulary) -> Vec<Phrase> {
-        let claims = content.claims().iter().map(|claim| (claim.skill(), claim.level()));
+        let claims = content.claims().iter().map(|claim| (claim.skill(), claim.counted_level()));
         let own = content.own_words();
         let mut phrases = Phrase::of_parts(own, claims, vocabulary);
         if vocabulary.weights() == WEIGHTS_VERSION_5 {
@@ -146,7 +146,7 @@ impl Phrase {
         // Neither own words nor ids have control characters.
         key.update(content.own_words().to_string().as_bytes());
         for claim in content.claims() {
-            key.update(&[0, claim.level().get()]).update(claim.skill().as_str().as_bytes());
+            key.update(&[0, claim.counted_level().get()]).update(claim.skill().as_str().as_bytes());
         }
         RECENT.get(&key.finalize().to_hex(), || Phrase::of(content, vocabulary).into())
     }

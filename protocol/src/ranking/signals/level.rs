@@ -1,7 +1,7 @@
-//! Level: each level above the one asked for adds a tenth. A licence has no levels.
+//! Level: each level above the one asked for adds a tenth. A licence has no levels, and a claim without one counts as level 3.
 
 use super::{Context, Reason, Signal};
-use crate::vocabulary::licence;
+use crate::{skill::Level, vocabulary::licence};
 
 pub(super) static SIGNAL: Signal = Signal {
     name: "level",
@@ -9,12 +9,12 @@ pub(super) static SIGNAL: Signal = Signal {
         if licence::is_exact(&c.standing.skill) {
             1000
         } else {
-            1000 + 100 * u64::from(c.standing.level.get().saturating_sub(c.asked.get()))
+            1000 + 100 * u64::from(Level::counted(c.standing.level).get().saturating_sub(c.asked.get()))
         }
     },
     reason: |c| reason(c).to_string(),
 };
 
 pub(super) fn reason(c: &Context<'_>) -> Reason {
-    Reason::Level { level: c.standing.level, asked: Some(c.asked) }
+    c.standing.level.map_or(Reason::NoLevel, |level| Reason::Level { level, asked: Some(c.asked) })
 }

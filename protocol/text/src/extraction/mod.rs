@@ -43,7 +43,7 @@ pub use self::{
 };
 pub use self::{
     context::{Context, Phrases},
-    merging::{Merged, merge},
+    merging::{Merged, claimed_level, merge},
     names::phrased,
 };
 use self::{
@@ -197,10 +197,10 @@ impl Extraction {
         });
     }
 
-    /// What an empty profile takes from a CV: as many proposals as can be published, without guesses, at their stated level or
-    /// [`Level::UNSTATED`].
-    pub fn claims(&self) -> Vec<(SkillId, Level)> {
-        let claim = |proposal: &Proposal| (proposal.skill.clone(), proposal.level.unwrap_or(Level::UNSTATED));
+    /// What an empty profile takes from a CV: as many proposals as can be published, without guesses, with any stated level.
+    pub fn claims(&self) -> Vec<(SkillId, Option<Level>)> {
+        let claim =
+            |proposal: &Proposal| (proposal.skill.clone(), claimed_level(&proposal.skill, proposal.level));
         self.proposals().filter(|proposal| !proposal.is_guess).take(CLAIMS_MAX).map(claim).collect()
     }
 }

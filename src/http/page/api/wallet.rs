@@ -78,7 +78,7 @@ pub(super) struct ProfileChange {
 struct NewClaim {
     /// A skill, licence or occupation, by name or URI.
     skill: String,
-    /// Required for a skill.
+    /// Only if its owner states one.
     #[schemars(with = "Option<schemas::Level>")]
     level: Option<Level>,
 }
@@ -125,6 +125,7 @@ pub(super) async fn edit_profile(
         languages: change.languages.iter().map(|name| place::language(name)).collect::<Result<_, _>>()?,
         modes: change.modes,
         available: parsed("available", change.available)?,
+        particulars: None,
         claim: change.claim.into_iter().map(|claim| (claim.skill, claim.level)).collect(),
         drop: change.drop,
         titles: change.titles,

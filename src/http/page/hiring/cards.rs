@@ -43,7 +43,7 @@ pub(super) struct Compared<'a> {
 impl Cards<'_> {
     pub fn card(&self, label: &str, profile: &CandidateProfile) -> Card {
         let claim =
-            |one: &CandidateClaim| (one.skill.clone(), one.label.clone(), Some(one.level), Backing::of(one));
+            |one: &CandidateClaim| (one.skill.clone(), one.label.clone(), one.level, Backing::of(one));
         Card::new(
             self.site,
             self.language,
@@ -61,7 +61,8 @@ impl Cards<'_> {
     pub fn title(&self, profile: &CandidateProfile) -> Option<String> {
         let occupations =
             profile.claims.iter().chain(&profile.read_from_cv).filter(|claim| claim.skill.is_occupation());
-        let main = occupations.min_by_key(|claim| std::cmp::Reverse(claim.level));
+        let main = occupations
+            .min_by_key(|claim| std::cmp::Reverse(knackmesh_protocol::skill::Level::counted(claim.level)));
         let main =
             || main.map(|claim| card::name(self.site, self.language, &claim.skill, claim.label.clone()));
         profile.own_words.titles().first().cloned().or_else(main).map(|title| sentence(&title))
@@ -106,10 +107,12 @@ impl Cards<'_> {
     pub fn similar(&self, fit: &RequirementFit) -> Option<String> {
         let claim = fit.similar.as_ref()?;
         if claim.skill == fit.skill || fit.alternatives.contains(&claim.skill) {
-            return Some(
-                self.language
-                    .with("hire-below", [("level", parts::level(self.language, claim.level).into())]),
-            );
+            return Some(match claim.level {
+                Some(level) => {
+                    self.language.with("hire-below", [("level", parts::level(self.language, level).into())])
+                }
+                None => self.language.say("hire-no-level"),
+            });
         }
         let name = Labels::new(self.site, self.language).named(&claim.label);
         Some(self.language.with("hire-similar", [("skill", name.into())]))
@@ -176,7 +179,7 @@ impl Cards<'_> {
                                     td data-name=(name) {
                                         @match &fit.met_by {
                                             Some(claim) => {
-                                                b { @if has_levels(&claim.skill) && claim.quote.is_none() { (parts::level(language, claim.level)) } @else { (language.say("hire-listed")) } }
+                                                b { @if let Some(level) = claim.level.filter(|_| has_levels(&claim.skill)) { (parts::level(language, level)) } @else { (language.say("hire-listed")) } }
                                                 small { @if claim.quote.is_some() { (language.say("applicants-from-cv")) } @else { (Backing::of(claim).say(language)) } }
                                             }
                                             None => {

@@ -253,7 +253,7 @@ impl Details<'_> {
 fn level(language: Language, claim: &CandidateClaim) -> Markup {
     html! {
         @if let Some(quote) = &claim.quote { small { " · " q { (quote) } } }
-        @else if has_levels(&claim.skill) { small { " · " (parts::level(language, claim.level)) } }
+        @else if let Some(level) = claim.level.filter(|_| has_levels(&claim.skill)) { small { " · " (parts::level(language, level)) } }
     }
 }
 

@@ -55,6 +55,7 @@ fn reason(language: Language, reason: &Reason) -> Option<String> {
             language.with("why-level", [("level", named(level).into()), ("asked", named(asked).into())])
         }
         Reason::Level { level, .. } => language.with("why-level-any", [("level", named(level).into())]),
+        Reason::NoLevel => language.say("why-no-level"),
         Reason::Claimed | Reason::StatedText => language.say("why-word"),
         Reason::IssuerNamed => language.say("why-on-request"),
         Reason::Proven { tier } => language.with("why-tier", [("tier", tier.name().into())]),

@@ -183,7 +183,7 @@ impl Card {
             backing,
         });
         let (mut occupations, skills): (Vec<_>, Vec<_>) = named.partition(|one| one.skill.is_occupation());
-        occupations.sort_by_key(|one| Reverse(one.level));
+        occupations.sort_by_key(|one| Reverse(Level::counted(one.level)));
         Card { label, occupations, skills, terms, ..Card::default() }
     }
 
@@ -195,12 +195,7 @@ impl Card {
                 (None, Some(_)) => Backing::OnRequest,
                 (None, None) => Backing::SelfDeclared,
             };
-            (
-                claim.skill().clone(),
-                content.label(claim.skill(), site.vocabulary()),
-                Some(claim.level()),
-                backing,
-            )
+            (claim.skill().clone(), content.label(claim.skill(), site.vocabulary()), claim.level(), backing)
         });
         Card::new(site, language, label, content.terms().clone(), claims)
             .at(AreaAndHours::of(content))

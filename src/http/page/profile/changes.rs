@@ -104,6 +104,7 @@ pub(super) async fn list(
             Change::Proofs => return language.say("changes-proofs"),
             Change::Words => return language.say("changes-words"),
             Change::Introduction => return language.say("changes-introduction"),
+            Change::Particulars => return language.say("changes-particulars"),
             Change::Available => return language.say("changes-available"),
         };
         let fallback = match &state.published {

@@ -122,12 +122,12 @@ pub(super) async fn filled(
 fn fill_skills(form: &mut Form, labels: Labels<'_>, saved: &Saved<'_>, draft: &ProfileDraft) {
     let (main, held, declined) = (ids(form, "was-title").pop(), saved.claims, saved.declined);
     let (title, sent) = (main.as_ref(), &mut form.sent);
-    let claims = draft.claims_beside(held.iter().filter_map(|row| Some((row.skill.clone(), row.level?))));
+    let claims = draft.claims_beside(held.iter().map(|row| (row.skill.clone(), row.level)));
     let claimed = |id: &SkillId| claims.iter().find(|(known, _)| known == id).map(|(_, level)| *level);
     let levels = || held.iter().filter_map(SkillRow::shown_level);
     let usual = || levels().max_by_key(|level| levels().filter(|other| other == level).count());
     let chosen = held.iter().find(|row| Some(&row.skill) == title).and_then(|row| row.level).or_else(usual);
-    let general = chosen.or_else(|| claimed(title?)).or(Some(Level::UNSTATED));
+    let general = chosen.or_else(|| claimed(title?)?).or(Some(Level::UNSTATED));
     // An apprentice's lower level is that of the occupation alone.
     let unstated = Some(Level::UNSTATED).filter(|level| chosen.is_none() && general != Some(*level));
     draft.skills.iter().filter(|one| one.is_guess).for_each(|one| sent.push("guess", one.skill.as_str()));
@@ -384,10 +384,23 @@ pub(super) async fn save(site: &Site, form: &mut Form, needs_claim: bool) {
         return;
     }
     let count = claims.len();
+    let particulars = match site.client().wallet().profile(ProfileOrder::default()).await {
+        Ok(saved) => saved.particulars,
+        Err(error) => return form.error("", &error),
+    };
     match site
         .client()
         .wallet()
-        .save_profile(ConfirmedProfile { claims, shown, decided, terms, place, words, introduction })
+        .save_profile(ConfirmedProfile {
+            claims,
+            shown,
+            decided,
+            terms,
+            particulars,
+            place,
+            words,
+            introduction,
+        })
         .await
     {
         Err(error) if error.code == Code::PROFILE_FULL => {
@@ -409,7 +422,7 @@ fn claims(
     form: &mut Form,
     occupations: Vec<(SkillId, Option<Level>)>,
     keywords: &mut Vec<String>,
-) -> Vec<(SkillId, Level)> {
+) -> Vec<(SkillId, Option<Level>)> {
     let (language, labels) = (form.language, Labels::new(site, form.language));
     let as_keyword = |name: &str| {
         let is_one = is_keyword(name, site.vocabulary());
@@ -438,7 +451,7 @@ fn claims(
     if wanted.iter().any(|(_, level)| level.is_none()) {
         form.fault("level", language.say("profile-level-needed"));
     }
-    wanted.into_iter().filter_map(|(id, level)| Some((id, level?))).collect()
+    wanted
 }
 
 fn terms(form: &mut Form) -> Terms {

@@ -45,7 +45,12 @@ pub(super) fn fill(form: &mut Form, labels: Labels<'_>, saved: &Saved<'_>, draft
     let held: Vec<&SkillRow> = saved.claims.iter().filter(|row| row.skill.is_occupation()).collect();
     let is_new = |id: &SkillId| held.iter().all(|row| row.skill != *id);
     let is_retyped = draft.is_typed && !saved.title.is_some_and(|title| is_same(title, &draft.own_title));
-    let kept = held.iter().rev().max_by_key(|row| row.level).map(|row| &row.skill).filter(|_| !is_retyped);
+    let kept = held
+        .iter()
+        .rev()
+        .max_by_key(|row| Level::counted(row.level))
+        .map(|row| &row.skill)
+        .filter(|_| !is_retyped);
     let main = kept.or(draft.title.as_ref());
     let drafted =
         Some(draft.own_title.as_str()).filter(|title| !title.is_empty() && main == draft.title.as_ref());
@@ -279,7 +284,7 @@ pub(super) fn read(form: &mut Form, labels: Labels<'_>) -> Jobs {
 
 /// The highest level of a further job: a summary's main occupation is that with the highest level.
 pub(super) fn below(main: Option<Level>) -> Level {
-    main.and_then(|level| Level::try_from(level.get() - 1).ok()).unwrap_or(Level::MIN)
+    Level::try_from(Level::counted(main).get() - 1).unwrap_or(Level::MIN)
 }
 
 /// The occupation of an edited title. It stays unless the new words mean other work.

@@ -16,7 +16,7 @@ use super::{
 };
 use crate::{
     api::{
-        CredentialRow, Error, Exit, ProfileOrder, SkillRow,
+        CredentialRow, Error, ProfileOrder, SkillRow,
         inquiry::{ForgetReply, GetKeptReply},
         publication::GetPublication,
         wallet::{DeclarePapers, ForgetCredentials, ListCredentials},
@@ -258,10 +258,9 @@ pub(super) async fn claim(site: &Site, language: Language, sent: &Sent) -> Outco
     for skill in sent.all("skill").filter(|skill| !skill.is_empty()) {
         let level =
             editor::level(sent.get(&format!("level:{skill}"))).or_else(|| editor::level(sent.get("level")));
-        let wrong = || Error::new(Exit::Usage, "a level is a number from 1 to 5", "choose one of the list");
         let name =
             Labels::new(site, language).resolve(skill, Wanted::Either).map(|picked| picked.id.to_string());
-        claim.push((name.unwrap_or_else(|_| skill.to_owned()), level.ok_or_else(wrong)?));
+        claim.push((name.unwrap_or_else(|_| skill.to_owned()), level));
     }
     let drop: Vec<String> = sent.all("drop").map(str::to_owned).collect();
     if !drop.is_empty() {
@@ -272,7 +271,9 @@ pub(super) async fn claim(site: &Site, language: Language, sent: &Sent) -> Outco
             return asked;
         }
     }
-    let Err(error) = site.client().wallet().profile(ProfileOrder { terms: None, claim, drop }).await else {
+    let Err(error) =
+        site.client().wallet().profile(ProfileOrder { claim, drop, ..ProfileOrder::default() }).await
+    else {
         return Ok(Answer::Go("/profile#word".to_owned()));
     };
     let mut form = editor::filled(site, language, None).await?;

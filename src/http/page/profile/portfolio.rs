@@ -33,7 +33,11 @@ pub(super) async fn begin(site: &Site, language: Language) -> Outcome {
     // A discreet profile starts with nothing that could give its owner away.
     if !client.privacy().is_discreet().await? {
         let claims = client.wallet().profile(ProfileOrder::default()).await?.claims;
-        let main = claims.iter().rev().filter(|row| row.skill.is_occupation()).max_by_key(|row| row.level);
+        let main = claims
+            .iter()
+            .rev()
+            .filter(|row| row.skill.is_occupation())
+            .max_by_key(|row| knackmesh_protocol::skill::Level::counted(row.level));
         let title = client.call(GetOwnWords {}).await?.titles().first().cloned();
         let job = title.or_else(|| main.map(|row| Labels::new(site, language).everyday(&row.skill)));
         if let Some(job) = job {

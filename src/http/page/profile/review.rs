@@ -370,7 +370,7 @@ fn record(language: Language, preview: &PreviewReport) -> Markup {
                 (preview.bytes) " bytes and a signature\npseudonym  " (preview.view) "\nnode       " (preview.node)
                 "\nheadline   " (preview.content.headline_with_words())
                 @for claim in preview.content.claims() {
-                    "\nclaim      " (claim.skill().as_str()) "\n  level " (claim.level()) ", tier " (claim.tier())
+                    "\nclaim      " (claim.skill().as_str()) "\n  " @if let Some(level) = claim.level() { "level " (level) ", " } "tier " (claim.tier())
                     @if let Some(backing) = claim.backing() {
                         "\n  issuer " (backing.issuer) ", awarded " (backing.awarded) "\n  commitment " (backing.commitment)
                     }

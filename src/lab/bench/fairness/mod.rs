@@ -189,8 +189,13 @@ fn score(person: &ProfileDraft, query: &Query, vocabulary: &Vocabulary) -> i64 {
 
 /// All that is proposed to a person, and their scores once they confirm it.
 fn outcomes(person: &ProfileDraft, queries: &[(String, Query)], vocabulary: &Vocabulary) -> Vec<String> {
-    let claims =
-        person.claims().into_iter().map(|(id, level)| format!("claim {}={level}", vocabulary.label(&id)));
+    let claims = person.claims().into_iter().map(|(id, level)| {
+        format!(
+            "claim {}{}",
+            vocabulary.label(&id),
+            level.map(|level| format!("={level}")).unwrap_or_default()
+        )
+    });
     let mut all: Vec<String> = claims.collect();
     for (kind, texts) in [
         ("title", &person.offers.titles),

@@ -97,8 +97,8 @@ pub async fn prepare(
         let text = issuer.execute(IssueCredential(order)).await?;
         node.execute(ImportCredential(ImportOrder { name: "credential.json".into(), text, email: None }))
             .await?;
-        let claim = claimed.iter().map(|skill| (skill.to_string(), level())).collect();
-        let profile = ProfileOrder { terms: None, claim, drop: Vec::new() };
+        let claim: Vec<_> = claimed.iter().map(|skill| (skill.to_string(), level())).collect();
+        let profile = ProfileOrder::claiming(claim);
         node.execute(ChangeProfile(profile)).await?;
     }
     let config = settings.config(number as usize);

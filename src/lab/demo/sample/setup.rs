@@ -109,7 +109,7 @@ async fn collect(student: &Actor, code: &str) -> Result<(), Error> {
 pub(super) async fn profile(actor: &Actor, person: &Person, recruiter: &Actor) -> Result<(), Error> {
     let level = data::level(person.level)?;
     let names = person.skills().chain([person.occupation.as_str()]);
-    let claim = names.map(|name| (name.to_owned(), level)).collect();
+    let claim = names.map(|name| (name.to_owned(), Some(level))).collect();
     let languages = person.languages().map(str::parse).collect::<Result<_, _>>().map_err(data::invalid)?;
     let terms = Some(Terms { languages, ..Terms::default() });
     let place = Place {
@@ -118,7 +118,9 @@ pub(super) async fn profile(actor: &Actor, person: &Person, recruiter: &Actor) -
         hours: Some(person.hours),
         ..Place::default()
     };
-    actor.named(actor.client.wallet().profile(ProfileOrder { terms, claim, drop: Vec::new() }).await)?;
+    actor.named(
+        actor.client.wallet().profile(ProfileOrder { terms, claim, ..ProfileOrder::default() }).await,
+    )?;
     actor.client.wallet().set_place(place).await?;
     let (introduction, career) = (person.introduction.clone(), Some(person.career));
     let edit = ProfileEdit { introduction, career, ..ProfileEdit::default() };

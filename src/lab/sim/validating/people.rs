@@ -318,7 +318,7 @@ async fn prepare(dir: &Path, person: &Person) -> Result<(Node, Config), Error> {
         let bare = content.claims().iter().filter(|claim| claim.backing().is_none());
         let claim = bare.map(|claim| (claim.skill().to_string(), claim.level())).collect();
         let terms = Some(content.terms().clone());
-        node.execute(ChangeProfile(ProfileOrder { terms, claim, drop: Vec::new() })).await?;
+        node.execute(ChangeProfile(ProfileOrder { terms, claim, ..ProfileOrder::default() })).await?;
     }
     let config = Config { listen: vec!["/ip4/127.0.0.1/tcp/0".to_owned()], ..Config::default() };
     Ok((node, config))

@@ -110,6 +110,8 @@ pub enum Change {
     Words,
     /// The introduction or the career stage.
     Introduction,
+    /// Experience, education or wishes.
+    Particulars,
     /// Proofs have arrived from an issuer on whom the owner has not decided.
     Proofs,
 }
@@ -144,6 +146,7 @@ impl PublicationState {
             (Change::Available, was.available != is.available),
             (Change::Words, old.own_words() != new.own_words()),
             (Change::Introduction, old.introduction() != new.introduction()),
+            (Change::Particulars, old.particulars() != new.particulars()),
         ];
         changes.extend(terms.into_iter().filter_map(|(change, differs)| differs.then_some(change)));
         changes

@@ -24,9 +24,9 @@ pub struct ClaimRow {
     pub skill: SkillId,
     /// Its label here.
     pub label: String,
-    /// The level that counts.
-    #[schemars(with = "schemas::Level")]
-    pub level: Level,
+    /// The level; null unless the holder or an issuer stated one.
+    #[schemars(with = "Option<schemas::Level>")]
+    pub level: Option<Level>,
     /// Whether the level is the holder's word, though the skill is proven: the badge states none.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub own_level: bool,

@@ -213,10 +213,10 @@ impl Claim {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "kebab-case", tag = "result", content = "level")]
 pub enum ClaimOutcome {
-    /// It is claimed at this level.
-    Claimed(#[schemars(with = "schemas::Level")] Level),
+    /// It is claimed at this level; null where none is stated.
+    Claimed(#[schemars(with = "Option<schemas::Level>")] Option<Level>),
     /// It was claimed before at this level, which stays.
-    Kept(#[schemars(with = "schemas::Level")] Level),
+    Kept(#[schemars(with = "Option<schemas::Level>")] Option<Level>),
     /// The profile is full.
     NoRoom,
 }

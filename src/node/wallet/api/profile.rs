@@ -1,6 +1,9 @@
 //! What the holder states without a credential.
 
-use knackmesh_protocol::{skill::Level, summary::Terms};
+use knackmesh_protocol::{
+    skill::Level,
+    summary::{Particulars, Terms},
+};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -11,10 +14,20 @@ use crate::api::schemas;
 pub struct ProfileOrder {
     /// Replace the terms.
     pub terms: Option<Terms>,
-    /// Add or replace claimed skills, by URI or name.
-    pub claim: Vec<(String, Level)>,
+    /// Replace the experience, education and wishes. A travel distance among them also becomes that of the place.
+    pub particulars: Option<Particulars>,
+    /// Add or replace claimed skills, by URI or name, each with the level that the holder states.
+    pub claim: Vec<(String, Option<Level>)>,
     /// Drop claimed skills, by URI or name.
     pub drop: Vec<String>,
+}
+
+impl ProfileOrder {
+    /// The order that only adds or replaces these claims.
+    pub fn claiming(claims: Vec<(String, impl Into<Option<Level>>)>) -> ProfileOrder {
+        let claim = claims.into_iter().map(|(name, level)| (name, level.into())).collect();
+        ProfileOrder { claim, ..ProfileOrder::default() }
+    }
 }
 
 /// What the holder says besides credentials.
@@ -24,6 +37,10 @@ pub struct ProfileReport {
     /// Terms of engagement.
     #[schemars(with = "schemas::Terms")]
     pub terms: Terms,
+    /// Experience, education and wishes.
+    #[serde(default, skip_serializing_if = "Particulars::is_empty")]
+    #[schemars(with = "schemas::Particulars")]
+    pub particulars: Particulars,
     /// Skills claimed with nothing behind them: URI, label, level.
     pub claims: Vec<crate::api::SkillRow>,
 }

@@ -26,7 +26,7 @@ pub(super) async fn decisions_arrive(column: Column) -> Result<(), Error> {
     let mut story = Box::pin(Story::new(column)).await;
     let (person, level) = (story.begin(PERSON).await, 3.try_into().expect("a level"));
     let claim = vec![("rust".to_owned(), level)];
-    person.wallet().profile(ProfileOrder { terms: None, claim, drop: Vec::new() }).await?;
+    person.wallet().profile(ProfileOrder::claiming(claim)).await?;
     person.publication().publish(Publish::default()).await?;
     story.end(PERSON, person).await;
 
@@ -86,7 +86,7 @@ pub(super) async fn referrals_arrive(column: Column) -> Result<(), Error> {
     let mut story = Box::pin(Story::new(column)).await;
     let (person, level) = (story.begin(PERSON).await, 3.try_into().expect("a level"));
     let (claim, view) = (vec![("rust".to_owned(), level)], person.home()?.keys()?.view.public());
-    person.wallet().profile(ProfileOrder { terms: None, claim, drop: Vec::new() }).await?;
+    person.wallet().profile(ProfileOrder::claiming(claim)).await?;
     person.publication().publish(Publish::default()).await?;
     story.end(PERSON, person).await;
 

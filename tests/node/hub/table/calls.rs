@@ -24,8 +24,8 @@ fn advert() -> Advert {
 }
 
 async fn publish(person: &Client) -> Result<(), Error> {
-    let claim = vec![("rust".to_owned(), 3.try_into().expect("a level"))];
-    person.wallet().profile(ProfileOrder { terms: None, claim, drop: Vec::new() }).await?;
+    let claim = vec![("rust".to_owned(), knackmesh_protocol::skill::Level::try_from(3).ok())];
+    person.wallet().profile(ProfileOrder::claiming(claim)).await?;
     person.publication().publish(Publish::default()).await.map(drop)
 }
 

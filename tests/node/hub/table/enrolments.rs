@@ -39,7 +39,7 @@ async fn take_turns(story: &mut Story) -> Result<(), Error> {
 
 pub(super) async fn results_arrive(column: Column) -> Result<(), Error> {
     let mut story = Box::pin(Story::with_sites(column, true)).await;
-    let level = 3.try_into().expect("a level");
+    let level = knackmesh_protocol::skill::Level::try_from(3).expect("a level");
 
     let school = story.begin(ORGANISATION).await;
     let mut profile = OrganisationProfile::default();
@@ -62,7 +62,7 @@ pub(super) async fn results_arrive(column: Column) -> Result<(), Error> {
 
     let person = story.begin(PERSON).await;
     let claim = vec![("rust".to_owned(), level)];
-    person.wallet().profile(ProfileOrder { terms: None, claim, drop: Vec::new() }).await?;
+    person.wallet().profile(ProfileOrder::claiming(claim)).await?;
     person.publication().publish(Publish::default()).await?;
     for course in &posted {
         let (name, email) = ("Sample Person", "person@example.org");

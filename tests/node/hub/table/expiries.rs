@@ -26,7 +26,8 @@ async fn found(client: &Client, query: &str) -> Result<usize, Error> {
 async fn expiries_arrive(column: Column) -> Result<(), Error> {
     let mut story = Box::pin(Story::new(column)).await;
     let holder = story.parties[PERSON].client().admin().status().await?.did;
-    let [own, certified] = [1, 3].map(|level| level.try_into().expect("a level"));
+    let [own, certified]: [knackmesh_protocol::skill::Level; 2] =
+        [1, 3].map(|level| level.try_into().expect("a level"));
 
     let organisation = story.begin(ORGANISATION).await;
     let mut badge = Badge::new(holder.parse().expect("a DID"), "rust", certified);
@@ -37,7 +38,7 @@ async fn expiries_arrive(column: Column) -> Result<(), Error> {
     let person = story.begin(PERSON).await;
     person.wallet().import(vec![File::new("badge", badge.as_str())], Import::default()).await?;
     let claim = vec![("rust".to_owned(), own)];
-    person.wallet().profile(ProfileOrder { terms: None, claim, drop: Vec::new() }).await?;
+    person.wallet().profile(ProfileOrder::claiming(claim)).await?;
     let publish = Publish { lease_ms: 90 * DAY_MS, ..Publish::default() };
     person.publication().publish(publish).await?;
     let expiring = person.call(GetPublication).await?.expiring;

@@ -298,8 +298,11 @@ fn a_message_and_a_screen_cost_the_same_among_many_conversations() {
         let (mut party, workspace) = (Party::new(), &hosted.workspace);
         party.start(ANY_PORT, None).await;
         party.join(hosted.hub.address.as_ref().expect("an address")).await;
-        let (person, claim) = (party.client(), vec![(SKILLS[0].to_owned(), 3.try_into().expect("a level"))]);
-        person.wallet().profile(ProfileOrder { terms: None, claim, drop: Vec::new() }).await?;
+        let (person, claim) = (
+            party.client(),
+            vec![(SKILLS[0].to_owned(), knackmesh_protocol::skill::Level::try_from(3).ok())],
+        );
+        person.wallet().profile(ProfileOrder::claiming(claim)).await?;
         person.publication().publish(Publish::default()).await?;
         hosted.save_job().await?;
         let contact =

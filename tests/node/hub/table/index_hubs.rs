@@ -13,8 +13,8 @@ pub(super) async fn members_arrive(column: Column) -> Result<(), Error> {
     for (row, count) in ROWS.into_iter().zip([1, 0]) {
         let person = story.begin(PERSON).await;
         if count == 1 {
-            let claim = vec![("rust".to_owned(), 3.try_into().expect("a level"))];
-            person.wallet().profile(ProfileOrder { terms: None, claim, drop: Vec::new() }).await?;
+            let claim = vec![("rust".to_owned(), knackmesh_protocol::skill::Level::try_from(3).ok())];
+            person.wallet().profile(ProfileOrder::claiming(claim)).await?;
             person.publication().publish(Publish::default()).await?;
         } else {
             person.publication().withdraw().await?;

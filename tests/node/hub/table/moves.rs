@@ -62,8 +62,8 @@ async fn conversations_follow(is_hosted: bool) -> Result<(), Error> {
     let request = |role: &str| InviteOrder { ranks: vec![1], ..InviteOrder::new(role, "jobs@example.org") };
 
     let person = story.begin(PERSON).await;
-    let claim = vec![("rust".to_owned(), 3.try_into().expect("a level"))];
-    person.wallet().profile(ProfileOrder { terms: None, claim, drop: Vec::new() }).await?;
+    let claim = vec![("rust".to_owned(), knackmesh_protocol::skill::Level::try_from(3).ok())];
+    person.wallet().profile(ProfileOrder::claiming(claim)).await?;
     person.publication().publish(Publish::default()).await?;
     story.end(PERSON, person).await;
 

@@ -24,8 +24,8 @@ async fn lost_replies_arrive(column: Column) -> Result<(), Error> {
     let cvs = [("Tester", b"Sample CV 1."), ("Engineer", b"Sample CV 2.")];
 
     let person = story.begin(PERSON).await;
-    let claim = vec![("rust".to_owned(), 3.try_into().expect("a level"))];
-    person.wallet().profile(ProfileOrder { terms: None, claim, drop: Vec::new() }).await?;
+    let claim = vec![("rust".to_owned(), knackmesh_protocol::skill::Level::try_from(3).ok())];
+    person.wallet().profile(ProfileOrder::claiming(claim)).await?;
     person.publication().publish(Publish::default()).await?;
     story.end(PERSON, person).await;
 

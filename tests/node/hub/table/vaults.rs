@@ -29,8 +29,8 @@ pub(super) async fn a_move_arrives(column: Column) -> Result<(), Error> {
     let own = story.hubs.len() - 1;
 
     let person = story.begin(PERSON).await;
-    let claim = vec![("rust".to_owned(), 3.try_into().expect("a level"))];
-    person.wallet().profile(ProfileOrder { terms: None, claim, drop: Vec::new() }).await?;
+    let claim = vec![("rust".to_owned(), knackmesh_protocol::skill::Level::try_from(3).ok())];
+    person.wallet().profile(ProfileOrder::claiming(claim)).await?;
     person.publication().publish(Publish::default()).await?;
     story.end(PERSON, person).await;
 

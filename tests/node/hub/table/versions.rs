@@ -138,8 +138,8 @@ async fn reinstate(story: &mut Story) -> Result<(), Error> {
         Box::pin(suspend(story, true)).await?;
         let person = story.begin(PERSON).await;
         arrives!(story, "suspension", person.call(GetPublication).await?.paused);
-        let claim = vec![("kubernetes".to_owned(), 3.try_into().expect("a level"))];
-        person.wallet().profile(ProfileOrder { terms: None, claim, drop: Vec::new() }).await?;
+        let claim = vec![("kubernetes".to_owned(), knackmesh_protocol::skill::Level::try_from(3).ok())];
+        person.wallet().profile(ProfileOrder::claiming(claim)).await?;
         if withdraws {
             person.publication().withdraw().await?;
         }

@@ -49,7 +49,7 @@ pub(super) async fn hosted_work_arrives(column: Column) -> Result<(), Error> {
 
     let (person, level) = (story.begin(PERSON).await, 3.try_into().expect("a level"));
     let claim = vec![("rust".to_owned(), level)];
-    person.wallet().profile(ProfileOrder { terms: None, claim, drop: Vec::new() }).await?;
+    person.wallet().profile(ProfileOrder::claiming(claim)).await?;
     person.publication().publish(Publish::default()).await?;
     story.end(PERSON, person).await;
 

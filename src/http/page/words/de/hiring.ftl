@@ -129,6 +129,7 @@ hire-confirmed = { $days ->
 hire-not-listed = Nicht im Profil
 hire-listed = Im Profil
 hire-lacks = { $licence } nicht angegeben
+hire-no-level = ohne Angabe zum Niveau
 hire-below = { $level }, weniger als verlangt
 hire-similar = ähnlich: { $skill }
 hire-also-preferred = Außerdem
@@ -349,6 +350,7 @@ why-age = { $months ->
    *[other] vor { $months } Monaten ausgestellt
 }
 why-level = ist { $level }, gesucht war { $asked }
+why-no-level = ist ohne Angabe zum Niveau
 why-level-any = ist { $level }
 shortlist-how = Jede Person wird automatisch entfernt, sobald Sie ihre Daten nicht mehr aufbewahren dürfen.
 shortlist-none = Ihre engere Auswahl ist leer

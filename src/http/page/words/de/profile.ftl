@@ -368,6 +368,7 @@ profile-career = Karrierestufe (freiwillig)
 profile-career-hint = Sie wählen sie selbst. Arbeitgeber können danach filtern. Knack veröffentlicht keine Berufsjahre, denn sie verraten Ihr Alter.
 career-none = Keine Angabe
 card-career = Karrierestufe: { $stage }
+changes-particulars = Erfahrung, Ausbildung oder Wünsche: Arbeitgeber sehen noch den alten Stand
 changes-introduction = Vorstellung oder Karrierestufe: Arbeitgeber sehen noch den alten Stand
 review-introduction = Alle können Ihre Vorstellung lesen und eine Kopie behalten. Knack erkennt nicht jeden Namen und jedes Detail, das Sie verrät. Lesen Sie sie deshalb noch einmal.
 review-introduction-edit = Vorstellung bearbeiten

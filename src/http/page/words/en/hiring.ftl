@@ -129,6 +129,7 @@ hire-confirmed = { $days ->
 hire-not-listed = Not listed
 hire-listed = Listed
 hire-lacks = { $licence } not listed
+hire-no-level = no level stated
 hire-below = { $level }, less than the job asks for
 hire-similar = similar: { $skill }
 hire-also-preferred = Also has
@@ -349,6 +350,7 @@ why-age = { $months ->
    *[other] issued { $months } months ago
 }
 why-level = is { $level }, you asked for { $asked }
+why-no-level = has no stated level
 why-level-any = is { $level }
 shortlist-how = Each person is removed automatically when the time for which you may keep their data ends.
 shortlist-none = Your shortlist is empty

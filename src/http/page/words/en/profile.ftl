@@ -368,6 +368,7 @@ profile-career = Career stage (optional)
 profile-career-hint = You choose it. Employers can filter by it. Knack never publishes years, which would reveal your age.
 career-none = Not stated
 card-career = Career stage: { $stage }
+changes-particulars = Experience, education or wishes: employers still see them as they were
 changes-introduction = Your introduction or career stage: employers still see them as they were
 review-introduction = Everybody can read your introduction, and can keep a copy. Knack cannot spot every name or detail that gives you away, so read it once more.
 review-introduction-edit = Edit the introduction
