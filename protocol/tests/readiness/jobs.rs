@@ -47,7 +47,11 @@ fn people_are_ready_for_their_own_job_and_for_no_other() {
             .for_each(|one| one.is_guess = false);
         let claims = found.claims().into_iter();
         let holdings: Vec<_> = claims
-            .map(|(skill, level)| Holding { skill, level: Level::counted(level), tier: Tier::Claimed })
+            .map(|(skill, level)| Holding {
+                skill,
+                level: knackmesh_protocol::skill::Level::counted(level),
+                tier: Tier::Claimed,
+            })
             .collect();
         let coverage = Coverage::new(&holdings, &vocabulary);
         for (job, must) in &jobs {

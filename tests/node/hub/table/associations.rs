@@ -24,7 +24,8 @@ async fn has_decision(client: &Client, outcome: Outcome, reason: &str) -> Result
 
 pub(super) async fn decisions_arrive(column: Column) -> Result<(), Error> {
     let mut story = Box::pin(Story::new(column)).await;
-    let (person, level) = (story.begin(PERSON).await, 3.try_into().expect("a level"));
+    let (person, level) =
+        (story.begin(PERSON).await, knackmesh_protocol::skill::Level::try_from(3).expect("a level"));
     let claim = vec![("rust".to_owned(), level)];
     person.wallet().profile(ProfileOrder::claiming(claim)).await?;
     person.publication().publish(Publish::default()).await?;
@@ -84,7 +85,8 @@ pub(super) async fn decisions_arrive(column: Column) -> Result<(), Error> {
 /// The hubs are no partners, and the second is down at first.
 pub(super) async fn referrals_arrive(column: Column) -> Result<(), Error> {
     let mut story = Box::pin(Story::new(column)).await;
-    let (person, level) = (story.begin(PERSON).await, 3.try_into().expect("a level"));
+    let (person, level) =
+        (story.begin(PERSON).await, knackmesh_protocol::skill::Level::try_from(3).expect("a level"));
     let (claim, view) = (vec![("rust".to_owned(), level)], person.home()?.keys()?.view.public());
     person.wallet().profile(ProfileOrder::claiming(claim)).await?;
     person.publication().publish(Publish::default()).await?;

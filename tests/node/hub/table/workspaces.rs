@@ -47,7 +47,8 @@ pub(super) async fn hosted_work_arrives(column: Column) -> Result<(), Error> {
     let id = found(&story.hubs[0]).await?;
     let (running, workspace) = start(&story.hubs[0], &id).await?;
 
-    let (person, level) = (story.begin(PERSON).await, 3.try_into().expect("a level"));
+    let (person, level) =
+        (story.begin(PERSON).await, knackmesh_protocol::skill::Level::try_from(3).expect("a level"));
     let claim = vec![("rust".to_owned(), level)];
     person.wallet().profile(ProfileOrder::claiming(claim)).await?;
     person.publication().publish(Publish::default()).await?;
