@@ -1,7 +1,8 @@
 //! The holder's credentials and profile.
 
 pub(crate) mod badges;
-pub(crate) mod circumstances;
+pub(crate) mod career;
+mod circumstances;
 pub mod claims;
 mod copies;
 pub mod draft;
@@ -25,7 +26,7 @@ use self::source::Fetching;
 pub use self::{import::Import, source::File};
 use super::{Client, inconsistent};
 pub use crate::api::wallet::import::{
-    Claim, ClaimOutcome, Claims, ImportOutcome, ImportReport, Imported, PassedOver,
+    Career, Claim, ClaimOutcome, Claims, ImportOutcome, ImportReport, Imported, PassedOver, Suggested,
 };
 pub use crate::api::wallet::paper::PaperCertificate;
 use crate::api::{

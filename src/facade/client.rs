@@ -161,8 +161,8 @@ pub mod trust {
 /// The holder's credentials and profile.
 pub mod wallet {
     pub use knackmesh_client::wallet::{
-        Claim, ClaimOutcome, Claims, File, Import, ImportOutcome, ImportReport, Imported, PaperCertificate,
-        PassedOver, Wallet,
+        Career, Claim, ClaimOutcome, Claims, File, Import, ImportOutcome, ImportReport, Imported,
+        PaperCertificate, PassedOver, Suggested, Wallet,
     };
     pub use knackmesh_client::wallet::{
         profile::{ProfileEdit, Reading},

@@ -20,6 +20,7 @@ pub mod ocr;
 pub mod picture;
 pub mod pieces;
 mod quota;
+mod rendercv;
 pub mod table;
 mod unchecked;
 
@@ -178,14 +179,6 @@ fn open_member(name: &str, bytes: &[u8], quota: &mut Quota) -> Result<Vec<Part>,
         return open_pdf(bytes, quota);
     }
     let opened = open_one(bytes, quota);
-    // Other JSON, such as the `batch.json` beside a batch of badges.
-    let has_key =
-        |key: &&str| bytes.contains(&0) || bytes.windows(key.len()).any(|window| window == key.as_bytes());
-    if matches!(opened, Err(ImportError::Credential(_)))
-        && !["@context", "redential", "issuer", "proof", "eyJ"].iter().any(has_key)
-    {
-        return Err(ImportError::OtherFile("JSON that is not a credential"));
-    }
     let is_unparsed = match &opened {
         Ok(parts) => matches!(
             parts[..],
@@ -228,6 +221,11 @@ fn open_one(bytes: &[u8], quota: &mut Quota) -> Result<Vec<Part>, ImportError> {
         Ok(opened) => return Ok(vec![quota.part(None, Ok(opened))]),
         Err(refusal) => refusal,
     };
+    if let Some(text) = rendercv::as_resume(&text) {
+        return Ok(vec![
+            quota.part(None, Ok(Opened { form: Form::Curriculum(CvFormat::JsonResume), text, baked: None })),
+        ]);
+    }
     let text = text.trim();
     let parts = match refusal {
         ImportError::Several(_) => bundle::lines(text, quota),
@@ -236,8 +234,19 @@ fn open_one(bytes: &[u8], quota: &mut Quota) -> Result<Vec<Part>, ImportError> {
     if parts.is_empty() { cv_or(refusal, bytes, quota) } else { Ok(parts) }
 }
 
+const OTHER_JSON: ImportError =
+    ImportError::OtherFile("JSON that is neither a credential nor a CV of a known format");
+
 /// The CV that a file is. Damaged data keeps its `refusal`, and is never read as prose.
 fn cv_or(refusal: ImportError, bytes: &[u8], quota: &mut Quota) -> Result<Vec<Part>, ImportError> {
+    // Such as the `batch.json` beside a batch of badges.
+    let has_key =
+        |key: &&str| bytes.contains(&0) || bytes.windows(key.len()).any(|window| window == key.as_bytes());
+    if matches!(refusal, ImportError::Credential(_))
+        && !["@context", "redential", "issuer", "proof", "eyJ"].iter().any(has_key)
+    {
+        return Err(OTHER_JSON);
+    }
     match document::read(bytes) {
         Ok(Document { format: Format::Json | Format::Xml, .. })
         | Err(document::BINARY | DocumentError::TooLarge | DocumentError::TextBeforeJson) => Err(refusal),

@@ -20,11 +20,12 @@ pub(super) fn text(
     table: &mut dyn FnMut(&str) -> Result<Option<String>, ImportError>,
 ) -> Result<String, ImportError> {
     let skills = table("Skills.csv")?.unwrap_or_default().replace('\u{c}', " ");
-    let [positions, profile, certificates, languages] = [
+    let [positions, profile, certificates, languages, education] = [
         table("Positions.csv")?,
         table("Profile.csv")?,
         table("Certifications.csv")?,
         table("Languages.csv")?,
+        table("Education.csv")?,
     ]
     .map(Option::unwrap_or_default);
     let position = |[title, start, end, description]: [String; 4]| match (start.as_str(), end.as_str()) {
@@ -40,6 +41,10 @@ pub(super) fn text(
         rows(&certificates, ["Name", "Finished On"], pair)?,
         rows(&languages, ["Name", "Proficiency"], pair)?,
         rows(&profile, ["Geo Location"], |[town]| town)?,
+        rows(&positions, ["Company Name"], |[name]| name.replace('\n', " ") + "\n")?,
+        rows(&education, ["Degree Name", "School Name", "End Date"], |cells| {
+            cells.join(", ").replace('\n', " ") + "\n"
+        })?,
     ];
     Ok(parts.join("\u{c}").trim_end_matches('\u{c}').to_owned())
 }

@@ -93,7 +93,9 @@ pub fn pieces(file: &str, opened: Opened) -> (Vec<Piece>, Vec<Unread>) {
 /// Why a file, or a part of one, was not read.
 pub fn reason(e: &ImportError) -> String {
     match e {
-        ImportError::OtherFile(what) if unchecked::advice(e).is_some() => format!("it is {what}"),
+        ImportError::OtherFile(what) if unchecked::advice(e).is_some() || *e == crate::OTHER_JSON => {
+            format!("it is {what}")
+        }
         e => e.to_string(),
     }
 }
@@ -104,6 +106,7 @@ pub fn advice(e: &ImportError) -> &'static str {
         return advice;
     }
     match e {
+        _ if *e == crate::OTHER_JSON => "if it is a CV, export it as a PDF and use that",
         ImportError::Empty => "fetch or export the file again",
         ImportError::TooLong(_) | ImportError::Baked(BakedError::TooLong(_)) => {
             "name a credential alone, not a bundle"

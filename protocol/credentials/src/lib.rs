@@ -2,7 +2,7 @@
 //!
 //! Use it through `knackmesh_protocol`, which re-exports what is stable. It is pure, and layered, in the same way.
 
-use knackmesh_base::{base58, id, key, limits, skill, text, time, wire};
+use knackmesh_base::{base58, career, id, key, limits, skill, text, time, wire};
 use knackmesh_text::{extraction, keywords, stems, titles, vocabulary};
 
 pub mod json;

@@ -2,7 +2,7 @@
 //!
 //! Use it through `knackmesh_protocol`, which re-exports what is stable. It is pure, and layered, in the same way.
 
-use knackmesh_base::{id, limits, memo, percent, skill, terms, text};
+use knackmesh_base::{career, id, limits, memo, percent, skill, terms, text};
 
 #[macro_use]
 pub mod asset;

@@ -1,7 +1,7 @@
 //! What a CV says besides skills: the town, how far its owner would travel, and the hours that they want.
 
 use knackmesh_protocol::{
-    credential::cv::CvFormat,
+    credential::cv::{self, CvFormat},
     place::{self, Hours, Town, Within},
 };
 use serde_json::Value;
@@ -57,7 +57,8 @@ impl Circumstances {
                 (text.split('\u{c}').nth(5).and_then(|name| place::find(name).found()), String::new())
             }
             CvFormat::JsonResume | CvFormat::ReactiveResume | CvFormat::Europass => {
-                let document: Value = serde_json::from_str(text).unwrap_or_default();
+                let mut document: Value = serde_json::from_str(text).unwrap_or_default();
+                cv::remove_hidden(&mut document);
                 let document = document.get("SkillsPassport").unwrap_or(&document);
                 let first = |paths: &[&str]| paths.iter().find_map(|path| document.pointer(path)?.as_str());
                 let town = first(&TOWNS).and_then(|name| place::find(name).found());

@@ -13,7 +13,7 @@ use knackmesh_protocol::{
 };
 
 use super::{
-    Claim, Claims,
+    Claim, Claims, career,
     circumstances::Circumstances,
     title::{self, Filing},
 };
@@ -43,11 +43,12 @@ pub fn read_in(
 ) -> Result<Claims, Error> {
     let review = cv::review_in(year, format, text, vocabulary)
         .map_err(|e| Error::new(Exit::NotVerified, format!("{file}: {e}"), "export the CV again"))?;
-    complete(file, format, text, review, vocabulary)
+    complete(year, file, format, text, review, vocabulary)
 }
 
 /// Adds to a CV's review what needs none of the large tables.
 pub(super) fn complete(
+    year: Option<u16>,
     file: &str,
     format: CvFormat,
     text: &str,
@@ -65,12 +66,16 @@ pub(super) fn complete(
     }
     doubt_professions(&mut review, vocabulary);
     let Circumstances { town, travel_km, hours } = Circumstances::read(review.curriculum.format, text);
-    let mut claims = Claims { town, travel_km, hours, ..of_review(file, review, vocabulary) };
+    let now = year.map(|year| (year, crate::clock::today().month()));
+    let career = career::suggest(std::mem::take(&mut review.employment), review.education.take(), now);
+    career::leave_out_employers(&mut review.offers, &career.employers, vocabulary);
+    let mut claims = Claims { town, travel_km, hours, career, ..of_review(file, review, vocabulary) };
     for language in claims.skills.iter().filter_map(|claim| claim.working_language(vocabulary)) {
         if claims.languages.len() < LANGUAGES_MAX && !claims.languages.contains(&language) {
             claims.languages.push(language);
         }
     }
+    claims.career.fluency = career::fluency(&claims, vocabulary);
     Ok(claims)
 }
 
@@ -166,6 +171,7 @@ fn of_review(file: &str, review: Review, vocabulary: &Vocabulary) -> Claims {
         travel_km: None,
         hours: None,
         languages: Vec::new(),
+        career: Default::default(),
         certificate: None,
         is_expiry_uncertain: false,
         model_notes: Vec::new(),

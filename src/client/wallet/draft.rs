@@ -3,10 +3,11 @@
 //! The web UI, the phone app, `import --claim-all` and the benchmarks all take their claims from here.
 
 use knackmesh_protocol::{
+    career::{Education, Experience, Fluency},
     extraction::{Merged, claimed_level, merge},
     keywords::{Offers, OwnWords},
     limits::{CLAIMS_MAX, OCCUPATIONS_MAX},
-    place::{Hours, Town},
+    place::Town,
     skill::{Level, SkillId},
     summary::{Particulars, Terms},
     terms::Language,
@@ -17,6 +18,7 @@ use knackmesh_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
+pub use super::Suggested;
 use super::{
     Claims, ImportOutcome, ImportReport, Wallet,
     profile::WordsEdit,
@@ -52,8 +54,13 @@ pub struct ProfileDraft {
     pub skills: Vec<DraftSkill>,
     pub town: Option<Town>,
     pub travel_km: Option<u32>,
-    pub hours: Option<Hours>,
     pub languages: Vec<Language>,
+    pub fluency: Vec<(Language, Fluency)>,
+    pub experience: Option<Suggested<Experience>>,
+    pub latest_role: Option<Suggested<String>>,
+    pub education: Option<Suggested<Education>>,
+    /// The latest first, to hide from.
+    pub employers: Vec<String>,
     /// Listed skills that were not recognised.
     pub unread: Vec<String>,
     /// Job titles and keywords in the CV's words.
@@ -262,9 +269,13 @@ impl ProfileDraft {
         }
         self.town = self.town.or(cv.town);
         self.travel_km = self.travel_km.or(cv.travel_km);
-        self.hours = self.hours.or(cv.hours);
+        self.experience = self.experience.take().or_else(|| cv.career.experience.clone());
+        self.latest_role = self.latest_role.take().or_else(|| cv.career.latest_role.clone());
+        self.education = self.education.take().or_else(|| cv.career.education.clone());
+        self.employers.extend(cv.career.employers.iter().cloned());
         if self.languages.is_empty() {
             self.languages.clone_from(&cv.languages);
+            self.fluency.clone_from(&cv.career.fluency);
         }
         self.unread.extend(cv.unread.iter().cloned());
         if self.offers.is_empty() {

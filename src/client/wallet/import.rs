@@ -326,7 +326,14 @@ impl Reader {
             return Ok(certificate);
         }
         let read = match self.review_at_node(text) {
-            Some(review) => super::claims::complete(name, CvFormat::Text, text, review, self.vocabulary()),
+            Some(review) => super::claims::complete(
+                super::claims::this_year(),
+                name,
+                CvFormat::Text,
+                text,
+                review,
+                self.vocabulary(),
+            ),
             None => super::claims::read(name, CvFormat::Text, text, self.vocabulary()),
         };
         let Some(model) = self.model.as_ref().filter(|_| titles::language(text) != "en") else { return read };

@@ -9,6 +9,7 @@
 //! and LinkedIn export.
 //! Specification: `spec/import.md`, "Curricula vitae".
 
+mod builder;
 mod europass;
 mod linkedin;
 mod prose;
@@ -20,8 +21,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Deserializer, Serialize};
 use serde_json::{Map, Value};
 
+#[doc(hidden)]
+pub use self::builder::remove_hidden;
 use self::prose::Prose;
 use crate::{
+    career::Education,
     extraction::{
         self, Genre,
         level::{Scale, Stated},
@@ -34,6 +38,7 @@ use crate::{
     },
     skill::{Level, SkillId},
     text::shown,
+    titles::Employment,
     vocabulary::Vocabulary,
 };
 
@@ -72,6 +77,10 @@ pub struct Review {
     pub guesses: BTreeSet<SkillId>,
     /// As in [`extraction::Extraction::other_work`].
     pub other_work: Option<SkillId>,
+    /// Its work history.
+    pub employment: Employment,
+    /// Its highest completed education, with its line.
+    pub education: Option<(Education, String)>,
 }
 
 fn language_tag<'de, D: Deserializer<'de>>(d: D) -> Result<&'static str, D::Error> {
@@ -204,8 +213,10 @@ pub fn review_in(
     let (mut reading, mut page) = (Reading { year, ..Reading::new(format, vocabulary) }, None);
     match format {
         CvFormat::JsonResume | CvFormat::Europass | CvFormat::ReactiveResume => {
-            let document = json::parse(text, IMPORT_BYTES_MAX)?;
+            let mut document = json::parse(text, IMPORT_BYTES_MAX)?;
             reading.found.format = CvFormat::of(&document).ok_or(CvError::OtherFormat)?;
+            remove_hidden(&mut document);
+            builder::merge_custom_sections(&mut document);
             let passport = document.get("SkillsPassport").unwrap_or(&document);
             reading.prose.add_json(passport.get("LearnerInfo").unwrap_or(&document));
             match reading.found.format {
@@ -322,20 +333,8 @@ impl<'v> Reading<'v> {
 
     fn json_resume(&mut self, document: &Value) {
         self.skills(items(document.get("skills")), "skills");
-        for (n, project) in items(document.get("projects")).iter().enumerate() {
-            self.keywords(
-                project,
-                &format!("projects[{n}]"),
-                &Stated::Nothing,
-                Scale::of(std::iter::empty()),
-            );
-        }
-        for (n, entry) in items(document.get("languages")).iter().enumerate() {
-            let grade = entry.get("fluency").and_then(Value::as_str).and_then(extraction::language_level);
-            let level =
-                grade.map_or_else(|| Scale::of(std::iter::empty()).read(entry.get("fluency")), Stated::Level);
-            self.entry(entry.get("language").unwrap_or(entry), format!("languages[{n}]"), &level);
-        }
+        self.projects(items(document.get("projects")), "projects");
+        self.languages(items(document.get("languages")), "languages");
         for name in document.as_object().into_iter().flat_map(Map::keys) {
             if !["$schema", "skills", "languages", "meta"].contains(&name.as_str()) {
                 self.drop(name);
@@ -345,14 +344,35 @@ impl<'v> Reading<'v> {
 
     fn reactive_resume(&mut self, document: &Value) {
         self.skills(reactive_skills(document).unwrap_or_default(), "sections.skills.items");
+        self.projects(items(document.pointer("/sections/projects/items")), "sections.projects.items");
+        self.languages(items(document.pointer("/sections/languages/items")), "sections.languages.items");
         let sections = document.get("sections").and_then(Value::as_object);
-        for name in sections.into_iter().flat_map(Map::keys).filter(|name| *name != "skills") {
+        for name in sections
+            .into_iter()
+            .flat_map(Map::keys)
+            .filter(|name| !["skills", "languages"].contains(&name.as_str()))
+        {
             self.drop(name);
         }
         for name in document.as_object().into_iter().flat_map(Map::keys) {
             if !["sections", "metadata"].contains(&name.as_str()) {
                 self.drop(name);
             }
+        }
+    }
+
+    fn projects(&mut self, projects: &[Value], at: &str) {
+        for (n, project) in projects.iter().enumerate() {
+            self.keywords(project, &format!("{at}[{n}]"), &Stated::Nothing, Scale::of(std::iter::empty()));
+        }
+    }
+
+    fn languages(&mut self, languages: &[Value], at: &str) {
+        for (n, entry) in languages.iter().enumerate() {
+            let words = entry.get("fluency").or(entry.get("description"));
+            let grade = words.and_then(Value::as_str).and_then(extraction::language_level);
+            let level = grade.map_or_else(|| Scale::of(std::iter::empty()).read(words), Stated::Level);
+            self.entry(entry.get("language").unwrap_or(entry), format!("{at}[{n}]"), &level);
         }
     }
 
@@ -470,7 +490,21 @@ impl<'v> Reading<'v> {
         found.is_cut |= extraction.is_cut || found.skills.len() > CV_SKILLS_MAX;
         found.skills.truncate(CV_SKILLS_MAX);
         let unread = if found.format == CvFormat::Text { extraction.unread.clone() } else { unread };
-        let extraction::Extraction { mut offers, ignored, language, other_work, .. } = extraction;
+        let extraction::Extraction {
+            mut offers,
+            ignored,
+            language,
+            other_work,
+            mut employment,
+            education,
+            ..
+        } = extraction;
+        let degrees = Vec::from_iter(prose.degrees.iter().map(String::as_str));
+        let education =
+            extraction::highest_education(&degrees, year).or(education.filter(|_| degrees.is_empty()));
+        if found.format != CvFormat::Text {
+            employment.employers = prose.employers;
+        }
         // Entries of a structured list that the vocabulary lacks come first: nothing else keeps them.
         let unknown = found
             .skills
@@ -481,7 +515,18 @@ impl<'v> Reading<'v> {
         keywords.append(&mut offers.keywords);
         keywords.truncate(KEYWORD_OFFERS_MAX);
         offers.keywords = keywords;
-        Review { curriculum: found, sentences, unread, language, offers, ignored, guesses, other_work }
+        Review {
+            curriculum: found,
+            sentences,
+            unread,
+            language,
+            offers,
+            ignored,
+            guesses,
+            other_work,
+            employment,
+            education,
+        }
     }
 
     fn take(&mut self, claimed: ClaimedSkill) {

@@ -75,6 +75,9 @@ pub(super) fn find(clause: &Clause<'_>, topic: &Topic<'_>, linker: Option<&mut L
         candidates.extend(licences(clause, topic));
         candidates.extend(phrases(clause, topic));
     }
+    let starts: Vec<usize> = candidates.iter().map(|mention| mention.words[0]).collect();
+    candidates
+        .retain(|mention| mention.source != Source::Homonym || !is_mere_letter(clause, mention, &starts));
     let products = || candidates.iter().filter(|m| matches!(m.source, Source::Name | Source::Homonym));
     let has_products = products().any(|a| products().any(|b| a.words[0] != b.words[0] && a.skill != b.skill));
     let is_entry = topic.genre == Genre::Cv && is_entry(clause);
@@ -300,6 +303,30 @@ fn is_used(clause: &Clause<'_>, mention: &Mention) -> bool {
         next.is_form_of("developer engineer programming app application framework component cloud")
     }) || (before.is_some_and(|word| word.is_in("in with using use uses of know embedded"))
         && !next.is_some_and(Word::is_capitalised))
+}
+
+/// Whether a name of one letter is an initial, a half of `R & D`, or the mark of the noun before it, as in `Ward C`. Other
+/// mentions begin at `starts`.
+fn is_mere_letter(clause: &Clause<'_>, mention: &Mention, starts: &[usize]) -> bool {
+    let (at, words) = (mention.words[0], &clause.words);
+    if words[at].text.len() > 1 || clause.is_listed {
+        return false;
+    }
+    let rest = &clause.text[words[at].at.end..];
+    let is_joined = |next: &Word<'_>| match rest.trim_start().chars().next() {
+        Some('.') => next.is_capitalised(),
+        Some('&') => next.text.len() == 1 && !starts.contains(&(at + 1)),
+        _ => false,
+    };
+    let is_mark = at > 0
+        && !words[at].follows_break
+        && !words[at].follows_slash
+        && !starts.contains(&(at - 1))
+        && !words[at - 1].is_in(
+            "in with using use uses of know embedded ansi and or to from for as including like languages",
+        )
+        && !(at == 1 && support::is_verb(&words[0]));
+    is_mark || words.get(at + 1).is_some_and(is_joined)
 }
 
 /// For each word, whether it is negated, part of an organisation's name, or the subject of a required degree.

@@ -10,6 +10,7 @@
 pub mod certificates;
 mod clauses;
 mod context;
+mod education;
 mod holding;
 mod keywords;
 mod layout;
@@ -37,6 +38,7 @@ use std::{
 #[doc(hidden)]
 pub use self::{
     clauses::language_level,
+    education::highest_education,
     names::{listed, namesakes},
     passages::Passage,
     sections::prefix,
@@ -53,11 +55,13 @@ use self::{
     topic::Topic,
 };
 use crate::{
+    career::Education,
     keywords::Offers,
     limits::CLAIMS_MAX,
     linking::Linker,
     skill::{Level, SkillId},
     text::shown,
+    titles::Employment,
     vocabulary::Vocabulary,
 };
 
@@ -132,6 +136,10 @@ pub struct Extraction {
     pub ignored: Vec<String>,
     /// Where a CV's two latest jobs are different work: the occupation of the one that was not taken as the main one.
     pub other_work: Option<SkillId>,
+    /// A CV's work history.
+    pub employment: Employment,
+    /// A CV's highest completed education, with its line.
+    pub education: Option<(Education, String)>,
     /// The lines of an advert that are about the employer or the benefits, from 1.
     #[doc(hidden)]
     pub aside: Vec<Range<usize>>,
@@ -328,7 +336,7 @@ fn read_in(
     let mut skills = tally.weighed(&topic);
     let is_title_doubtful = topic.doubts(&outline.title);
     let mut keywords = if has_keywords { keywords.weighed(&topic) } else { Vec::new() };
-    let Topic { mut occupations, titles, language, other_work, .. } = topic;
+    let Topic { mut occupations, titles, language, other_work, employment, .. } = topic;
     if genre == Genre::Cv {
         holding::offer_left_out(&mut skills, &outline, vocabulary);
         holding::settle(&mut skills, text, year);
@@ -356,6 +364,8 @@ fn read_in(
     Extraction {
         offers,
         other_work,
+        employment,
+        education: (genre == Genre::Cv).then(|| education::of(&outline)).flatten(),
         aside: outline.aside,
         ignored: outline.ignored,
         keywords: keywords.into_iter().map(|keyword| (keyword.text, keyword.weight)).collect(),

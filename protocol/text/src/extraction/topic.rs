@@ -13,7 +13,7 @@ use crate::{
     linking::Embedding,
     skill::SkillId,
     text::shown,
-    titles::{self, Held, History},
+    titles::{self, Employment, Held, History},
     vocabulary::{Vocabulary, licence},
 };
 
@@ -35,6 +35,8 @@ pub(super) struct Topic<'v> {
     pub titles: Vec<String>,
     /// As in [`History::other_work`].
     pub other_work: Option<SkillId>,
+    /// As in [`History::employment`].
+    pub employment: Employment,
     /// The lines of a CV below dates that belong to no job title.
     untitled: Vec<usize>,
     /// Phrases beside the built-in ones.
@@ -59,7 +61,7 @@ impl<'v> Topic<'v> {
             }
             _ => Embedding::of_sentences(sentences.iter().copied()),
         });
-        let History { held, titles, other_work, untitled } = if genre == Genre::Cv && has_model {
+        let History { held, titles, other_work, untitled, employment } = if genre == Genre::Cv && has_model {
             history(outline, gist.as_ref())
         } else {
             History::default()
@@ -92,6 +94,7 @@ impl<'v> Topic<'v> {
             occupations,
             titles,
             other_work,
+            employment,
             untitled,
             phrases: None,
             gist,
@@ -148,8 +151,8 @@ fn history(outline: &Outline, gist: Option<&Embedding>) -> History {
     };
     let read = |sentences: &[&Sentence]| {
         let lines: Vec<&str> = sentences.iter().map(|sentence| sentence.text.as_str()).collect();
-        let mut history = History::of(&lines, gist, outline.language, outline.year);
-        history.untitled.retain(|at| sentences[*at].part == Part::WorkHistory);
+        let is_history = |at: usize| sentences[at].part == Part::WorkHistory;
+        let mut history = History::of(&lines, gist, outline.language, outline.year, is_history);
         history.untitled.iter_mut().for_each(|at| *at = sentences[*at].line);
         history
     };

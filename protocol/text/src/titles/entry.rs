@@ -198,7 +198,7 @@ fn has_agent_suffix(text: &str) -> bool {
 }
 
 /// A line cut at dates, column gaps and separators.
-fn pieces(line: &str) -> Vec<String> {
+pub(super) fn pieces(line: &str) -> Vec<String> {
     let is_separator = |word: &&str| {
         word.chars().filter(char::is_ascii_digit).count() > 1
             || is_among(SEPARATORS, &normalised(word.trim_matches(|c: char| !c.is_alphabetic())))

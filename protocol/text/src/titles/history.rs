@@ -10,6 +10,7 @@ use knackmesh_occupations::LANGUAGES;
 use super::{
     BROAD, CENTRED_ROWS, CLEAR_GIST, CLEAR_OVERLAP, ENGLISH, PRIORS, Period, RELATED_FIELD, SAME_FIELD,
     TOPIC_ROWS, Title, TitleIndex, best,
+    employment::{Employment, Job, Kinship},
     entry::title_in,
     heaviest, is_among, is_head_word,
     language::{self, words},
@@ -99,6 +100,8 @@ pub(crate) struct History {
     pub other_work: Option<SkillId>,
     /// The lines below dates that belong to no job title.
     pub untitled: Vec<usize>,
+    /// What the dated jobs say together.
+    pub employment: Employment,
 }
 
 /// A job title, and where it stands.
@@ -135,12 +138,19 @@ impl Entry {
 /// The occupations in the lines of a CV, the main one first. `gist` is that of an English CV.
 pub fn held(lines: &[&str], gist: Option<&Embedding>) -> Vec<Held> {
     let language = if gist.is_some() { ENGLISH } else { language::of_document(lines.iter().copied()) };
-    History::of(lines, gist, LANGUAGES[language], None).held
+    History::of(lines, gist, LANGUAGES[language], None, |_| true).held
 }
 
 impl History {
-    /// Reads the lines of a CV. `gist` is that of an English CV, and `year` the present one.
-    pub fn of(lines: &[&str], gist: Option<&Embedding>, language: &str, year: Option<u16>) -> History {
+    /// Reads the lines of a CV. `gist` is that of an English CV, and `year` the present one. `is_history` says
+    /// whether a line is under the heading of the work history.
+    pub fn of(
+        lines: &[&str],
+        gist: Option<&Embedding>,
+        language: &str,
+        year: Option<u16>,
+        is_history: impl Fn(usize) -> bool,
+    ) -> History {
         let language = numbered(language);
         let periods: Vec<Option<Period>> = lines.iter().map(|line| Period::of(line)).collect();
         let (names, mut entries): (Vec<Entry>, Vec<Entry>) =
@@ -184,8 +194,31 @@ impl History {
             .or(other)
             .map(occupation_id)
             .filter(|id| held.first().is_some_and(|main| main.occupation != *id));
-        History { held, titles, other_work, untitled: untitled(&entries, &periods) }
+        let mut untitled = untitled(&entries, &periods);
+        untitled.retain(|at| is_history(*at));
+        let dates = Vec::from_iter(untitled.iter().copied().filter(|at| periods[*at].is_some()));
+        let employment = Employment::of(&jobs(&entries, language), lines, &dates);
+        History { held, titles, other_work, untitled, employment }
     }
+}
+
+/// The entries with dates, the latest first.
+fn jobs(entries: &[Entry], language: usize) -> Vec<Job<'_>> {
+    let work = |entry: &Entry| entry.readings.first().map(|(work, _)| *work);
+    let main = entries.first().filter(|entry| !entry.is_guess).and_then(work);
+    let mut jobs = Vec::new();
+    for entry in entries.iter().filter(|entry| entry.is_dated()) {
+        let kinship = match main.zip(work(entry)).map(|(main, own)| cosine(main, own)) {
+            Some(SAME_FIELD..) if !entry.is_guess => Kinship::Same,
+            Some(..RELATED_FIELD) => Kinship::Other,
+            _ => Kinship::Unclear,
+        };
+        let own = own::offered(&entry.written, &entry.title, language).filter(|_| entry.is_job);
+        let (written, line) = (entry.written.as_str(), entry.line);
+        jobs.extend(entry.period.map(|period| Job { written, own, line, period, kinship }));
+    }
+    jobs.sort_by_key(|job| (Reverse(job.period), job.line));
+    jobs
 }
 
 /// Whether a title in another language is like no known one, or only a part of titles in several fields: `Teamleiter`.

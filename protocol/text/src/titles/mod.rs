@@ -6,6 +6,7 @@
 //! Specification: `spec/titles.md`.
 
 mod choice;
+mod employment;
 mod entry;
 mod field;
 mod gender;
@@ -14,6 +15,7 @@ mod index;
 mod language;
 mod own;
 mod period;
+mod tenure;
 
 use std::{cmp::Reverse, sync::LazyLock};
 
@@ -23,6 +25,7 @@ use knackmesh_occupations::{LANGUAGES, PRIORS, TOPICS};
 pub use self::period::Period;
 pub use self::{
     choice::{closest, is_certain},
+    employment::Employment,
     gender::{is_gender_mark, neutral, without_gender_marks},
     history::{Held, held},
     language::language,

@@ -31,6 +31,15 @@ impl Period {
         self.end == NOW
     }
 
+    pub(super) fn ends_after(self, other: Period) -> bool {
+        self.end > other.end
+    }
+
+    /// Whether it goes on, or ends after the present `year`.
+    pub(crate) fn lasts_beyond(self, year: Option<u16>) -> bool {
+        self.end > year.unwrap_or(NOW - 1)
+    }
+
     /// The period that a line states; `None` without a year.
     pub fn of(line: &str) -> Option<Period> {
         let years = || {

@@ -101,7 +101,7 @@ pub(super) async fn filled(
     let wished = draft.travel_km.and_then(|km| DISTANCES.into_iter().find(|offered| *offered >= km));
     let usual = place.town.is_none().then_some(Within::KM_DEFAULT);
     sent.set("travel", places::distance_value(wished.or(usual).or(place.travel_km)));
-    if let Some(hours) = draft.hours.or(place.hours) {
+    if let Some(hours) = place.hours {
         sent.set("hours", hours.as_str());
     }
     if place.hide_area {

@@ -1,6 +1,7 @@
 //! What became of the files of an import.
 
 use knackmesh_protocol::{
+    career::{Education, Experience, Fluency},
     keywords::Offers,
     place::{self, Hours, Town},
     skill::{Level, SkillId},
@@ -8,7 +9,7 @@ use knackmesh_protocol::{
     vocabulary::{Kind, Vocabulary, licence},
 };
 use schemars::JsonSchema;
-use serde::{Serialize, Serializer};
+use serde::{Deserialize, Serialize, Serializer};
 
 use crate::api::{Error, ImportedRow, Label, schemas};
 
@@ -132,6 +133,10 @@ pub struct Claims {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schemars(with = "Vec<String>")]
     pub languages: Vec<Language>,
+    /// What it suggests of its owner's career.
+    #[serde(skip_serializing_if = "Career::is_empty")]
+    #[schemars(default)]
+    pub career: Career,
     /// What it states, if it is a certificate on paper and no CV.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub certificate: Option<super::paper::PaperCertificate>,
@@ -151,6 +156,40 @@ pub struct Claims {
     /// What its owner should check against the paper.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub notes: Vec<String>,
+}
+
+/// What a CV suggests of its owner's career. What it does not clearly state is left out.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, JsonSchema)]
+#[schemars(rename = "CvCareer")]
+pub struct Career {
+    /// The years in the main work.
+    #[schemars(with = "Option<Suggested<String>>")]
+    pub experience: Option<Suggested<Experience>>,
+    /// The title of the latest job.
+    pub latest_role: Option<Suggested<String>>,
+    /// The highest completed education.
+    #[schemars(with = "Option<Suggested<String>>")]
+    pub education: Option<Suggested<Education>>,
+    /// The working languages whose command is stated.
+    #[schemars(with = "Vec<(String, String)>")]
+    pub fluency: Vec<(Language, Fluency)>,
+    /// The employers, the latest first, to hide from. No profile has them.
+    pub employers: Vec<String>,
+}
+
+impl Career {
+    fn is_empty(&self) -> bool {
+        *self == Career::default()
+    }
+}
+
+/// A value for its owner to confirm.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize, JsonSchema)]
+pub struct Suggested<T> {
+    /// The value.
+    pub value: T,
+    /// The line of the CV that it comes from.
+    pub line: String,
 }
 
 fn town_label<S: Serializer>(town: &Option<Town>, serializer: S) -> Result<S::Ok, S::Error> {

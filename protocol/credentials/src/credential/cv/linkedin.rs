@@ -1,5 +1,6 @@
 //! LinkedIn's export as one text. Form feeds separate its parts: the skills below their heading, the positions, the headline
-//! and summary, the certificates with their last month, the languages with their proficiency, and the town.
+//! and summary, the certificates with their last month, the languages with their proficiency, the town, the employers and the
+//! education.
 
 use super::Reading;
 use crate::{extraction::level::Stated, skill::Level};
@@ -10,8 +11,10 @@ const PROFICIENCIES: [&str; 5] = ["Elementary", "Limited", "Professional", "Full
 impl Reading<'_> {
     pub(super) fn linkedin(&mut self, text: &str) {
         let mut parts = text.trim_start_matches('\u{feff}').split('\u{c}');
-        let [skills, positions, profile, certificates, languages] =
+        let [skills, positions, profile, certificates, languages, _, employers, education] =
             std::array::from_fn(|_| parts.next().unwrap_or_default());
+        employers.lines().for_each(|name| self.prose.add_employer(name));
+        self.prose.degrees.extend(education.lines().map(str::to_owned));
         self.prose.add_work(profile, "Profile.csv");
         self.prose.add_work(positions, "Positions.csv");
         for (name, end) in pairs(certificates) {

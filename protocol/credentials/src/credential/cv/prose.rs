@@ -4,30 +4,37 @@ use std::cmp::Reverse;
 
 use serde_json::Value;
 
-use crate::{json::items, skill::Level, titles::Period, vocabulary::licence};
+use crate::{
+    json::items, limits::CV_TITLES_MAX, skill::Level, text::shown, titles::Period, vocabulary::licence,
+};
 
-/// Paths to titles and descriptions in JSON Resume, Reactive Resume and Europass. A step may hold a list.
-const PATHS: [&str; 19] = [
+/// Paths to headlines and summaries in JSON Resume, Reactive Resume and Europass. A step may hold a list.
+const HEADLINES: [&str; 6] = [
     "basics.label",
     "basics.headline",
     "Headline.Description.Label",
-    "work.position",
-    "sections.experience.items.position",
-    "WorkExperience.Position.Label",
     "basics.summary",
     "summary.content",
     "sections.summary.content",
-    "work.summary",
-    "work.highlights",
-    "sections.experience.items.summary",
-    "sections.experience.items.description",
-    "WorkExperience.Activities",
+];
+/// Paths to jobs, and in a job to its title, its description and its employer. Several roles at one employer are jobs too.
+const JOBS: [&str; 4] =
+    ["work", "sections.experience.items", "sections.experience.items.roles", "WorkExperience"];
+const TITLES: [&str; 2] = ["position", "Position.Label"];
+const DESCRIPTIONS: [&str; 4] = ["summary", "highlights", "description", "Activities"];
+const EMPLOYERS: [&str; 3] = ["company", "name", "Employer.Name"];
+/// Paths to other work.
+const PROJECTS: [&str; 6] = [
     "projects.description",
     "projects.highlights",
     "sections.projects.items.summary",
+    "sections.projects.items.description",
     "volunteer.summary",
     "volunteer.highlights",
 ];
+/// Paths to education, and in an entry to its qualification and its school.
+const EDUCATION: [&str; 3] = ["education", "sections.education.items", "Education"];
+const DEGREES: [&str; 6] = ["studyType", "degree", "Title", "area", "institution", "school"];
 /// Paths to certificates, and the fields of one that bear on whether it is held, each with its label in a line.
 const CERTIFICATES: [&str; 2] = ["certificates", "sections.certifications.items"];
 const PARTICULARS: [(&str, &str); 8] = [
@@ -46,6 +53,9 @@ const PARTICULARS: [(&str, &str); 8] = [
 pub(super) struct Prose {
     pub text: String,
     pub origins: Vec<Origin>,
+    /// The employers, the latest first, and the entries of the education. Neither is in the text.
+    pub employers: Vec<String>,
+    pub degrees: Vec<String>,
     heading: &'static str,
 }
 
@@ -86,19 +96,25 @@ impl Prose {
         if let Some(name) = document.pointer("/basics/name").and_then(Value::as_str) {
             self.add_work(&format!("Name: {name}"), "basics.name");
         }
-        let values = |path: &str| {
-            path.split('.').fold(vec![document], |values, step| {
-                let mut next: Vec<&Value> =
-                    values.into_iter().flat_map(|value| items(value.get(step))).collect();
-                next.sort_by_cached_key(|job| Reverse(period(job)));
-                next
-            })
-        };
-        for path in PATHS {
-            values(path).into_iter().filter_map(Value::as_str).for_each(|text| self.add_work(text, path));
+        self.add_texts(document, &HEADLINES, "");
+        let mut jobs = Vec::from_iter(
+            JOBS.iter().flat_map(|path| values(document, path).into_iter().map(move |job| (job, path))),
+        );
+        jobs.sort_by_cached_key(|(job, _)| Reverse(Period::of(&dates(job))));
+        for (job, path) in jobs {
+            for (title, key) in texts(job, &TITLES) {
+                self.add_work(&format!("{title} | {}", dates(job)), &format!("{path}.{key}"));
+            }
+            self.add_texts(job, &DESCRIPTIONS, &format!("{path}."));
+            texts(job, &EMPLOYERS).take(1).for_each(|(name, _)| self.add_employer(name));
+        }
+        self.add_texts(document, &PROJECTS, "");
+        for entry in EDUCATION.iter().flat_map(|path| values(document, path)) {
+            let parts = Vec::from_iter(texts(entry, &DEGREES).map(|(text, _)| text));
+            self.degrees.push(format!("{}, {}", parts.join(", "), dates(entry)));
         }
         for path in CERTIFICATES {
-            for entry in values(path) {
+            for entry in values(document, path) {
                 let field = |key: &str| entry.get(key).and_then(Value::as_str);
                 let particulars = PARTICULARS.map(|(key, label)| (label, field(key).unwrap_or_default()));
                 for (key, name) in ["name", "title"].into_iter().filter_map(|key| Some((key, field(key)?))) {
@@ -106,6 +122,17 @@ impl Prose {
                 }
             }
         }
+    }
+
+    pub fn add_employer(&mut self, name: &str) {
+        let name = shown(name.trim());
+        if !name.is_empty() && self.employers.len() < CV_TITLES_MAX && !self.employers.contains(&name) {
+            self.employers.push(name);
+        }
+    }
+
+    fn add_texts(&mut self, within: &Value, paths: &[&str], at: &str) {
+        texts(within, paths).for_each(|(text, path)| self.add_work(text, &format!("{at}{path}")));
     }
 
     fn add(&mut self, heading: &'static str, text: &str, origin: &Origin) {
@@ -120,19 +147,33 @@ impl Prose {
     }
 }
 
+fn values<'v>(within: &'v Value, path: &str) -> Vec<&'v Value> {
+    path.split('.').fold(vec![within], |values, step| {
+        values.into_iter().flat_map(|value| items(value.get(step))).collect()
+    })
+}
+
+/// The texts at some paths that are not blank, each with its path.
+fn texts<'v>(within: &'v Value, paths: &'v [&'v str]) -> impl Iterator<Item = (&'v str, &'v str)> {
+    let at = move |path: &'v &'v str| {
+        values(within, path).into_iter().filter_map(move |value| Some((value.as_str()?, *path)))
+    };
+    paths.iter().flat_map(at).filter(|(text, _)| !text.trim().is_empty())
+}
+
 /// When a job was held. One without an end goes on.
-fn period(job: &Value) -> Option<Period> {
+fn dates(job: &Value) -> String {
     let dates = ["/startDate", "/Period/From/Year", "/date", "/period", "/endDate", "/Period/To/Year"];
     let [start, from, date, period, end, to] = dates.map(|path| match job.pointer(path) {
-        Some(Value::String(text)) => text.clone(),
+        Some(Value::String(text)) => text.replace('\n', " "),
         Some(Value::Number(year)) => year.to_string(),
         _ => String::new(),
     });
-    Period::of(&if start.is_empty() && from.is_empty() {
-        date + &period
-    } else {
-        format!("{start}{from} - {end}{to}")
-    })
+    match (start + &from, end + &to) {
+        (start, end) if start.is_empty() => date + &period + &end,
+        (start, end) if end.is_empty() => format!("{start} - present"),
+        (start, end) => format!("{start} - {end}"),
+    }
 }
 
 /// Rich text as plain text: a block tag ends a line.
