@@ -3,6 +3,7 @@
 //! A hub holds no key of a member. Specification: `spec/hub.md`.
 
 pub mod alerts;
+pub mod audience;
 pub mod card;
 pub mod cases;
 pub mod directory;

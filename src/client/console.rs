@@ -113,7 +113,7 @@ pub fn named(name: &str, is_school: bool) -> Result<Named, Error> {
     let (name, kind) = (shown(name), if is_school { Kind::School } else { Kind::Employer });
     Ok((1..=HEADER_VALUE_BYTES_MAX)
         .contains(&name.len())
-        .then_some(Named { name, kind })
+        .then_some(Named::new(name, kind))
         .ok_or(Objection::Illegal)?)
 }
 

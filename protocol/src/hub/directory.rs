@@ -11,9 +11,9 @@ use crate::{
     id::{Id, NodeId},
     key::{Did, PublicKey, SecretKey},
     limits::{
-        DIRECTORY_BARRED_MAX, DIRECTORY_BYTES_MAX, DIRECTORY_DOMAIN_BYTES_MAX, DIRECTORY_ORGANISATIONS_MAX,
-        DIRECTORY_PARTNERS_MAX, DIRECTORY_REMOVED_MAX, DIRECTORY_TTL_MS, HEADER_VALUE_BYTES_MAX,
-        HUB_TEXT_BYTES_MAX,
+        DIRECTORY_BARRED_MAX, DIRECTORY_BYTES_MAX, DIRECTORY_DOMAIN_BYTES_MAX, DIRECTORY_DOMAINS_MAX,
+        DIRECTORY_ORGANISATIONS_MAX, DIRECTORY_PARTNERS_MAX, DIRECTORY_REMOVED_MAX, DIRECTORY_TTL_MS,
+        HEADER_VALUE_BYTES_MAX, HUB_TEXT_BYTES_MAX,
     },
     notice::Notice,
     signed::{Signed, Statement},
@@ -54,7 +54,7 @@ impl Statement for Directory {
 
 /// An entry of a directory.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(from = "Encoded", into = "Encoded")]
 pub struct Organisation {
     /// What signs its postings, requests and certificates.
     pub did: Did,
@@ -65,10 +65,74 @@ pub struct Organisation {
     /// Whether the operator has confirmed the name. Otherwise it joined by an invitation, and states the name itself.
     pub confirmed: bool,
     /// A domain that the hub has found linked to the DID.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub domain: Option<String>,
     /// Since when it stands so.
     pub since: Timestamp,
+    /// For whom it hires. A confirmed organisation that does reads members' profiles.
+    pub hires: Hires,
+    /// Those that it has proven, and those of the website and e-mail address with which it was confirmed. They show whom a
+    /// member hides from, and vouch for nothing.
+    pub domains: Vec<String>,
+}
+
+/// An entry on the wire, where `hires` is left out if its kind implies it.
+#[derive(Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Encoded {
+    did: Did,
+    name: String,
+    kind: Kind,
+    confirmed: bool,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    domain: Option<String>,
+    since: Timestamp,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    hires: Option<Hires>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    domains: Vec<String>,
+}
+
+impl From<Encoded> for Organisation {
+    fn from(Encoded { did, name, kind, confirmed, domain, since, hires, domains }: Encoded) -> Self {
+        Organisation {
+            did,
+            name,
+            kind,
+            confirmed,
+            domain,
+            since,
+            hires: hires.unwrap_or(kind.hires()),
+            domains,
+        }
+    }
+}
+
+impl From<Organisation> for Encoded {
+    fn from(
+        Organisation { did, name, kind, confirmed, domain, since, hires, domains }: Organisation,
+    ) -> Self {
+        let hires = (hires != kind.hires()).then_some(hires);
+        Encoded { did, name, kind, confirmed, domain, since, hires, domains }
+    }
+}
+
+/// For whom an organisation hires.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Hires {
+    /// For nobody, so it reads no profile.
+    No,
+    /// For itself.
+    Itself,
+    /// For clients, whom a member cannot know.
+    Agency,
+}
+
+impl Kind {
+    /// What holds until the operator says otherwise.
+    pub fn hires(self) -> Hires {
+        if self == Kind::Employer { Hires::Itself } else { Hires::No }
+    }
 }
 
 /// What an organisation is to a hub.
@@ -154,7 +218,12 @@ impl Directory {
     pub fn is_legal(&self) -> bool {
         let is_fit = |one: &Organisation| {
             (1..=HEADER_VALUE_BYTES_MAX).contains(&one.name.len())
-                && one.domain.as_ref().is_none_or(|domain| domain.len() <= DIRECTORY_DOMAIN_BYTES_MAX)
+                && one.domains.len() <= DIRECTORY_DOMAINS_MAX
+                && one
+                    .domains
+                    .iter()
+                    .chain(&one.domain)
+                    .all(|domain| domain.len() <= DIRECTORY_DOMAIN_BYTES_MAX)
         };
         self.name.len() <= HUB_TEXT_BYTES_MAX
             && self.organisations.len() <= DIRECTORY_ORGANISATIONS_MAX

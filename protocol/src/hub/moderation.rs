@@ -6,13 +6,14 @@ use serde::{Deserialize, Serialize};
 
 use super::{
     HubAddress,
+    audience::own_domain_in,
     cases::{Decision, Outcome, Report, Reported},
-    directory::Kind,
+    directory::{Hires, Kind},
 };
 use crate::{
     id::Id,
     key::{Did, PublicKey},
-    limits::{DIRECTORY_RENEWAL_MS, PARTNER_SILENCE_MS},
+    limits::{DIRECTORY_DOMAINS_MAX, DIRECTORY_RENEWAL_MS, PARTNER_SILENCE_MS},
     notice::Notice,
     signed::Signed,
     skill::SkillId,
@@ -73,9 +74,58 @@ pub struct OrganisationRecord {
     /// Whether it was declined or barred before the hub ever showed its name. The name may then be another's.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub only_states_name: bool,
+    /// For whom it hires; `None` until the operator has said.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub hires: Option<Hires>,
+    /// The domains that the operator knew when confirming it.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub confirmed_with: Vec<String>,
+    /// The domains of the first website and the first contact that it had while confirmed. If it could change them, it could
+    /// try out who hides from which domain.
+    #[serde(default)]
+    pub first_stated: (Option<String>, Option<String>),
 }
 
 impl OrganisationRecord {
+    pub fn hires(&self) -> Hires {
+        self.hires.unwrap_or(self.kind.hires())
+    }
+
+    /// Whether the operator has yet to say if it hires.
+    pub fn awaits_hires(&self) -> bool {
+        self.hires.is_none() && self.is_listed()
+    }
+
+    /// What `first_stated` is with the present website and contact.
+    pub(super) fn stated_domains(&self) -> (Option<String>, Option<String>) {
+        let (website, contact) =
+            if self.status == Status::Confirmed { self.first_stated.clone() } else { (None, None) };
+        (website.or_else(|| own_domain_in(&self.website)), contact.or_else(|| own_domain_in(&self.contact)))
+    }
+
+    /// The domains of its entry in the directory.
+    pub fn listed_domains(&self) -> Vec<String> {
+        let (website, contact) =
+            if self.status == Status::Confirmed { self.stated_domains() } else { (None, None) };
+        let known = self.confirmed_with.iter().chain(&website).chain(&contact);
+        let mut all: Vec<String> = Vec::new();
+        for domain in self.domain.iter().chain(known).chain(&self.proven) {
+            if !all.contains(domain) && all.len() < DIRECTORY_DOMAINS_MAX {
+                all.push(domain.clone());
+            }
+        }
+        all
+    }
+
+    /// Takes what the operator has said when confirming it.
+    pub(super) fn take_named(&mut self, Named { name, kind, hires, domains }: Named) {
+        let kept = self.hires.filter(|_| self.kind == kind);
+        (self.name, self.kind, self.hires) = (name, kind, hires.or(kept).or(Some(kind.hires())));
+        if !domains.is_empty() {
+            self.confirmed_with = domains;
+        }
+    }
+
     /// Whether it is a confirmed school of which the operator has not said which licences count.
     pub fn awaits_licences(&self) -> bool {
         self.status == Status::Confirmed && self.kind == Kind::School && self.licences.is_none()
@@ -102,6 +152,32 @@ impl OrganisationRecord {
         OrganisationRecord { status, since: now, held: None, only_states_name, ..self }
     }
 
+    /// With the operator's decisions as they were `before`.
+    pub(super) fn decided_as(self, before: Self) -> Self {
+        let OrganisationRecord {
+            name,
+            kind,
+            status,
+            since,
+            held,
+            only_states_name,
+            hires,
+            confirmed_with,
+            ..
+        } = before;
+        OrganisationRecord {
+            name,
+            kind,
+            status,
+            since,
+            held,
+            only_states_name,
+            hires,
+            confirmed_with,
+            ..self
+        }
+    }
+
     pub fn is_stopped(&self) -> bool {
         self.status == Status::Barred || self.is_held()
     }
@@ -120,6 +196,66 @@ impl OrganisationRecord {
 pub struct Named {
     pub name: String,
     pub kind: Kind,
+    /// Without this, its kind decides.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub hires: Option<Hires>,
+    /// Those of the website and e-mail address that the operator knows it by.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub domains: Vec<String>,
+}
+
+impl Named {
+    pub fn new(name: impl Into<String>, kind: Kind) -> Self {
+        Named { name: name.into(), kind, hires: None, domains: Vec::new() }
+    }
+
+    pub fn hiring(self, hires: Option<Hires>) -> Self {
+        Named { hires: hires.or(self.hires), ..self }
+    }
+
+    /// Adds the domain of a website or an e-mail address, unless it is a mail provider's.
+    pub fn known_by(mut self, address: &str) -> Self {
+        let is_new =
+            |domain: &String| !self.domains.contains(domain) && self.domains.len() < DIRECTORY_DOMAINS_MAX;
+        let new = own_domain_in(address).filter(is_new);
+        self.domains.extend(new);
+        self
+    }
+}
+
+/// Whether and how much the employers that a partner has confirmed read members' profiles.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PartnerReading {
+    pub reads: bool,
+    /// By how much the limit for all of them is multiplied.
+    pub factor: u32,
+}
+
+/// A limit on what employers do at a hub.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Limit {
+    ProfilesOfDay,
+    Profiles,
+    /// The profiles of all employers that a partner has confirmed.
+    Partner,
+    Searches,
+    Messages,
+}
+
+/// An organisation that has reached a limit.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LimitReached {
+    pub did: Did,
+    pub name: String,
+    /// The name of the hub that has confirmed it.
+    pub confirmed_by: String,
+    /// That hub's key, if the limit is for all its employers.
+    pub partner: Option<PublicKey>,
+    pub limit: Limit,
+    pub until: Timestamp,
+    /// Whether the operator has had an e-mail.
+    pub is_told: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -364,6 +500,8 @@ pub enum Measure {
     Confirm(Did, Named),
     /// Names a confirmed organisation for these statutory licences, and no others.
     Authorise(Did, Vec<SkillId>),
+    /// Says for whom organisations hire.
+    Hires(Vec<(Did, Hires)>),
     /// Moves an organisation to a new key, for good.
     ReplaceKey(super::succession::Succession),
     Decline(Did),

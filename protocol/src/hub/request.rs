@@ -321,6 +321,18 @@ pub enum Response {
     },
     /// A page of the keys of the hub's own jobs on its board. One that is not full is the last.
     Board(Vec<PublicKey>),
+    /// The organisations that have received the signer's profile, the latest first.
+    SeenBy(Vec<super::audience::Sighting>),
+    /// What a member can expect of publishing here.
+    Outlook {
+        /// The organisations that may read, without those on her hide list.
+        employers: u32,
+        /// Those of them that the hub has confirmed itself.
+        own_employers: u32,
+        /// The median of the hub's jobs in the occupation, if enough of them state their pay.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        pay: Option<crate::money::Pay>,
+    },
     /// The positions of the status tickets that the hub has the lists for.
     #[doc(hidden)]
     Tickets {
@@ -390,6 +402,9 @@ pub struct Mailbox {
     /// Whether its owner lacks an invitation, and so publishes nothing here.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_visitor: bool,
+    /// When the hide list that the hub holds was signed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub hide_list: Option<Timestamp>,
 }
 
 /// An issuer that a hub hosts, and whose register has a member's address.

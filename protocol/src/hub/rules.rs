@@ -19,6 +19,7 @@ mod folders;
 mod followers;
 mod gateway;
 mod greetings;
+mod hiding;
 mod hosting;
 mod issuers;
 mod listing;
@@ -35,6 +36,8 @@ mod organisations;
 mod outside_jobs;
 mod partners;
 mod passes;
+mod readers;
+mod reading_limits;
 mod referrals;
 mod relays;
 mod restoration;
@@ -67,6 +70,8 @@ pub use self::{
     mail_events::MailEvent,
     mailboxes::MailboxUsage,
     passes::is_member,
+    readers::Reader,
+    reading_limits::Delivery,
     relays::Relay,
     restoration::Unlogged,
     settings::Settings,
@@ -303,6 +308,7 @@ pub struct Hub {
     custody: custody::Custody,
     gateway: gateway::Gateway,
     followers: followers::Followers,
+    hiding: hiding::Cache,
     /// Verified orders, by mailbox.
     members: Turns,
     /// Orders in a member's name that did not verify, by party.
@@ -325,6 +331,7 @@ impl Hub {
             custody: custody::Custody::default(),
             gateway: gateway::Gateway::default(),
             followers: followers::Followers::default(),
+            hiding: hiding::Cache::default(),
             members: Turns::default(),
             forgers: Turns::default(),
             strangers: Turns::default(),

@@ -34,7 +34,7 @@ const NODE: u8 = 8;
 const NURSE: u8 = 10;
 
 fn hospital() -> Named {
-    Named { name: "Sample Hospital".to_owned(), kind: Kind::Employer }
+    Named::new("Sample Hospital", Kind::Employer)
 }
 
 fn report(note: &str, item: Reported) -> Report {

@@ -39,8 +39,7 @@ fn list(issuer: u8, url: &str, revoked: &[u64], hours: u64) -> String {
 fn host() -> Bench {
     let mut host = Bench::with_member(&key(SCHOOL));
     for (school, name) in [(SCHOOL, "Sample College"), (OTHER_SCHOOL, "Example Academy")] {
-        host.rule(Measure::Confirm(key(school).did(), Named { name: name.to_owned(), kind: Kind::School }))
-            .unwrap();
+        host.rule(Measure::Confirm(key(school).did(), Named::new(name, Kind::School))).unwrap();
     }
     host
 }

@@ -67,7 +67,7 @@ fn statements(bench: &Bench, signer: u8) -> [Action; 3] {
 /// A confirmed organisation with a job, a link, and an ended link.
 fn confirmed(kind: Kind) -> Bench {
     let (mut bench, own) = (Bench::with_member(&key(LEAVER)), key(FIRST - 1));
-    let named = Named { name: "Sample Academy".to_owned(), kind };
+    let named = Named::new("Sample Academy", kind);
     bench.hub.admit_hosted(&mut bench.storage, bench.now, &node(&own), None).unwrap();
     bench.hub.expect(&mut bench.storage, bench.now, &node(&own), &named).unwrap();
     for action in
@@ -193,7 +193,7 @@ fn the_scope_of_the_operators_own_entry_passes_to_the_new_key() {
 fn a_replacement_takes_nothing_of_another_and_never_leads_back() {
     let mut bench = confirmed(Kind::School);
     assert_eq!(bench.order(&key(LEAVER), document(LEAVER, Id([3; 32]))), DONE);
-    let other = Named { name: "Sample Bakery".to_owned(), kind: Kind::Employer };
+    let other = Named::new("Sample Bakery", Kind::Employer);
     bench.rule(Measure::Confirm(key(51).did(), other)).unwrap();
     replace(&mut bench, FIRST, SECOND, false).unwrap();
     let faults: [fn(&mut Succession); 6] = [

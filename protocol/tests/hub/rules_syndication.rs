@@ -46,7 +46,7 @@ fn partner_rules(bench: &mut Bench, measure: Measure) {
 }
 
 fn confirmation(root: u8) -> Measure {
-    Measure::Confirm(key(root).did(), Named { name: "Sample Inn".to_owned(), kind: Kind::Employer })
+    Measure::Confirm(key(root).did(), Named::new("Sample Inn", Kind::Employer))
 }
 
 fn read(bench: &mut Bench, jobs: Option<&[PublicKey]>) {

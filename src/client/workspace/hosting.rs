@@ -167,7 +167,7 @@ impl Hosting<'_> {
             return Ok(());
         }
         new.clone_into(&mut hosted.name);
-        let named = Some(Named { name: new.to_owned(), kind: Kind::Association });
+        let named = Some(Named::new(new, Kind::Association));
         self.client.call(AddHosted { hosted, code: None, named }).await
     }
 
@@ -204,7 +204,7 @@ impl Hosting<'_> {
         let node = NodeId::of(&home.keys()?.node.public());
         // The operator has typed the name of one that needs no invitation.
         let (named, is_association) =
-            (founding.code.is_none().then(|| Named { name: name.clone(), kind }), kind == Kind::Association);
+            (founding.code.is_none().then(|| Named::new(&name, kind)), kind == Kind::Association);
         let hosted = Hosted {
             id: id.to_owned(),
             name,

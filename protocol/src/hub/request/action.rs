@@ -392,6 +392,16 @@ pub enum Action {
     /// Signed by a member or by any node: asks for the summaries of these views. Answered by [`Response::Found`], which has
     /// restricted ones only for the root key of an employer that may read them.
     Summaries(Vec<PublicKey>),
+    /// Replaces the signer's hide list. One that is earlier than the hub's is refused.
+    Hide(Signed<crate::hub::audience::HideList>),
+    /// Asks who has received the signer's profile. Answered by [`Response::SeenBy`].
+    SeenBy,
+    /// Asks how many employers may read profiles. Answered by [`Response::Outlook`].
+    Outlook {
+        /// The occupation whose usual pay is wanted.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        occupation: Option<crate::skill::SkillId>,
+    },
     /// Replaces the ends of the signer's consents to staff maps. The hub e-mails her before each.
     Remind(Vec<Timestamp>),
     /// Signed by a member or an employer's node: asks which of these certificates are revoked or suspended.
@@ -436,6 +446,8 @@ impl Action {
                 | Action::Keep { .. }
                 | Action::Remind(_)
                 | Action::Vouch(_)
+                | Action::SeenBy
+                | Action::Outlook { .. }
                 | Action::Tickets(_)
         )
     }

@@ -586,7 +586,7 @@ mod tests {
         let hub = Hub::new(key.clone(), Settings::new(HubAddress::of(NodeId::of(&key.public()))));
         let (mut memory, start) = (Memory::default(), Timestamp::from_unix_ms(1000 * DAY_MS));
         let storage: &mut dyn Storage = &mut memory;
-        let named = |name: &str| Named { name: name.to_owned(), kind: Kind::School };
+        let named = |name: &str| Named::new(name, Kind::School);
         // Two are granted within a second, one under another name, and the last has no request.
         let all = [
             (0, "Ward", Some("Ward"), Some("0@clinic.example")),

@@ -399,6 +399,7 @@ impl Hub {
             mail_refused,
             mail_stopped,
             is_visitor,
+            hide_list: super::hiding::list_of(storage, view)?.map(|list| list.issued),
         })
     }
 
@@ -420,6 +421,7 @@ impl Hub {
         deposits::end(storage, view)?;
         hosting::end_all_of(storage, &NodeId::of(view))?;
         messages::clear(storage, view)?;
+        super::hiding::forget(storage, view)?;
         super::alerts::delete(storage, view)?;
         storage.remove(&admission::member_key(&account.node, view))?;
         storage.remove(&account_key(view))?;

@@ -226,7 +226,7 @@ impl Hub {
         Ok(heads.iter().any(|(key, head)| head.id == new.id && key.starts_with(&queue.0)))
     }
 
-    /// Up to the mailbox's own room, every check is the same whether or not the mailbox exists.
+    /// Up to the mailbox's own room, every check is the same whether the mailbox exists, is absent, or hides from the sender.
     pub(super) fn put(
         &self,
         storage: &mut dyn Storage,
@@ -242,12 +242,18 @@ impl Hub {
         head.party = self.keyed_number("party", &[member.as_bytes(), &party]);
 
         let charged = self.mark("charged", &[member.as_bytes(), &head.id.0]);
+        // The employer's answer to her application is a receipt. She then wants its messages, whomever she hides from.
+        let expected = self.mark("expected", &[member.as_bytes(), conversation.as_bytes()]);
+        let is_unasked = !is_established && *notifies && !storage.contains(&expected)?;
         let mut allowances = Vec::new();
         if !is_established {
             let is_welcome = !self.settings.listed_senders_only
                 || self.is_from_listed(storage, conversation, &from.node)?;
             require(is_welcome, Denial::NotMember)?;
             allowances = self.allowances_of_stranger(storage, now, from, member, conversation)?;
+            if is_unasked {
+                allowances.extend(self.first_messages(storage, now, conversation)?);
+            }
             require(head.bytes <= STRANGER_MESSAGE_BYTES_MAX, Denial::TooLarge)?;
             if storage.contains(&charged)? {
                 allowances.clear();
@@ -257,7 +263,11 @@ impl Hub {
 
         let queue = Queue::to_member(member);
         let heads = queue.heads(storage, ALL)?;
-        let is_new = self.has_mailbox(storage, member)? && !self.is_repeat(storage, &queue, &heads, &head)?;
+        let is_hidden =
+            is_unasked && self.hides_from_sender(storage, now, member, (conversation, &from.node))?;
+        let is_new = self.has_mailbox(storage, member)?
+            && !is_hidden
+            && !self.is_repeat(storage, &queue, &heads, &head)?;
         if is_new || !allowances.is_empty() {
             require(self.has_room(storage, head.bytes)?, Denial::Full)?;
         }
@@ -273,6 +283,9 @@ impl Hub {
         if !allowances.is_empty() {
             storage.spend(&allowances)?;
             storage.remember(&charged, now.plus_ms(MAILBOX_MESSAGE_TTL_MS))?;
+            if !notifies {
+                storage.remember(&expected, now.plus_ms(MAILBOX_KEPT_MAX_MS))?;
+            }
         }
         let event = if is_established { MailEvent::Message } else { MailEvent::Request };
         let is_mail_due = is_new

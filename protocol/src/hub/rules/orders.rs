@@ -174,6 +174,14 @@ impl Hub {
                 staff_maps::set_reminders(storage, now, &account?.view, &ends)?;
                 done(vec![Effect::MailDue])
             }
+            Action::Hide(signed) => {
+                self.keep_hide_list(storage, now, &account?.view, signed.body())?;
+                done(vec![Effect::LeasesDue])
+            }
+            Action::SeenBy => Response::SeenBy(self.seen_by(storage, now, &account?.view)?).into(),
+            Action::Outlook { occupation } => {
+                self.outlook(storage, now, &account?.view, occupation.as_ref())?.into()
+            }
             Action::Tickets(tickets) => self.read_tickets(storage, &signer, &tickets)?.into(),
             Action::Watch { conversations } => {
                 self.watch(storage, now, &signer, &conversations)?;

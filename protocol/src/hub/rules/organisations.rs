@@ -13,18 +13,18 @@ use super::{
 use crate::{
     credential::TrustList,
     hub::{
-        directory::{Blocklist, Directory, Introduction, Kind, Organisation},
-        moderation::{Named, OrganisationRecord, Partner, Status},
+        directory::{Blocklist, Directory, Hires, Introduction, Kind, Organisation},
+        moderation::{Named, Objection, OrganisationRecord, Partner, Status},
         request::{Denial, Response},
         storage::Storage,
     },
     id::{Id, NodeId},
     key::{Did, PublicKey},
     limits::{
-        DIRECTORY_BARRED_MAX, DIRECTORY_DOMAIN_BYTES_MAX, DIRECTORY_ORGANISATIONS_MAX,
-        DIRECTORY_PARTNERS_MAX, DIRECTORY_REMOVED_MAX, DIRECTORY_RENEWAL_MS, HEADER_VALUE_BYTES_MAX,
-        INTRODUCTIONS_PER_DAY, MAILBOX_IDLE_MS, MAILBOX_MESSAGE_TTL_MS, ORGANISATION_DOMAINS_MAX,
-        ORGANISATION_KEYS_MAX,
+        DIRECTORY_BARRED_MAX, DIRECTORY_BYTES_MAX, DIRECTORY_DOMAIN_BYTES_MAX, DIRECTORY_DOMAINS_MAX,
+        DIRECTORY_ORGANISATIONS_MAX, DIRECTORY_PARTNERS_MAX, DIRECTORY_REMOVED_MAX, DIRECTORY_RENEWAL_MS,
+        HEADER_VALUE_BYTES_MAX, INTRODUCTIONS_PER_DAY, MAILBOX_IDLE_MS, MAILBOX_MESSAGE_TTL_MS,
+        ORGANISATION_DOMAINS_MAX, ORGANISATION_KEYS_MAX,
     },
     signed::Signed,
     text::shown,
@@ -59,6 +59,7 @@ pub(super) fn load(storage: &dyn Storage, did: &Did) -> Result<Option<Organisati
         let new = record.domain.clone().filter(|domain| !record.proven.contains(domain));
         record.proven.extend(new);
     }
+    record.first_stated = record.stated_domains();
     Ok(Some(record))
 }
 
@@ -80,6 +81,23 @@ pub(super) fn is_barred(storage: &dyn Storage, node: &NodeId) -> Result<bool> {
         || super::succession::is_retired(storage, node)?)
 }
 
+/// Notes for whom organisations hire, and returns the names of those for which that is a change.
+pub(super) fn set_hires(
+    storage: &mut dyn Storage,
+    answers: &[(Did, Hires)],
+) -> Result<Result<String, Objection>> {
+    let (mut records, mut names) = (Vec::new(), Vec::new());
+    for (did, hires) in answers {
+        let Some(record) = load(storage, did)? else { return Ok(Err(Objection::Unknown)) };
+        names.extend((record.hires() != *hires).then(|| record.name.clone()));
+        records.extend(
+            (record.hires != Some(*hires)).then_some(OrganisationRecord { hires: Some(*hires), ..record }),
+        );
+    }
+    records.iter().try_for_each(|record| save(storage, record))?;
+    Ok(if records.is_empty() { Err(Objection::Settled) } else { Ok(names.join(", ")) })
+}
+
 pub(super) fn blank(did: Did, now: Timestamp) -> OrganisationRecord {
     OrganisationRecord {
         did,
@@ -96,6 +114,9 @@ pub(super) fn blank(did: Did, now: Timestamp) -> OrganisationRecord {
         proven: Vec::new(),
         held: None,
         only_states_name: false,
+        hires: None,
+        confirmed_with: Vec::new(),
+        first_stated: (None, None),
     }
 }
 
@@ -186,8 +207,9 @@ impl Hub {
             && admission::has_joined(storage, &node)?;
         if (named.is_some() || is_invited) && (record.is_listed() || self.has_place_in_directory(storage)?) {
             (record.status, record.since) = (Status::Invited, now);
-            if let Some(Named { name, kind }) = named {
-                (record.status, record.name, record.kind) = (Status::Confirmed, name, kind);
+            if let Some(named) = named {
+                record.status = Status::Confirmed;
+                record.take_named(named);
                 storage.remove(&expected)?;
             }
             // The invitation may be older than the bar, or from a colleague who does not know of it.
@@ -322,6 +344,7 @@ impl Hub {
         {
             (record.status, record.since, record.name, record.kind) =
                 (Status::Confirmed, now, first.name, first.kind);
+            record.hires = first.hires;
             rulings::log_own(storage, now, "confirm_by_website", &record)?;
         }
         save(storage, &record)?;
@@ -379,6 +402,7 @@ impl Hub {
                 .collect(),
         };
         super::succession::amend(storage, now, &mut directory)?;
+        fit_domains(&mut directory);
         let has_earlier = earlier.is_some();
         if let Some(earlier) = earlier {
             if *earlier.body() == directory && now.since_ms(directory.issued) < DIRECTORY_RENEWAL_MS {
@@ -481,6 +505,11 @@ impl Hub {
             record.status = if one.confirmed { Status::Confirmed } else { Status::Invited };
             (record.name, record.kind, record.since) = (one.name.clone(), one.kind, one.since);
             record.domain.clone_from(&one.domain);
+            record.hires =
+                record.hires.map(|_| one.hires).or((one.hires != one.kind.hires()).then_some(one.hires));
+            if record.listed_domains() != one.domains {
+                record.confirmed_with.clone_from(&one.domains);
+            }
             let licences = issuers::added(&own, &later.issuers, &one.did);
             record.licences = (record.licences.is_some() || !licences.is_empty()).then_some(licences);
             save(storage, &record)?;
@@ -502,7 +531,19 @@ impl Hub {
     }
 }
 
-fn entry(record: &OrganisationRecord) -> Organisation {
+pub(super) fn entry(record: &OrganisationRecord) -> Organisation {
     let OrganisationRecord { did, name, kind, domain, since, .. } = record.clone();
-    Organisation { did, name, kind, confirmed: record.status == Status::Confirmed, domain, since }
+    let (confirmed, hires, domains) =
+        (record.status == Status::Confirmed, record.hires(), record.listed_domains());
+    Organisation { did, name, kind, confirmed, domain, since, hires, domains }
+}
+
+/// Leaves out the last domains of each entry until the directory is within its bound. The hub itself still knows them all.
+fn fit_domains(directory: &mut Directory) {
+    for most in (0..DIRECTORY_DOMAINS_MAX).rev() {
+        if crate::wire::encode(&*directory).len() <= DIRECTORY_BYTES_MAX {
+            return;
+        }
+        directory.organisations.iter_mut().for_each(|one| one.domains.truncate(most));
+    }
 }

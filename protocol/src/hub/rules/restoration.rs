@@ -35,6 +35,8 @@ pub(super) mod kind {
     pub const CEILING: &str = "ceiling";
     /// Of a view: the first sequence of its series.
     pub const SERIES: &str = "series";
+    /// Of a view: she has left out readers whom she had admitted.
+    pub const NARROWED: &str = "narrowed audience";
     /// Of a view and an e-mail address: 1 while it is confirmed.
     pub const ADDRESS: &str = "has address";
     /// Of an employer's node: 1 while it is admitted.
@@ -267,6 +269,11 @@ impl Hub {
             return self.close(storage, &view).map(drop);
         }
         value(kind::CEILING).map_or(Ok(()), |ceiling| self.withdrawn(storage, now, &view, ceiling))?;
+        // The backup would show her to somebody whom she has hidden from since.
+        let is_exposed = value(kind::NARROWED).is_some() && deposits::load(storage, &view)?.is_some();
+        if is_exposed {
+            deposits::end(storage, &view)?;
+        }
         let Some(recipient) = account.recipient.clone() else { return Ok(()) };
         if replay.get(&self.mark(kind::ADDRESS, &[view.as_bytes(), recipient.address.as_bytes()])) == Some(&0)
         {
@@ -274,7 +281,7 @@ impl Hub {
             return account.save(storage);
         }
         // She has published since, and nothing of hers is left.
-        if value(kind::SERIES) > Some(deposits::ceiling(storage, &view)?)
+        if (is_exposed || value(kind::SERIES) > Some(deposits::ceiling(storage, &view)?))
             && deposits::load(storage, &view)?.is_none()
         {
             mail::tell_of_restore(storage, &account)?;

@@ -315,13 +315,16 @@ impl Hub {
         Ok(match &ruling.measure {
             Measure::Confirm(did, named) => self.set_status(storage, now, (did, Status::Confirmed), named)?,
             Measure::Authorise(did, licences) => self.authorise(storage, did, licences.clone())?,
+            Measure::Hires(answers) => {
+                Done::new("hires", &organisations::set_hires(storage, answers)??, Reversal::Impossible)
+            }
             Measure::Bar(did) => self.bar(storage, now, did, &ruling.subject)?,
             Measure::Lift(did) => self.lift(storage, now, did)?,
             Measure::Decline(did) => self.set_status(
                 storage,
                 now,
                 (did, Status::Declined),
-                &Named { name: ruling.subject.clone(), kind: Kind::Employer },
+                &Named::new(&ruling.subject, Kind::Employer),
             )?,
             Measure::Warn(Target::Organisation(did)) => {
                 let record = organisations::load(storage, did)?.filter(|record| !record.keys.is_empty());
@@ -433,10 +436,11 @@ impl Hub {
         if status == Status::Confirmed {
             require((1..=HEADER_VALUE_BYTES_MAX).contains(&name.len()), Objection::Illegal)?;
             require(before.is_listed() || self.has_place_in_directory(storage)?, Objection::Full)?;
-            (record.name, record.kind) = (name, named.kind);
+            record.take_named(Named { name, ..named.clone() });
         }
         require(
-            (before.status, &before.name, before.kind) != (status, &record.name, record.kind),
+            (before.status, &before.name, before.kind, before.hires(), &before.confirmed_with)
+                != (status, &record.name, record.kind, record.hires(), &record.confirmed_with),
             Objection::Settled,
         )?;
         organisations::save(storage, &record)?;
@@ -532,16 +536,7 @@ impl Hub {
         for before in earlier {
             if let Some(record) = unchanged(storage, &before.did, given)? {
                 listed += usize::from(before.is_listed() && !record.is_listed());
-                let OrganisationRecord { name, kind, status, since, held, only_states_name, .. } = before;
-                reverted.push(OrganisationRecord {
-                    name,
-                    kind,
-                    status,
-                    since,
-                    held,
-                    only_states_name,
-                    ..record
-                });
+                reverted.push(record.decided_as(before));
             }
         }
         require(listed <= DIRECTORY_ORGANISATIONS_MAX, Objection::Full)?;

@@ -137,6 +137,12 @@ pub(super) enum Table {
     Verdict = b'#',
     /// By digest: postings that were taken down.
     Removed = b'v',
+    /// By view: her hide list, and whether partners' employers read her profile.
+    Audience = b'<',
+    /// By view and a keyed hash of a DID: the last day on which it received her profile.
+    Sighting = b'>',
+    /// By a keyed hash: an employer or a partner that has reached a limit.
+    LimitReached = b'|',
     /// By a vault's id: its sign-in key, for recovery.
     Escrow = b'j',
     /// By what an escrow is asked for with, and the vault's id.

@@ -1,0 +1,257 @@
+//! Who may read the profiles that are for employers: organisations that hire, confirmed here or by a partner.
+//!
+//! Specification: `spec/hub-audience.md`.
+
+use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
+
+use super::{
+    Failure, Hub, Result, admission, bars,
+    organisations::{self, removed_key},
+    partners, succession,
+    tables::Table,
+};
+use crate::{
+    hub::{
+        audience::median_pay,
+        directory::{Blocklist, Hires, Organisation},
+        moderation::{OrganisationRecord, Status},
+        request::{Denial, Response},
+        storage::Storage,
+        succession::Succession,
+    },
+    id::NodeId,
+    key::{Did, PublicKey},
+    limits::{OUTLOOK_JOBS_MAX, OUTLOOK_JOBS_MIN},
+    notice::Announced,
+    skill::SkillId,
+    time::Timestamp,
+};
+
+/// An organisation that may read profiles at a hub.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Reader {
+    pub(super) identity: Identity,
+    /// Its confirmed name.
+    pub(super) name: String,
+    /// The node key of the partner on whose word it reads; `None` if the hub has confirmed it.
+    pub(super) partner: Option<PublicKey>,
+    /// The name of the hub that has confirmed it.
+    pub(super) confirmed_by: String,
+    /// Whether it has joined by an employer's invitation too.
+    pub(super) is_invited: bool,
+}
+
+impl Reader {
+    /// Its DID.
+    pub fn did(&self) -> &Did {
+        &self.identity.did
+    }
+
+    /// Whether the hub has confirmed it itself.
+    pub fn is_own(&self) -> bool {
+        self.partner.is_none()
+    }
+}
+
+/// All by which a hide list can name an organisation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Identity {
+    pub did: Did,
+    /// The DIDs that it had before.
+    pub earlier: BTreeSet<Did>,
+    pub names: BTreeSet<String>,
+    pub domains: Vec<String>,
+    pub is_agency: bool,
+}
+
+/// What a partner's lists say.
+#[derive(Default)]
+struct Lists {
+    confirmed: BTreeMap<Did, Organisation>,
+    successors: Vec<Succession>,
+}
+
+/// The directories, each of which is decoded once.
+pub(super) struct Lookup<'a> {
+    hub: &'a Hub,
+    storage: &'a dyn Storage,
+    now: Timestamp,
+    successors: Vec<Succession>,
+    partners: BTreeMap<PublicKey, Lists>,
+}
+
+/// A partner that confirms an organisation: its key and name, and its entry.
+type Confirmation = (PublicKey, String, Organisation);
+
+/// Whether 0.6.0 ran this hub for its members only.
+pub(super) fn was_members_only(storage: &dyn Storage) -> Result<bool> {
+    Ok(storage.read::<bool>(&Table::State.key(&[b"members only"]))? == Some(true))
+}
+
+/// Adds the DIDs that `did` has replaced, directly or not.
+fn add_earlier(earlier: &mut BTreeSet<Did>, did: &Did, successors: &[Succession]) {
+    let mut open = vec![did];
+    while let Some(new) = open.pop() {
+        for one in successors.iter().filter(|one| one.new == *new) {
+            open.extend(earlier.insert(one.old.clone()).then_some(&one.old));
+        }
+    }
+}
+
+impl<'a> Lookup<'a> {
+    pub fn new(hub: &'a Hub, storage: &'a dyn Storage, now: Timestamp) -> Result<Self> {
+        Ok(Lookup { hub, storage, now, successors: succession::all(storage)?, partners: BTreeMap::new() })
+    }
+
+    fn lists(&mut self, partner: PublicKey) -> Result<&Lists> {
+        let vacant = match self.partners.entry(partner) {
+            Entry::Occupied(known) => return Ok(known.into_mut()),
+            Entry::Vacant(vacant) => vacant,
+        };
+        let mut lists = Lists::default();
+        if let Some(signed) = self.hub.directory(self.storage, &partner)?
+            && self.now < signed.body().expires()
+        {
+            let confirmed = signed.body().organisations.iter().filter(|one| one.confirmed);
+            lists.confirmed = confirmed.map(|one| (one.did.clone(), one.clone())).collect();
+        }
+        if let Some(signed) = self.hub.manifest(self.storage, &partner)? {
+            lists.successors.clone_from(&signed.body().successors);
+        }
+        Ok(vacant.insert(lists))
+    }
+
+    /// What the hub and its partners know of a DID.
+    fn find(&mut self, did: &Did) -> Result<(Identity, Option<OrganisationRecord>, Vec<Confirmation>)> {
+        let record = organisations::load(self.storage, did)?;
+        let (mut earlier, mut confirmations) = (BTreeSet::new(), Vec::new());
+        let mut entries = Vec::from_iter(record.as_ref().map(organisations::entry));
+        add_earlier(&mut earlier, did, &self.successors);
+        for partner in partners::confirming(self.storage, did)? {
+            let Some(key) = partner.key() else { continue };
+            let lists = self.lists(key)?;
+            add_earlier(&mut earlier, did, &lists.successors);
+            if let Some(entry) = lists.confirmed.get(did) {
+                entries.push(entry.clone());
+                // A lost key stays listed for its certificates.
+                if lists.successors.iter().all(|one| one.old != *did) {
+                    confirmations.push((key, partner.label(), entry.clone()));
+                }
+            }
+        }
+        let domains = entries.iter().flat_map(|one| one.domains.iter().chain(&one.domain)).cloned();
+        let identity = Identity {
+            did: did.clone(),
+            earlier,
+            names: entries.iter().map(|one| one.name.clone()).collect(),
+            domains: Vec::from_iter(BTreeSet::from_iter(domains)),
+            is_agency: entries.iter().any(|one| one.hires == Hires::Agency),
+        };
+        Ok((identity, record, confirmations))
+    }
+
+    pub fn identity(&mut self, did: &Did) -> Result<Identity> {
+        let current =
+            crate::hub::succession::latest(&self.successors, did).map_or(did, |last| &last.new).clone();
+        Ok(self.find(&current)?.0)
+    }
+
+    /// The hub's own decision comes first. Its invitation alone decides nothing.
+    fn reader(&mut self, did: &Did) -> Result<Option<Reader>> {
+        let storage = self.storage;
+        if bars::covers(storage, did)? {
+            return Ok(None);
+        }
+        let (identity, record, confirmations) = self.find(did)?;
+        match record {
+            Some(record) if record.status == Status::Confirmed => {
+                let mut is_invited = false;
+                for key in &record.keys {
+                    is_invited |= admission::has_joined(storage, &NodeId::of(key))?;
+                }
+                let (hires, confirmed_by) = (record.hires(), self.hub.settings.name.clone());
+                let reader = Reader { identity, name: record.name, partner: None, confirmed_by, is_invited };
+                return Ok((hires != Hires::No).then_some(reader));
+            }
+            Some(record) if record.status == Status::Declined => return Ok(None),
+            _ if !self.hub.is_partnered(storage, did)? => return Ok(None),
+            _ => {}
+        }
+        for (partner, confirmed_by, entry) in confirmations {
+            let mut is_barred = bars::covers_name(storage, &entry.name)?;
+            for domain in entry.domains.iter().chain(&entry.domain) {
+                is_barred |= storage.contains(&removed_key(Blocklist::domain_digest(domain)))?;
+            }
+            if entry.hires != Hires::No && !is_barred && self.hub.partner_reading(storage, &partner)?.reads {
+                let name = crate::text::shown(&entry.name);
+                return Ok(Some(Reader {
+                    identity,
+                    name,
+                    partner: Some(partner),
+                    confirmed_by,
+                    is_invited: false,
+                }));
+            }
+        }
+        Ok(None)
+    }
+
+    /// Every reader, with one DID of each organisation.
+    pub fn all_readers(&mut self) -> Result<Vec<Reader>> {
+        let mut dids =
+            BTreeSet::from_iter(self.hub.organisations(self.storage)?.into_iter().map(|one| one.did));
+        for partner in self.hub.partners(self.storage)?.iter().filter_map(|one| one.key()) {
+            dids.extend(self.lists(partner)?.confirmed.keys().cloned());
+        }
+        let mut readers = BTreeMap::new();
+        for did in &dids {
+            readers.extend(self.reader(did)?.map(|reader| (reader.account(), reader)));
+        }
+        Ok(readers.into_values().collect())
+    }
+}
+
+impl Hub {
+    /// The organisation with this root key, if it may read profiles.
+    pub(super) fn reader(
+        &self,
+        storage: &dyn Storage,
+        now: Timestamp,
+        root: &PublicKey,
+    ) -> Result<Reader, Failure> {
+        Ok(self.find_reader(storage, now, &root.did())?.ok_or(Denial::NotMember)?)
+    }
+
+    /// The organisation with this DID, if it may read profiles.
+    ///
+    /// # Errors
+    /// When the storage fails.
+    pub fn find_reader(&self, storage: &dyn Storage, now: Timestamp, did: &Did) -> Result<Option<Reader>> {
+        Lookup::new(self, storage, now)?.reader(did)
+    }
+
+    /// How many employers could read a member's profile, and what the hub's jobs in an occupation pay.
+    pub(super) fn outlook(
+        &self,
+        storage: &dyn Storage,
+        now: Timestamp,
+        member: &PublicKey,
+        occupation: Option<&SkillId>,
+    ) -> Result<Response> {
+        let (employers, own_employers) = self.count_readers(storage, now, member)?;
+        let mut pays = Vec::new();
+        if let Some(occupation) = occupation {
+            for key in self.hosted_postings(storage, None, OUTLOOK_JOBS_MAX)? {
+                if let Some(posting) = self.posting(storage, now, &key)?
+                    && !posting.awaits_approval
+                    && !self.is_removed(storage, posting.lease.body())?
+                    && let Announced::Role(role) = posting.lease.body().content()
+                    && role.must().iter().any(|need| need.any_of().contains(occupation))
+                {
+                    pays.extend(role.pay().cloned());
+                }
+            }
+        }
+        Ok(Response::Outlook { employers, own_employers, pay: median_pay(&pays, OUTLOOK_JOBS_MIN) })
+    }
+}
