@@ -7,6 +7,7 @@ pub(super) mod demand;
 pub(super) mod fitting;
 pub(super) mod gap;
 pub(super) mod hiring;
+pub(super) mod invitations;
 pub(super) mod matches;
 pub(super) mod path;
 pub(super) mod review;

@@ -5,6 +5,7 @@ mod applications;
 pub mod checklist;
 mod enrolments;
 pub mod inputs;
+mod invitations;
 pub mod job_list;
 pub mod learning_path;
 mod matching;

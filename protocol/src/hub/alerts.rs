@@ -16,6 +16,8 @@ pub enum JobRequest {
     Requiring(Vec<SkillId>),
     /// Asks for the newest jobs that fit the signer's published profile or alert. Answered by `Postings`.
     Suggestions,
+    /// Asks for the jobs for which the signer's card was invited, the newest invitation first. Answered by `Postings`.
+    Invitations,
     /// Asks for the signer's alert. Answered by `Alert` or `Absent`.
     Alert,
     /// Starts or replaces it. The signer needs a confirmed e-mail address.
@@ -84,6 +86,12 @@ pub struct Digest {
     pub jobs: Vec<DigestJob>,
     /// How many further jobs are new.
     pub more: usize,
+    /// How many employers have newly invited her card.
+    #[serde(default)]
+    pub invitations: usize,
+    /// Those of their jobs that the hub may name in an e-mail.
+    #[serde(default)]
+    pub invited: Vec<DigestJob>,
     /// Sentences about what ends soon, in the recipient's language.
     pub endings: Vec<String>,
     /// The end of the published profile, if that is near.

@@ -195,18 +195,7 @@ pub struct Board {
 impl Board {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let knack = client(home);
-        let mut own = knack.jobs().own_listings().await?;
-        own.retain(|own| {
-            let has_id = self.name.len() >= 4 && own.row.id.to_string().starts_with(&self.name);
-            own.row.content.is_role() && (has_id || own.row.content.title().eq_ignore_ascii_case(&self.name))
-        });
-        let [posting] = own.as_slice() else {
-            let how_many = if own.is_empty() { "no" } else { "more than one" };
-            let message = format!("{how_many} job of yours is called `{}`", shown(&self.name));
-            let error = Error::new(Exit::Usage, message, "name one by its id: `knack job list --own`");
-            return Err(error.with_code(Code::POSTING_NOT_FOUND));
-        };
-        let posting = knack.jobs().set_on_board(posting.key, !self.off).await?;
+        let posting = knack.jobs().set_on_board(own_job(&knack, &self.name).await?, !self.off).await?;
         if let Some(hub) = &posting.hub {
             if hub.state == HostingState::Waiting {
                 let message = format!("{} was not reached, so its job board is unchanged", hub.hub);
@@ -228,4 +217,20 @@ impl Board {
         });
         Ok(ExitCode::SUCCESS)
     }
+}
+
+/// The key of the home's one posted job with this title or id.
+pub(crate) async fn own_job(knack: &crate::client::Client, name: &str) -> Result<PublicKey, Error> {
+        let mut own = knack.jobs().own_listings().await?;
+        own.retain(|own| {
+            let has_id = name.len() >= 4 && own.row.id.to_string().starts_with(name);
+            own.row.content.is_role() && (has_id || own.row.content.title().eq_ignore_ascii_case(name))
+        });
+        let [posting] = own.as_slice() else {
+            let how_many = if own.is_empty() { "no" } else { "more than one" };
+            let message = format!("{how_many} job of yours is called `{}`", shown(name));
+            let error = Error::new(Exit::Usage, message, "name one by its id: `knack job list --own`");
+            return Err(error.with_code(Code::POSTING_NOT_FOUND));
+        };
+    Ok(posting.key)
 }

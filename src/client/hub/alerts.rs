@@ -125,9 +125,12 @@ impl Composer<'_> {
         if let Some(end) = digest.profile_ends {
             paragraphs.push(language.with("alert-mail-profile-ends", [("day", language.day(end).into())]));
         }
-        if count == 0 {
+        if digest.invitations > 0 {
+            paragraphs.push(language.with("alert-mail-invited", [("n", digest.invitations.into())]));
+        }
+        if count + digest.invitations == 0 {
             paragraphs.push(language.say("alert-mail-endings"));
-        } else {
+        } else if count > 0 {
             let id = if digest.words.is_empty() { "alert-mail" } else { "alert-mail-words" };
             paragraphs
                 .push(language.with(id, [("n", count.into()), ("words", digest.words.as_str().into())]));
@@ -135,12 +138,16 @@ impl Composer<'_> {
         if digest.more > 0 {
             paragraphs.push(language.with("alert-mail-newest", [("n", digest.jobs.len().into())]));
         }
-        let mut layout = match count {
+        let mut layout = match count + digest.invitations {
             0 => self.with_button("alert-mail", String::new(), "notification-app", "/home"),
             _ => self.with_button("alert-mail", String::new(), "alert-mail-button", "/jobs"),
         };
-        for job in &digest.jobs {
-            let label = job_line(language, job);
+        let is_invited = |job: &DigestJob| digest.invited.iter().any(|other| other.key == job.key);
+        for job in digest.invited.iter().chain(digest.jobs.iter().filter(|job| !is_invited(job))) {
+            let label = match is_invited(job) {
+                true => language.with("alert-mail-invitation", [("job", job_line(language, job).into())]),
+                false => job_line(language, job),
+            };
             match &self.hub.url {
                 Some(origin) if job.is_on_board => {
                     layout

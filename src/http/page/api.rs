@@ -173,6 +173,8 @@ operations! {
     POST "/jobs/advert", Query, Local => jobs::advert, "Fetch the advert of a posted job, as `knack job show --advert`";
     POST "/postings", Publish, Recruiter => jobs::post, "Post a job from its advert, as `knack job publish --until`";
     POST "/postings/withdraw", Publish, Recruiter [Ending] => jobs::withdraw, "Withdraw a posting, and list those that are left";
+    POST "/postings/invite", Publish, Recruiter [Independent] => jobs::invite, "Invite a card to apply for a posted job, as `knack job invite`";
+    GET "/jobs/invitations", Read, Local => jobs::invitations, "The jobs for which the holder's card was invited, as `knack job invitations`";
     POST "/applications", Publish, Local => jobs::apply, "Apply for a posted job, as `knack job apply --send`";
     POST "/applications/cancel", Publish, Local => jobs::cancel, "Cancel a waiting application, as `knack job apply --cancel`";
     GET "/job-alert", Read, Local => job_alert::show, "The weekly e-mail about new jobs, as `knack job alert`";

@@ -35,7 +35,7 @@ use crate::api::{Code, rfc3339, schemas};
 crate::api::method::operations! {
     jobs::applicants, jobs::applications, jobs::checklist, jobs::enrolments, jobs::holdings, jobs::hosting,
     jobs::index::stored, jobs::node::applications, jobs::node::postings, jobs::node::postings::reposting,
-    jobs::postings, jobs::trends,
+    jobs::invitations, jobs::postings, jobs::trends,
 }
 
 impl Code {
@@ -55,6 +55,8 @@ impl Code {
     pub const JOB_UNPROVEN: Code = Code::new("job_unproven");
     /// The home has no such posting.
     pub const POSTING_NOT_FOUND: Code = Code::new("posting_not_found");
+    /// A card's hub does not list the job, so it took no invitation. A new job takes a minute to reach it.
+    pub const POSTING_NOT_AT_HUB: Code = Code::new("posting_not_at_hub");
     /// A posting needs the organisation's name and contact, and the home has none.
     pub const ORGANISATION_NEEDED: Code = Code::new("organisation_needed");
     /// The closing date of a posting is in the past.

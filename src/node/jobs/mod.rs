@@ -8,6 +8,7 @@ pub(crate) mod enrolments;
 pub(crate) mod holdings;
 pub(crate) mod hosting;
 pub(crate) mod index;
+pub(crate) mod invitations;
 pub(crate) mod node;
 pub(crate) mod postings;
 pub(crate) mod trends;

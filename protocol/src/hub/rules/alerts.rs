@@ -135,6 +135,11 @@ impl Hub {
                 by_node(Errand::ListJobs(occupations))
             }
             JobRequest::Suggestions => by_node(Errand::SuggestJobs(account?.view)),
+            JobRequest::Invitations => {
+                let invitations = self.card_invitations(storage, &account?.view)?;
+                let postings = Vec::from_iter(invitations.iter().map(|one| one.posting));
+                self.page_of_postings(storage, &postings)?.into()
+            }
             JobRequest::Trends(query) => {
                 require(usize::from(query.top) <= TREND_ROWS_MAX, Denial::Illegal)?;
                 let may_read = self.settings.board || self.is_admitted(storage, &client.contact.node)?;

@@ -1,6 +1,6 @@
 //! Postings and applications by scripts.
 
-use knackmesh_protocol::{key::PublicKey, time::Day};
+use knackmesh_protocol::{id::NodeId, key::PublicKey, time::Day};
 use schemars::JsonSchema;
 use serde::Deserialize;
 
@@ -68,6 +68,30 @@ pub(super) struct NewApplication {
     bare: bool,
     /// Show each credential with the name that its issuer has checked. Default: if `name` is given, unless discreet.
     checked_name: Option<bool>,
+}
+
+#[derive(Debug, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct CardInvitation {
+    /// The key of the posted job.
+    #[schemars(with = "String")]
+    posting: PublicKey,
+    /// The card, as a search lists it.
+    #[schemars(with = "String")]
+    card: PublicKey,
+    /// The peer id of the card's hub.
+    #[schemars(with = "String")]
+    hub: NodeId,
+}
+
+/// Answers with the job. The hub does not say whether anybody got the invitation.
+pub(super) async fn invite(client: Client, Body(asked): Body<CardInvitation>) -> Result<Option<OwnPosting>, Error> {
+    client.jobs().invite_card(asked.hub, asked.card, asked.posting).await?;
+    Ok(client.jobs().own_postings().await?.into_iter().find(|own| own.key == asked.posting))
+}
+
+pub(super) async fn invitations(client: Client) -> Result<Vec<JobRow>, Error> {
+    client.jobs().invitations(&vocabulary(&client)?).await
 }
 
 pub(super) async fn list(client: Client) -> Result<Vec<JobRow>, Error> {

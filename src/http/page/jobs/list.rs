@@ -1,5 +1,7 @@
 //! The posted jobs, those within the holder's travel distance first.
 
+use std::time::Duration;
+
 use maud::html;
 
 use super::{
@@ -17,10 +19,13 @@ use super::{
 };
 use crate::{
     api::jobs::selection::Words,
-    client::jobs::{JobRow, job_list::ListPart},
+    client::{jobs::{JobRow, job_list::ListPart}, partial::Partial},
 };
 
 pub(super) const PLACE: &str = "/jobs";
+
+/// How long the screen waits for invitations on a computer. A phone has just asked its hub for the jobs.
+const INVITATIONS_WAIT: Duration = Duration::from_secs(1);
 
 pub(super) async fn show(site: &Site, language: Language, asked: Sent) -> Outcome {
     let (jobs, mut form) = (site.client().jobs(), Form::of(language, asked));
@@ -57,6 +62,10 @@ pub(super) async fn show(site: &Site, language: Language, asked: Sent) -> Outcom
         true => Box::pin(trends::for_profile(site, language)).await,
         false => maud::Markup::default(),
     };
+    let invited = match skipped == 0 && words.text.is_empty() {
+        true => Box::pin(invitations(site)).await,
+        false => Vec::new(),
+    };
     let title = language.say("jobs-title");
     let body = html! {
         div.head { h1 { (title) } p { (language.say("jobs-how")) } }
@@ -72,6 +81,13 @@ pub(super) async fn show(site: &Site, language: Language, asked: Sent) -> Outcom
             (form.field("q", "jobs-search"))
             (places::country_field(&form, "region", "places-country"))
             button { (language.say("jobs-show")) }
+        }
+        @if !invited.is_empty() {
+            section #invitations {
+                h2 { (language.say("jobs-invited")) }
+                p.hint { (language.say("jobs-invited-why")) }
+                (cards::cards(language, &invited, names))
+            }
         }
         (alert)
         (in_demand)
@@ -97,4 +113,14 @@ pub(super) async fn show(site: &Site, language: Language, asked: Sent) -> Outcom
         }
     };
     Screen::with_form(title, PLACE, &form, body)
+}
+
+/// Without an answer the list of jobs is still shown.
+async fn invitations(site: &Site) -> Vec<JobRow> {
+    let jobs = site.client().jobs();
+    let answer = match crate::system::is_browser() {
+        true => Some(jobs.invitations(site.vocabulary()).await),
+        false => tokio::time::timeout(INVITATIONS_WAIT, jobs.invitations(site.vocabulary())).await.ok(),
+    };
+    answer.and_then(|answer| answer.or_log("invitations to apply")).unwrap_or_default()
 }

@@ -67,11 +67,21 @@ impl Node {
         let (server, store) = self.operated_hub()?;
         let Some(subscription) = server.hub.job_alert(&store.mailboxes(), &member)? else { return Ok(()) };
         let profile = server.hub.lease(&store.mailboxes(), now(), &member)?;
+        let invitations = server.hub.card_invitations(&store.mailboxes(), &member)?;
         let selection = self.alert_selection(&subscription.alert, profile.as_ref().map(|lease| lease.body()));
         let hits = selection.map(|selection| self.job_hits(&selection)).unwrap_or_default();
 
         let mut current = Vec::from_iter(endings.iter().map(|line| text_digest(line)));
         let mut digest = Digest { endings, ..Digest::default() };
+        for invitation in invitations.iter().filter(|one| one.notifies) {
+            let hash = text_digest(&format!("invited to {}", invitation.posting));
+            if !subscription.reported.contains(&hash) {
+                digest.invitations += 1;
+                let offer = self.job_offer(&invitation.posting)?.filter(|offer| offer.is_endorsed);
+                digest.invited.extend(offer.filter(|_| digest.invitations <= ALERT_JOBS_MAX).map(DigestJob::from));
+            }
+            current.push(hash);
+        }
         for hit in hits {
             if current.contains(&hit.digest) {
                 continue;

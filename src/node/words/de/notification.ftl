@@ -96,6 +96,11 @@ alert-mail-words = { $n ->
         [one] Eine neue Stelle passt
        *[other] { $n } neue Stellen passen
     } zu „{ $words }“.
+alert-mail-invited = { $n ->
+        [one] Sie sind eingeladen, sich auf eine Stelle zu bewerben. Der Arbeitgeber kennt nur Ihre Kurzkarte.
+       *[other] Sie sind eingeladen, sich auf { $n } Stellen zu bewerben. Die Arbeitgeber kennen nur Ihre Kurzkarte.
+    }
+alert-mail-invitation = Einladung: { $job }
 alert-mail-newest = Dies sind die neuesten { $n }.
 alert-mail-closes = Bewerbung bis { $day }
 alert-mail-profile-ends = Arbeitgeber finden Ihr Profil noch bis { $day }.

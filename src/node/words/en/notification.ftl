@@ -96,6 +96,11 @@ alert-mail-words = { $n ->
         [one] One new job matches
        *[other] { $n } new jobs match
     } “{ $words }”.
+alert-mail-invited = { $n ->
+        [one] You are invited to apply for one job. Its employer saw your card, and does not know who you are.
+       *[other] You are invited to apply for { $n } jobs. Their employers saw your card, and do not know who you are.
+    }
+alert-mail-invitation = Invitation: { $job }
 alert-mail-newest = These are the newest { $n }.
 alert-mail-closes = apply by { $day }
 alert-mail-profile-ends = Employers can find your profile until { $day }.

@@ -140,6 +140,7 @@ activity-job-filled = hat eine Stelle als besetzt markiert
 activity-job-reopened = hat eine Stelle wieder geöffnet
 activity-turned-down = hat Bewerbenden abgesagt
 activity-job-deleted = hat eine Stelle gelöscht
+activity-card-invited = hat eine Kurzkarte zur Bewerbung eingeladen
 activity-postings = hat eine Anzeige geändert
 activity-renewed = hat eine Anzeige oder Prüflinks verlängert
 activity-withdrew = hat eine Anzeige zurückgezogen

@@ -140,6 +140,7 @@ activity-job-filled = marked a position as filled
 activity-job-reopened = reopened a job
 activity-turned-down = turned down applicants
 activity-job-deleted = deleted a job
+activity-card-invited = invited a card to apply
 activity-postings = changed a posting
 activity-renewed = extended a posting or check links
 activity-withdrew = withdrew a posting
