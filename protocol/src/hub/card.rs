@@ -4,6 +4,8 @@
 //!
 //! Specification: `spec/card.md`.
 
+use std::cmp::Reverse;
+
 use serde::{Deserialize, Serialize};
 
 use super::{
@@ -28,7 +30,9 @@ const DAY_MS: u64 = 86_400_000;
 /// What the card of a profile says. `None` for a profile without an occupation or a country.
 pub fn content(profile: &Content, vocabulary: &Vocabulary) -> Option<Content> {
     let claimed = || profile.claims().iter().map(Claim::skill);
-    let occupation = claimed().filter(|id| id.is_occupation()).find_map(|id| vocabulary.occupation(id))?;
+    // A further occupation has a lower weight, and comes first if a certificate backs it.
+    let occupations = profile.claims().iter().filter_map(|claim| Some((claim, vocabulary.occupation(claim.skill())?)));
+    let (_, occupation) = occupations.min_by_key(|(claim, _)| Reverse(claim.counted_level()))?;
     let is_required = |id: &&SkillId| {
         licence::get(id).is_some_and(|one| one.occupations.contains(&occupation.id))
             && licence::is_statutory(id)

@@ -1,6 +1,7 @@
 //! Hubs, without a network.
 
 mod audience;
+mod cards;
 mod class;
 mod rules;
 mod rules_alerts;

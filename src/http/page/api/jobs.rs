@@ -80,13 +80,13 @@ pub(super) struct CardInvitation {
     #[schemars(with = "String")]
     card: PublicKey,
     /// The peer id of the card's hub.
-    #[schemars(with = "String")]
-    hub: NodeId,
+    hub: String,
 }
 
 /// Answers with the job. The hub does not say whether anybody got the invitation.
 pub(super) async fn invite(client: Client, Body(asked): Body<CardInvitation>) -> Result<Option<OwnPosting>, Error> {
-    client.jobs().invite_card(asked.hub, asked.card, asked.posting).await?;
+    let hub = asked.hub.parse::<NodeId>().map_err(|e| Error::new(Exit::Usage, e.to_string(), "correct `hub`"))?;
+    client.jobs().invite_card(hub, asked.card, asked.posting).await?;
     Ok(client.jobs().own_postings().await?.into_iter().find(|own| own.key == asked.posting))
 }
 
