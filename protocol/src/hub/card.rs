@@ -31,7 +31,8 @@ const DAY_MS: u64 = 86_400_000;
 pub fn content(profile: &Content, vocabulary: &Vocabulary) -> Option<Content> {
     let claimed = || profile.claims().iter().map(Claim::skill);
     // A further occupation has a lower weight, and comes first if a certificate backs it.
-    let occupations = profile.claims().iter().filter_map(|claim| Some((claim, vocabulary.occupation(claim.skill())?)));
+    let occupations =
+        profile.claims().iter().filter_map(|claim| Some((claim, vocabulary.occupation(claim.skill())?)));
     let (_, occupation) = occupations.min_by_key(|(claim, _)| Reverse(claim.counted_level()))?;
     let is_required = |id: &&SkillId| {
         licence::get(id).is_some_and(|one| one.occupations.contains(&occupation.id))

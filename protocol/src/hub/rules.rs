@@ -8,6 +8,8 @@
 mod admission;
 mod alerts;
 mod bars;
+mod card_invitations;
+mod cards;
 mod cases;
 mod census;
 mod clock;
@@ -61,6 +63,8 @@ use serde::Deserialize;
 
 pub use self::{
     admission::{EMPLOYER_CODE_PREFIX, Invited},
+    card_invitations::CardInvitation,
+    cards::CardNews,
     clock::{ClockJump, ClockRecord, TrustedTime, clock_jump, clock_record},
     copies::forget_consents,
     gateway::Errand,
@@ -211,6 +215,8 @@ pub enum Work {
     Adverts = 9,
     /// Job alerts.
     Alerts = 12,
+    /// [`Hub::card_news`].
+    Cards = 13,
 }
 
 /// What a hub holds and has done.

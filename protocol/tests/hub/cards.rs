@@ -40,8 +40,9 @@ fn profile(region: &str) -> Content {
     let held = licence::named("Registered Nurse").unwrap();
     let occupation = ESCO.occupation(&held.occupations[0]).unwrap();
     let skills = ESCO.essential(occupation).take(5).map(|skill| skill.id.clone());
-    let ids = [occupation.id.clone(), held.id.clone(), RARE.parse::<SkillId>().unwrap()].into_iter().chain(skills);
-    let bare = Vec::from_iter(ids.map(|id| (id, Some(Level::try_from(4).unwrap()))));
+    let ids =
+        [occupation.id.clone(), held.id.clone(), RARE.parse::<SkillId>().unwrap()].into_iter().chain(skills);
+    let bare = Vec::from_iter(ids.map(|id| (id, Level::try_from(4).unwrap())));
     let terms = Terms { region: Some(region.parse().unwrap()), ..Terms::default() };
     Content::draft(&[], &bare, terms, &ESCO, &key(1)).unwrap().0
 }
@@ -111,7 +112,9 @@ impl Guild {
                 break;
             }
         }
-        held.retain(|key, lease| lease.body().is_current(bench.now) && ceilings.get(key) < Some(&lease.body().sequence()));
+        held.retain(|key, lease| {
+            lease.body().is_current(bench.now) && ceilings.get(key) < Some(&lease.body().sequence())
+        });
         let is_held = |(_, (_, card)): &(&u8, &(Series, Card))| self.held.contains_key(&card.key());
         let members = Vec::from_iter(self.published.iter().filter(is_held).map(|(member, _)| *member));
         assert_eq!(members.len(), self.held.len(), "a replaced card is still in the network");
@@ -125,7 +128,8 @@ impl Guild {
     }
 
     fn withdraw(&mut self, member: u8) {
-        let response = self.bench.order(&key(member), Action::Withdraw(self.published[&member].0.tombstones.clone()));
+        let response =
+            self.bench.order(&key(member), Action::Withdraw(self.published[&member].0.tombstones.clone()));
         assert!(matches!(response, Response::Withdrawn(_)));
     }
 
@@ -170,8 +174,13 @@ fn a_card_and_its_profile_share_no_key_id_or_time() {
     let card = Card::sign(&view, &series.leases[0], &ESCO).unwrap();
     let facts = |lease: &Signed<Summary>| {
         let body = lease.body();
-        let numbers = [body.sequence(), body.issued().unix_ms(), body.expires().unix_ms()].map(|n| n.to_string());
-        numbers.into_iter().chain([body.view().to_string(), lease.id().to_string(), body.consent().to_string()])
+        let numbers =
+            [body.sequence(), body.issued().unix_ms(), body.expires().unix_ms()].map(|n| n.to_string());
+        numbers.into_iter().chain([
+            body.view().to_string(),
+            lease.id().to_string(),
+            body.consent().to_string(),
+        ])
     };
     let of_profile = BTreeSet::from_iter(series.leases[0].all().iter().flat_map(facts));
     assert!(card.leases.all().iter().flat_map(facts).all(|fact| !of_profile.contains(&fact)));
@@ -254,7 +263,10 @@ fn a_hub_refuses_what_is_no_card_of_that_profile() {
     let mut guild = Guild::of(11..13);
     let ((series, own), (_, others)) = (guild.published[&11].clone(), guild.published[&12].clone());
     let abroad = signed(&key(11), "GB", &[node(&hub_key())], guild.bench.now);
-    let public = Plan { readers: Readers::Everybody, ..Plan::new(profile("US"), vec![node(&hub_key())], series.end()) };
+    let public = Plan {
+        readers: Readers::Everybody,
+        ..Plan::new(profile("US"), vec![node(&hub_key())], series.end())
+    };
     let unmarked = public.sign(&key(40), start()).unwrap().leases.remove(0);
     for card in [
         others,
@@ -262,7 +274,10 @@ fn a_hub_refuses_what_is_no_card_of_that_profile() {
         Card { leases: unmarked, ..own.clone() },
         Card { tombstones: Vec::new(), ..own },
     ] {
-        assert_eq!(guild.bench.order(&key(11), with_card(&series, 0, Some(card), None)), denied(Denial::Illegal));
+        assert_eq!(
+            guild.bench.order(&key(11), with_card(&series, 0, Some(card), None)),
+            denied(Denial::Illegal)
+        );
     }
 }
 
@@ -316,15 +331,18 @@ fn an_invitation_reaches_the_cards_member_and_its_answer_tells_nothing() {
     guild.bench.order(&key(12), Action::Hide(hide_list(&key(12), guild.bench.now)));
 
     // A card, one whose member hides, a member's view, and nobody's key.
+    let most = u16::try_from(STRANGER_MESSAGES_PER_MAILBOX).unwrap();
+    (2..=most + 1).for_each(|number| guild.post(number));
     for card in [hers, hidden, key(13).public(), key(99).public()] {
-        let sent = usize::from(card == hidden);
-        for _ in sent..STRANGER_MESSAGES_PER_MAILBOX {
-            assert_eq!(guild.invite(card, 1), DONE);
+        for number in (1..=most).chain([1]) {
+            guild.bench.wait(1);
+            assert_eq!(guild.invite(card, number), DONE);
         }
-        assert_eq!(guild.invite(card, 1), denied(Denial::Busy));
+        assert_eq!(guild.invite(card, most + 1), denied(Denial::Busy));
     }
-    assert_eq!(guild.invitations(11), [job(1).key.public()]);
+    let newest_first = Vec::from_iter((1..=most).rev().map(|number| job(number).key.public()));
+    assert_eq!(guild.invitations(11), newest_first);
     assert!(guild.invitations(12).is_empty() && guild.invitations(13).is_empty());
-    guild.bench.see(&NoticeItem::Tombstone(job(1).tombstone(guild.bench.now)));
-    assert!(guild.invitations(11).is_empty());
+    guild.bench.see(&NoticeItem::Tombstone(job(most).tombstone(guild.bench.now)));
+    assert_eq!(guild.invitations(11), newest_first[1..]);
 }

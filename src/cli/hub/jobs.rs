@@ -221,16 +221,16 @@ impl Board {
 
 /// The key of the home's one posted job with this title or id.
 pub(crate) async fn own_job(knack: &crate::client::Client, name: &str) -> Result<PublicKey, Error> {
-        let mut own = knack.jobs().own_listings().await?;
-        own.retain(|own| {
-            let has_id = name.len() >= 4 && own.row.id.to_string().starts_with(name);
-            own.row.content.is_role() && (has_id || own.row.content.title().eq_ignore_ascii_case(name))
-        });
-        let [posting] = own.as_slice() else {
-            let how_many = if own.is_empty() { "no" } else { "more than one" };
-            let message = format!("{how_many} job of yours is called `{}`", shown(name));
-            let error = Error::new(Exit::Usage, message, "name one by its id: `knack job list --own`");
-            return Err(error.with_code(Code::POSTING_NOT_FOUND));
-        };
+    let mut own = knack.jobs().own_listings().await?;
+    own.retain(|own| {
+        let has_id = name.len() >= 4 && own.row.id.to_string().starts_with(name);
+        own.row.content.is_role() && (has_id || own.row.content.title().eq_ignore_ascii_case(name))
+    });
+    let [posting] = own.as_slice() else {
+        let how_many = if own.is_empty() { "no" } else { "more than one" };
+        let message = format!("{how_many} job of yours is called `{}`", shown(name));
+        let error = Error::new(Exit::Usage, message, "name one by its id: `knack job list --own`");
+        return Err(error.with_code(Code::POSTING_NOT_FOUND));
+    };
     Ok(posting.key)
 }

@@ -39,7 +39,8 @@ impl Invite {
         let posting = own_job(&knack, &self.job).await?;
         knack.jobs().invite_card(self.hub, self.card, posting).await?;
         let report = Invited { card: self.card.to_string(), posting: posting.to_string() };
-        screen.show(&report, || data!("the hub has your invitation; you hear back only if the person applies"));
+        screen
+            .show(&report, || data!("the hub has your invitation; you hear back only if the person applies"));
         Ok(ExitCode::SUCCESS)
     }
 }
@@ -64,7 +65,11 @@ impl Invitations {
             }
             let mut lines = table(["job", "employer", "you meet"]);
             for row in &rows {
-                lines.add_row([shown(&row.title), row.party.to_string(), format!("{} of {}", row.met, row.required)]);
+                lines.add_row([
+                    shown(&row.title),
+                    row.party.to_string(),
+                    format!("{} of {}", row.met, row.required),
+                ]);
             }
             data!("{lines}");
         });

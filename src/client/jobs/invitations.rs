@@ -43,7 +43,8 @@ impl Jobs<'_> {
         match hubs.with_node(Box::pin(send)).await? {
             Response::Done => Ok(()),
             Response::Absent => {
-                let hint = "a new job takes a minute to reach other hubs, while your node runs; then try again";
+                let hint =
+                    "a new job takes a minute to reach other hubs, while your node runs; then try again";
                 Err(Error::new(Exit::Network, "that hub does not list your job, so nobody was invited", hint)
                     .with_code(Code::POSTING_NOT_AT_HUB))
             }
@@ -61,7 +62,9 @@ impl Jobs<'_> {
         if items.is_empty() {
             return Ok(Vec::new());
         }
-        self.client.call(TakePostings { items: items.iter().map(|item| Bytes(item.encode())).collect() }).await?;
+        self.client
+            .call(TakePostings { items: items.iter().map(|item| Bytes(item.encode())).collect() })
+            .await?;
         let mut market = self.market().await?;
         let listing = |item: &NoticeItem| match item {
             NoticeItem::Notice(notice) => Some(Listing::new(notice, false)),

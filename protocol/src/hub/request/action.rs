@@ -402,6 +402,14 @@ pub enum Action {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         occupation: Option<crate::skill::SkillId>,
     },
+    /// Signed by the posting's key: invites the member behind a card to apply. The answer is the same for any `card`; it is
+    /// [`Response::Absent`] if the hub does not list the posting.
+    InviteCard {
+        /// The card's key.
+        card: PublicKey,
+        /// The key of a posted job.
+        posting: PublicKey,
+    },
     /// Replaces the ends of the signer's consents to staff maps. The hub e-mails her before each.
     Remind(Vec<Timestamp>),
     /// Signed by a member or an employer's node: asks which of these certificates are revoked or suspended.

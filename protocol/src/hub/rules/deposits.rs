@@ -74,7 +74,7 @@ impl Deposit {
         }
     }
 
-    fn is_active(&self, storage: &dyn Storage) -> Result<bool> {
+    pub(super) fn is_active(&self, storage: &dyn Storage) -> Result<bool> {
         let Some(first) = &self.standby_for else { return Ok(true) };
         Ok(storage.read::<First>(&first_key(first))?.is_some_and(|first| first.is_silent))
     }
@@ -136,6 +136,7 @@ pub(super) fn ceiling(storage: &dyn Storage, view: &PublicKey) -> Result<u64> {
 /// Deletes a view's series.
 pub(super) fn end(storage: &mut dyn Storage, view: &PublicKey) -> Result<()> {
     mail::series_ended(storage, view)?;
+    super::cards::series_ended(storage, view)?;
     let Some(deposit) = load(storage, view)? else { return Ok(()) };
     for position in (0..deposit.count).chain([TOMBSTONES]) {
         storage.delete(&lease_key(view, position))?;
@@ -196,6 +197,7 @@ impl Hub {
                 let next =
                     if deposit.is_active(storage)? { deposit.position(now).1 } else { deposit.expires };
                 storage.reschedule(&key, next)?;
+                super::cards::wake(storage, &deposit.view)?;
                 leases.extend(self.current(storage, now, &deposit)?);
             }
         }

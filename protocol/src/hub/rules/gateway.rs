@@ -169,8 +169,10 @@ impl Hub {
         client.take_turn(&mut self.gateway.proxied, now)?;
         if let Request::Order(order) = &request {
             require(order.body().hub == hub && order.body().action.may_be_proxied(), Denial::Illegal)?;
-            let is_message =
-                matches!(order.body().action, Action::Put { .. } | Action::Send { notifies: true, .. });
+            let is_message = matches!(
+                order.body().action,
+                Action::Put { .. } | Action::InviteCard { .. } | Action::Send { notifies: true, .. }
+            );
             require(!(is_message && self.has_barred(storage, &client.contact.node)?), Denial::NotMember)?;
             self.charge_proxied(storage, now, client, &order.body().action)?;
         }
@@ -251,12 +253,13 @@ impl Hub {
     ) -> Result<(), Failure> {
         let (to, message) = match action {
             Action::Put { member, message, .. } | Action::Receipt { member, message, .. } => {
-                (*member.as_bytes(), message)
+                (*member.as_bytes(), message.id().0)
             }
-            Action::Send { to, message, .. } => (super::node_key(to), message),
+            Action::Send { to, message, .. } => (super::node_key(to), message.id().0),
+            Action::InviteCard { card, posting } => (*card.as_bytes(), *posting.as_bytes()),
             _ => return Ok(()),
         };
-        let charged = self.mark("proxied", &[&to, &message.id().0]);
+        let charged = self.mark("proxied", &[&to, &message]);
         if !storage.contains(&charged)? {
             let party = client.party.number().to_be_bytes();
             let allowance = self.allowance(now, "proxied messages", &[&party], HUB_PROXIED_MESSAGES_PER_DAY);

@@ -419,6 +419,8 @@ impl Hub {
         self.note_lasting(storage, kind::MEMBER, view.as_bytes(), 0)?;
         self.forget_address(storage, &mut account)?;
         deposits::end(storage, view)?;
+        super::cards::end(storage, view)?;
+        super::card_invitations::clear(storage, view)?;
         hosting::end_all_of(storage, &NodeId::of(view))?;
         messages::clear(storage, view)?;
         super::hiding::forget(storage, view)?;

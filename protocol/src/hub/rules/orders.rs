@@ -129,8 +129,11 @@ impl Hub {
             }
             Action::CheckIn { token } => self.check_in(storage, now, &account?.view, token)?.into(),
             Action::Scores(_) | Action::Profiles { .. } => return Err(Denial::Unsupported.into()),
-            Action::Deposit { leases, tombstones, standby_for, .. } => {
-                self.deposit(storage, now, account?, &leases, &tombstones, standby_for)?;
+            Action::Deposit { leases, tombstones, standby_for, card, .. } => {
+                let (account, is_standby) = (account?, standby_for.is_some());
+                self.check_card(storage, &leases, card.as_ref())?;
+                self.deposit(storage, now, account, &leases, &tombstones, standby_for)?;
+                self.keep_card(storage, now, &leases, is_standby, card.as_ref())?;
                 Outcome::new(Response::Mailbox(self.status(storage, now, &signer)?), vec![Effect::LeasesDue])
             }
             Action::Withdraw(tombstones) => {
@@ -176,7 +179,12 @@ impl Hub {
             }
             Action::Hide(signed) => {
                 self.keep_hide_list(storage, now, &account?.view, signed.body())?;
+                self.heed_hiding(storage, &signer)?;
                 done(vec![Effect::LeasesDue])
+            }
+            Action::InviteCard { card, posting } => {
+                require(posting == signer, Denial::Illegal)?;
+                self.invite_card(storage, now, from, &card, &posting)?.into()
             }
             Action::SeenBy => Response::SeenBy(self.seen_by(storage, now, &account?.view)?).into(),
             Action::Outlook { occupation } => {

@@ -247,6 +247,7 @@ impl Hub {
         self.replay_admissions(storage, replay)?;
         self.replay_folders(storage, replay)?;
         self.replay_alerts(storage, replay)?;
+        self.replay_cards(storage, replay)?;
         self.replay_vaults(storage, replay)?;
         self.replay_escrows(storage, replay)?;
         self.replay_postings(storage, replay)?;

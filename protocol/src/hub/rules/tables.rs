@@ -143,6 +143,10 @@ pub(super) enum Table {
     Sighting = b'>',
     /// By a keyed hash: an employer or a partner that has reached a limit.
     LimitReached = b'|',
+    /// By key: a card, and raw its leases. By view and by group: its key.
+    Card = b'[',
+    /// By view and posting.
+    CardInvitation = b']',
     /// By a vault's id: its sign-in key, for recovery.
     Escrow = b'j',
     /// By what an escrow is asked for with, and the vault's id.
@@ -182,6 +186,7 @@ fn timer(key: &[u8], at: u64) -> Vec<u8> {
         (Table::PostingTombstone, Work::Postings),
         (Table::MissingAdvert, Work::Adverts),
         (Table::Alert, Work::Alerts),
+        (Table::Card, Work::Cards),
         (Table::First, Work::Probes),
         (Table::Queue, Work::Relays),
         (Table::Notification, Work::Mails),

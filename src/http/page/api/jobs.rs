@@ -84,8 +84,12 @@ pub(super) struct CardInvitation {
 }
 
 /// Answers with the job. The hub does not say whether anybody got the invitation.
-pub(super) async fn invite(client: Client, Body(asked): Body<CardInvitation>) -> Result<Option<OwnPosting>, Error> {
-    let hub = asked.hub.parse::<NodeId>().map_err(|e| Error::new(Exit::Usage, e.to_string(), "correct `hub`"))?;
+pub(super) async fn invite(
+    client: Client,
+    Body(asked): Body<CardInvitation>,
+) -> Result<Option<OwnPosting>, Error> {
+    let hub =
+        asked.hub.parse::<NodeId>().map_err(|e| Error::new(Exit::Usage, e.to_string(), "correct `hub`"))?;
     client.jobs().invite_card(hub, asked.card, asked.posting).await?;
     Ok(client.jobs().own_postings().await?.into_iter().find(|own| own.key == asked.posting))
 }

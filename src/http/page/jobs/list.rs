@@ -19,7 +19,10 @@ use super::{
 };
 use crate::{
     api::jobs::selection::Words,
-    client::{jobs::{JobRow, job_list::ListPart}, partial::Partial},
+    client::{
+        jobs::{JobRow, job_list::ListPart},
+        partial::Partial,
+    },
 };
 
 pub(super) const PLACE: &str = "/jobs";

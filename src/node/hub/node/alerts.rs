@@ -78,7 +78,9 @@ impl Node {
             if !subscription.reported.contains(&hash) {
                 digest.invitations += 1;
                 let offer = self.job_offer(&invitation.posting)?.filter(|offer| offer.is_endorsed);
-                digest.invited.extend(offer.filter(|_| digest.invitations <= ALERT_JOBS_MAX).map(DigestJob::from));
+                digest
+                    .invited
+                    .extend(offer.filter(|_| digest.invitations <= ALERT_JOBS_MAX).map(DigestJob::from));
             }
             current.push(hash);
         }

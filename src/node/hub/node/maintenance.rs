@@ -82,6 +82,7 @@ impl Node {
     async fn hub_step(&mut self) -> Result<Duration, StorageError> {
         let mut result =
             self.watch_hub_clock().and(self.end_series_of_other_audience()).and(self.announce_due_leases());
+        result = result.and(self.announce_due_cards());
         result = result.and(self.tend_hub_postings()).and(self.schedule_warnings());
         for work in [Work::Expiry, Work::Relays, Work::Probes, Work::Adverts] {
             if self.pause_before(work)? == Duration::ZERO {
@@ -97,7 +98,15 @@ impl Node {
         if self.has_unlisted_postings() {
             return Ok(Duration::ZERO);
         }
-        let all = [Work::Leases, Work::Expiry, Work::Relays, Work::Probes, Work::Postings, Work::Adverts];
+        let all = [
+            Work::Leases,
+            Work::Cards,
+            Work::Expiry,
+            Work::Relays,
+            Work::Probes,
+            Work::Postings,
+            Work::Adverts,
+        ];
         all.into_iter().try_fold(IDLE, |pause, work| Ok(pause.min(self.pause_before(work)?)))
     }
 
@@ -188,6 +197,22 @@ impl Node {
         let decision = decision?;
         for lease in &decision.value {
             self.announce_lease(lease, is_public);
+        }
+        decision.saved
+    }
+
+    fn announce_due_cards(&mut self) -> Result<(), StorageError> {
+        let Some(mut server) = self.hub_server.take() else { return Ok(()) };
+        let ceiling = |key: &PublicKey| self.withdrawn_ceiling(key);
+        let decision =
+            server.decide(&self.own.store, |hub, table| hub.card_news(table, now(), &ceiling, STEP));
+        self.hub_server = Some(server);
+        let decision = decision?;
+        for lease in &decision.value.leases {
+            self.announce_lease(lease, true);
+        }
+        for tombstones in &decision.value.tombstones {
+            self.take_tombstones(tombstones);
         }
         decision.saved
     }
