@@ -17,6 +17,7 @@ pub mod moderation;
 pub mod moves;
 pub mod pass;
 pub mod postings;
+pub mod profiles;
 pub mod request;
 pub mod rules;
 pub mod sealed;

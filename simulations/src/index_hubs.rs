@@ -291,7 +291,7 @@ impl Run {
         // A lease of a series has a sequence just below its time of issue.
         let summary = Summary::new(&Signed::sign(consent, &view), now.unix_ms() - 1, reach, now).ok()?;
         let lease = Signed::sign(summary, &view);
-        self.network.with_peer(hub, |peer| peer.host(now, &lease, true));
+        self.network.with_peer(hub, |peer| peer.host(now, &lease));
         Some((lease, view))
     }
 

@@ -57,6 +57,10 @@ impl Best {
         Best { limit, shuffle, waiting: Vec::new(), entries: BinaryHeap::new(), floor: 0 }
     }
 
+    pub fn limit(&self) -> usize {
+        self.limit
+    }
+
     /// A score below this cannot be among the best.
     #[inline]
     pub fn floor(&self) -> u64 {

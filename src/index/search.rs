@@ -1,9 +1,9 @@
 //! One query over all segments: `matching` finds the matches, `rough` and `ceiling` bound their scores, and `score` scores
 //! the few that can be among the `best`.
 
-use std::sync::Arc;
+use std::{collections::BTreeSet, sync::Arc};
 
-use knackmesh_protocol::{limits::QUERY_NODES_MAX, query::Query};
+use knackmesh_protocol::{key::PublicKey, limits::QUERY_NODES_MAX, query::Query};
 use tantivy::{
     SegmentReader,
     query::{EnableScoring, Scorer, Weight},
@@ -11,7 +11,7 @@ use tantivy::{
 
 use super::{
     Scored, Snapshot,
-    best::{Best, Match, Shuffle},
+    best::{Best, Match},
     ceiling::Ceilings,
     forward::{Claims, Forward},
     matching::{Matcher, all_of},
@@ -42,12 +42,12 @@ impl Snapshot {
             .sum()
     }
 
-    /// The best `limit` matches, at least one, and how many match.
+    /// The best matches outside `unseen`, for which `best` has room for at least one, and how many match.
     pub(super) fn best(
         &self,
         query: &Query,
-        limit: usize,
-        shuffle: Shuffle,
+        best: Best,
+        unseen: &BTreeSet<PublicKey>,
         signals: Signals,
         forward: &Forward,
         segments: &[Option<Arc<Claims>>],
@@ -59,7 +59,10 @@ impl Snapshot {
         let (mut rough, mut found) = (Rough::new(&request), Vec::new());
         for ((ordinal, reader), claims) in (0..).zip(self.searcher.segment_readers()).zip(segments) {
             let Some(claims) = claims else { continue };
-            let documents = self.current(matcher.documents(reader, &claims.postings)?, reader);
+            let mut documents = self.current(matcher.documents(reader, &claims.postings)?, reader);
+            if !unseen.is_empty() {
+                keep(&mut documents, |document| !unseen.contains(&claims.views.key(document)));
+            }
             let ceilings = rough.of(claims, &documents);
             found.push(Matches { ordinal, reader, claims, documents, ceilings });
         }
@@ -69,12 +72,12 @@ impl Snapshot {
             ceilings: Ceilings::new(&request),
             scoring: Scoring::new(&request),
             signals,
-            best: Best::new(limit, shuffle),
+            best,
         };
         let matched = found.iter().map(|matches| matches.documents.len()).sum();
         selection.ceilings.prepare(matched);
         // The most promising first: the floor that they set rules out most others by their rough ceilings.
-        let promising = threshold(&found, PROMISING * limit);
+        let promising = threshold(&found, PROMISING * selection.best.limit());
         selection.consider(&found, |rough| rough >= promising)?;
         selection.consider(&found, |rough| rough < promising)?;
         let view = |(segment, document, points): (u32, u32, u64)| {

@@ -1,7 +1,7 @@
 //! The index as it is at one moment, to be searched on any thread while the index goes on changing.
 
 use std::{
-    collections::BTreeMap,
+    collections::{BTreeMap, BTreeSet},
     sync::{Arc, PoisonError, RwLock},
 };
 
@@ -13,7 +13,7 @@ use knackmesh_protocol::{
 };
 use tantivy::{BitSet, Searcher, index::SegmentId};
 
-use super::{IndexError, Shuffle, forward::Forward, request::Signals, schema::Fields, storage};
+use super::{IndexError, Shuffle, best::Best, forward::Forward, request::Signals, schema::Fields, storage};
 
 /// For how long equals keep their order, so that the pages of one search fit together; those of one at the turn of a day may not.
 const DAY_MS: u64 = 24 * 3600 * 1000;
@@ -38,7 +38,22 @@ pub struct Scored {
 impl Snapshot {
     /// As [`SummaryIndex::nominate`](super::SummaryIndex::nominate), with the scores.
     pub fn nominate(&self, query: &Query, limit: usize, now: Timestamp) -> Result<Scored, IndexError> {
-        self.try_nominate(query, limit, now).map_err(|e| storage(&self.place, "searched", &e))
+        self.nominate_without(query, limit, now, &BTreeSet::new())
+    }
+
+    /// The same, as if the index did not hold the views in `unseen`.
+    pub fn nominate_without(
+        &self,
+        query: &Query,
+        limit: usize,
+        now: Timestamp,
+        unseen: &BTreeSet<PublicKey>,
+    ) -> Result<Scored, IndexError> {
+        // Counting alone reads no views.
+        let scored = self.try_nominate(query, limit.max(usize::from(!unseen.is_empty())), now, unseen);
+        let mut scored = scored.map_err(|e| storage(&self.place, "searched", &e))?;
+        scored.best.truncate(limit);
+        Ok(scored)
     }
 
     /// The order of equals: another for each query, day and index.
@@ -49,7 +64,13 @@ impl Snapshot {
     }
 
     /// Searches share the forward index. Only one that has to read a segment into it has it to itself.
-    fn try_nominate(&self, query: &Query, limit: usize, now: Timestamp) -> tantivy::Result<Scored> {
+    fn try_nominate(
+        &self,
+        query: &Query,
+        limit: usize,
+        now: Timestamp,
+        unseen: &BTreeSet<PublicKey>,
+    ) -> tantivy::Result<Scored> {
         let limit = limit.min(usize::try_from(self.searcher.num_docs()).unwrap_or(usize::MAX));
         if limit == 0 {
             return Ok(Scored { best: Vec::new(), matched: self.count(query)? });
@@ -60,7 +81,7 @@ impl Snapshot {
         if let Some(segments) = forward.loaded(&self.searcher, &signals)
             && (!has_text || forward.concepts.has_read_labels())
         {
-            return self.best(query, limit, shuffle, signals, &forward, &segments);
+            return self.best(query, Best::new(limit, shuffle), unseen, signals, &forward, &segments);
         }
         drop(forward);
         let mut forward = self.forward.write().unwrap_or_else(PoisonError::into_inner);
@@ -68,6 +89,6 @@ impl Snapshot {
         if has_text {
             forward.concepts.read_labels();
         }
-        self.best(query, limit, shuffle, signals, &forward, &segments)
+        self.best(query, Best::new(limit, shuffle), unseen, signals, &forward, &segments)
     }
 }

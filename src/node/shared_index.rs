@@ -1,4 +1,4 @@
-//! A hub's index as its workspaces read it, in the same process.
+//! A hub's public index as its workspaces read it, in the same process. Profiles for employers they ask for by orders.
 
 use knackmesh_protocol::{id::Id, key::PublicKey, query::Query, signed::Signed, summary::Summary};
 
@@ -7,7 +7,8 @@ use crate::store::StoreError;
 /// Access for one search, which the hub has admitted and charged.
 pub(crate) struct SharedIndex {
     pub reader: Box<dyn IndexReader>,
-    /// Changes with the summaries, and not with a restart. `None` unless the hub holds everybody.
+    /// Changes with the public summaries and with the profiles that the workspace may read, and not with a restart.
+    /// `None` unless the hub holds everybody.
     pub version: Option<Id>,
 }
 

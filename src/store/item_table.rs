@@ -63,9 +63,8 @@ pub struct ItemReader(Weak<Committed>);
 
 impl ItemReader {
     /// The id of a view's summary, which is not decoded; `None` for a tombstone.
-    pub fn summary_id(&self, view: &PublicKey, or_restricted: bool) -> Result<Option<Id>, StoreError> {
-        let kind = if or_restricted { RESTRICTED } else { PUBLIC };
-        self.id("select id from items where view = ?1 and kind <= ?2", params![view.as_bytes(), kind])
+    pub fn summary_id(&self, view: &PublicKey) -> Result<Option<Id>, StoreError> {
+        self.id("select id from items where view = ?1 and kind = ?2", params![view.as_bytes(), PUBLIC])
     }
 
     /// The id of the item that was stored last.

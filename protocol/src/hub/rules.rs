@@ -32,6 +32,7 @@ mod mailboxes;
 mod marks;
 mod messages;
 mod mirror;
+mod narrowing;
 mod nodes;
 mod orders;
 mod organisations;
@@ -39,11 +40,13 @@ mod outside_jobs;
 mod partners;
 mod passes;
 mod readers;
+mod reading;
 mod reading_limits;
 mod referrals;
 mod relays;
 mod restoration;
 mod retention;
+mod retractions;
 mod rulings;
 mod senders;
 mod settings;
@@ -73,11 +76,14 @@ pub use self::{
     mail::{Hiding, Mail, MailKind},
     mail_events::MailEvent,
     mailboxes::MailboxUsage,
+    narrowing::{has_closed_catalogue, open_catalogue},
     passes::is_member,
     readers::Reader,
+    reading::Reading,
     reading_limits::Delivery,
     relays::Relay,
     restoration::Unlogged,
+    retractions::Retraction,
     settings::Settings,
     trial::Safeguard,
     vaults::AccountChange,
@@ -186,6 +192,9 @@ pub enum Effect {
         /// Whether its view has a mailbox here.
         is_member: bool,
     },
+    /// Let nobody read the series that these tombstones withdraw. Spread them only if the node holds a public summary that
+    /// they cover.
+    Retract(Tombstones),
     /// Call [`Hub::announcements`].
     LeasesDue,
     /// Stop announcing this view.
@@ -217,6 +226,8 @@ pub enum Work {
     Alerts = 12,
     /// [`Hub::card_news`].
     Cards = 13,
+    /// [`Hub::due_retractions`].
+    Retractions = 14,
 }
 
 /// What a hub holds and has done.
@@ -351,7 +362,7 @@ impl Hub {
         &self.settings
     }
 
-    /// Its settings, which apply from the next call. After a change of `members_only`, call [`Hub::settle_audience`].
+    /// Its settings, which apply from the next call. After a change of `members_only`, call [`Hub::resume`].
     pub fn settings_mut(&mut self) -> &mut Settings {
         &mut self.settings
     }

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use super::{
     Admission, Change, Contact, Lent, Output, Peer, Rejection, Verdict,
-    audience::is_restricted,
     catalogue::Left,
     party::{Party, Rate},
     room::Origin,
@@ -15,6 +14,7 @@ use crate::{
     limits::{BUDGETS_MAX, GOSSIP_BURST, GOSSIP_PER_MINUTE},
     message::Item,
     published::{self, ProofRejection, ProofState, Published},
+    signed::Signed,
     summary::Summary,
     time::Timestamp,
 };
@@ -68,6 +68,11 @@ impl<'a> Source<'a> {
         };
         Origin { issuer, ..Origin::brought(party) }
     }
+}
+
+/// Whether it is a summary that no catalogue may hold.
+pub(super) fn is_restricted(item: &Item) -> bool {
+    item.summary().is_some_and(Signed::is_restricted)
 }
 
 fn vouching(summary: &Summary, lent: &Lent<'_>, now: Timestamp) -> Option<Did> {
@@ -138,7 +143,7 @@ impl Peer {
         item: &Item,
         source: &Source<'_>,
     ) -> Result<Admission, Rejection> {
-        if !self.may_hold(item, source.party.is_none()) {
+        if is_restricted(item) {
             return Err(Rejection::Full);
         }
         if let Some(lent) = source.lent
@@ -213,9 +218,6 @@ impl Peer {
         if item.topic() != topic || is_restricted(&item) {
             return Verdict::Reject;
         }
-        if self.is_members_only() {
-            return Verdict::Ignore;
-        }
         if item.summary().is_some() {
             self.note_announcement();
         }
@@ -233,9 +235,6 @@ impl Peer {
 
     /// A record is kept when it stands under its own view's key and is the newest known of it, also where the index keeps it not.
     pub(super) fn record_offered(&mut self, now: Timestamp, key: Vec<u8>, value: Vec<u8>, lent: &Lent<'_>) {
-        if self.is_members_only() {
-            return;
-        }
         let Ok(item) = lent.item(&value) else { return };
         // Anybody may put a record, through anybody: it is charged to its view.
         let source = Source::told(Party::view(&item.view()), lent);

@@ -15,7 +15,7 @@ use crate::{
     limits::{
         KNOWN_LEADS_MAX, LEADS_BYTES_MAX, LEADS_MAX, RANKING_ENTRIES_MAX, RANKING_KEPT_MS, SUMMARY_IDS_MAX,
     },
-    message::{Envelope, Leads, Refusal, Replica, Response},
+    message::{Envelope, Leads, Refusal, Response},
     query::Query,
     ranking::{self, Ranker},
     request::TypedRequest,
@@ -165,7 +165,7 @@ impl Peer {
             held: count(self.summaries()),
             reconciled: self.reconciled(),
             // A members-only hub has nothing of the network at large.
-            replica: if self.is_members_only() { Replica::None } else { self.stated_replica(now) },
+            replica: self.stated_replica(now),
             cell,
         };
         let bytes = match known {
@@ -250,7 +250,7 @@ impl Peer {
 }
 
 /// As many leads as fit into an answer. Those that the searcher has are named by their tags.
-pub(super) fn envelopes<'s>(
+pub(crate) fn envelopes<'s>(
     leads: impl Iterator<Item = &'s Signed<Summary>>,
     known: &BTreeSet<Tag>,
 ) -> Vec<Envelope> {
@@ -266,6 +266,6 @@ pub(super) fn envelopes<'s>(
     leads.map(envelope).take_while(fits).collect()
 }
 
-pub(super) fn count(number: usize) -> u32 {
+pub(crate) fn count(number: usize) -> u32 {
     u32::try_from(number).unwrap_or(u32::MAX)
 }

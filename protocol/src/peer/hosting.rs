@@ -29,7 +29,6 @@ const PUT_MS: u64 = 300_000;
 
 struct Member {
     lease: Id,
-    is_public: bool,
     record_at: Timestamp,
 }
 
@@ -53,9 +52,9 @@ impl Hosting {
         self.members.get(view).is_some_and(|member| member.lease == lease)
     }
 
-    /// Whether a public lease is announced for a view.
+    /// Whether a lease is announced for a view.
     pub fn is_public(&self, view: &PublicKey) -> bool {
-        self.members.get(view).is_some_and(|member| member.is_public)
+        self.members.contains_key(view)
     }
 
     fn insert(&mut self, view: PublicKey, member: Member) {
@@ -81,25 +80,22 @@ pub(crate) fn party_of(contact: &Contact) -> u64 {
 }
 
 impl Peer {
-    /// Announces a member's lease that is due, unless it is withdrawn or outdated. It is never evicted here. Unless `is_public`, it is
-    /// only indexed. Returns the changes to persist; the rest follows from [`Peer::wake_at`].
-    pub fn host(&mut self, now: Timestamp, lease: &Signed<Summary>, is_public: bool) -> Vec<Output> {
+    /// Announces a member's lease that is due, unless it is withdrawn or outdated. It is never evicted here.
+    /// Returns the changes to persist; the rest follows from [`Peer::wake_at`].
+    pub fn host(&mut self, now: Timestamp, lease: &Signed<Summary>) -> Vec<Output> {
         let (view, item) = (lease.body().view(), Item::Summary(lease.clone()));
         self.expire_items(now);
         let is_hosted = self.hosting.has(&view, lease.id()) && self.catalogue.is_alive(lease);
         if is_hosted || self.catalogue.would_admit(&item, now).is_err() {
             return self.take_item_changes();
         }
-        let is_public = is_public && self.may_spread(&item);
-        self.hosting.insert(view, Member { lease: lease.id(), is_public, record_at: now });
+        self.hosting.insert(view, Member { lease: lease.id(), record_at: now });
         match self.admit(now, &item, &Source::OWN) {
             Ok(admission) => {
                 self.catalogue.adopt(&view);
-                if is_public {
-                    self.feed(now, view);
-                    self.hosting.shards.add_lease(now, lease.body());
-                    self.hosting.new_leases.extend((admission == Admission::New).then_some(view));
-                }
+                self.feed(now, view);
+                self.hosting.shards.add_lease(now, lease.body());
+                self.hosting.new_leases.extend((admission == Admission::New).then_some(view));
             }
             Err(_) => drop(self.hosting.remove(&view)),
         }
@@ -115,6 +111,12 @@ impl Peer {
         self.take_item_changes()
     }
 
+    /// The same for a lease that may have been announced before the start.
+    pub fn drop_lease(&mut self, view: &PublicKey) -> Vec<Output> {
+        self.let_go(view);
+        self.stop_hosting(view)
+    }
+
     /// Admits the due tombstone of a series. If it `is_news` and no other node was first, it is also gossiped and recorded; otherwise
     /// neighbours get it by reconciliation. Returns the changes to persist.
     pub fn apply_tombstone(
@@ -125,7 +127,6 @@ impl Peer {
     ) -> Vec<Output> {
         let (view, item) = (tombstone.body().view(), Item::Tombstone(tombstone.clone()));
         self.expire_items(now);
-        let is_news = is_news && self.may_spread(&item);
         let is_new = self.admit(now, &item, &Source::OWN) == Ok(Admission::New);
         let has_left = !self.is_lease_held(&view) && self.hosting.remove(&view).is_some();
         if is_news && (is_new || has_left) {
@@ -196,13 +197,12 @@ impl Peer {
         self.tend_shards(now, lent);
     }
 
-    /// A member's lease if it is public; its record is then due again in a day. A member without a lease is forgotten.
+    /// A member's lease, whose record is then due again in a day. A member without a lease is forgotten.
     fn lease_to_record(&mut self, now: Timestamp, view: PublicKey, lent: &Lent<'_>) -> Option<Item> {
         let lease = self.hosted_lease(&view, lent);
         let (member, lease) = self.hosting.remove(&view).zip(lease)?;
-        let is_public = member.is_public;
         self.hosting.insert(view, Member { record_at: now.plus_ms(EPOCH_MS), ..member });
-        is_public.then_some(Item::Summary(lease))
+        Some(Item::Summary(lease))
     }
 
     fn send_hosted(&mut self, now: Timestamp, item: &Item, is_new: bool) {

@@ -297,7 +297,10 @@ impl Peer {
     fn news(&self) -> (Option<Position>, Option<Item>) {
         let summary = self.publication.as_ref().filter(|own| !own.is_series()).map(|own| own.summary.clone());
         let tombstone = || self.catalogue.tombstone(&self.view()).cloned().map(Item::Tombstone);
-        let item = summary.map(Item::Summary).or_else(tombstone).filter(|item| self.may_spread(item));
+        let item = summary
+            .map(Item::Summary)
+            .or_else(tombstone)
+            .filter(|item| !super::admission::is_restricted(item));
         (self.indexing.is_hub().then(|| self.indexing.feed.head()), item)
     }
 

@@ -13,7 +13,6 @@
 mod admission;
 mod answer;
 mod attribution;
-mod audience;
 mod budget;
 mod catalogue;
 mod cells;
@@ -29,6 +28,7 @@ mod hosting;
 mod hosting_cells;
 mod inbox;
 mod indexing;
+mod joined;
 mod joining;
 mod leads_only;
 mod lent;
@@ -57,6 +57,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use rand_chacha::ChaCha20Rng;
 use rand_core::{Rng, SeedableRng};
 
+pub(crate) use answer::{count, envelopes};
 pub use catalogue::{Admission, Rejection};
 pub use cells::Keeping;
 pub use change::Change;
@@ -86,13 +87,13 @@ pub use search::{
 pub use withdrawing::Withdrawn;
 
 use self::{
-    audience::Audience,
     budget::Budgets,
     catalogue::Catalogue,
     cells::Cells,
     clocks::Clocks,
     crowding::Census,
     hosting::Hosting,
+    joined::Audience,
     joining::Joining,
     look_ups::UnderWay,
     party::{Party, Turns},
@@ -217,7 +218,7 @@ impl Peer {
         // What was held before is held again, whatever the capacity will be.
         catalogue.set_room(SERVER_SUMMARIES_MAX);
         let mut outputs = Vec::new();
-        for item in memory.items.iter().filter(|item| !audience::is_restricted(item)) {
+        for item in memory.items.iter().filter(|item| !admission::is_restricted(item)) {
             // What expired while nothing ran is forgotten like what expires while something does.
             // Who brought it is forgotten: it stands for itself.
             let origin = Origin::brought(Party::view(&item.view()));
@@ -226,13 +227,17 @@ impl Peer {
             }
         }
         catalogue.set_room(Keeping::default().summaries_max);
+        let restricted =
+            memory.items.iter().filter(|item| admission::is_restricted(item)).map(|item| item.view());
+        let forgotten = restricted.filter(|view| catalogue.sequence(view) == 0).map(Change::Forget);
+        outputs.extend(forgotten.map(Output::Persist));
         let mut peer = Peer {
             identity,
             rng: ChaCha20Rng::from_seed(seed),
             connected: BTreeSet::new(),
             clocks: Clocks::default(),
             catalogue,
-            audience: Audience::recalling(&memory.items, now),
+            audience: Audience::default(),
             publication: memory.publication,
             last_sequence: memory.last_sequence,
             greatest_expiry: memory.greatest_expiry,
@@ -273,7 +278,6 @@ impl Peer {
     /// Takes one input and returns what is to be done, in order.
     pub fn handle(&mut self, now: Timestamp, input: Input, lent: &Lent<'_>) -> Vec<Output> {
         self.watch_clock(now);
-        self.forget_recalled();
         if let Some(cells) = self.recalled.take() {
             for cell in cells {
                 if self.replica == Replica::None {
@@ -400,12 +404,6 @@ impl Peer {
             return Err(Refusal::Busy);
         }
         let request = lent.request(bytes);
-        if let Ok(request) = &request
-            && let Some(response) = self.screen(now, from, channel, request, lent)
-        {
-            self.outputs.push(Output::Respond { channel, bytes: response.encode() });
-            return Ok(());
-        }
         let more = match &request {
             // To compare, all that is held is gone through.
             Ok(Request::Reconcile { .. }) => {

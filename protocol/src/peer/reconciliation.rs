@@ -317,7 +317,7 @@ impl Peer {
 
     /// Opens the sessions that are due.
     pub(super) fn tend_sessions(&mut self, now: Timestamp) {
-        if self.connected.is_empty() || self.is_members_only() {
+        if self.connected.is_empty() {
             self.sessions.periodic = None;
             self.sessions.running.clear();
             self.sessions.due.clear();

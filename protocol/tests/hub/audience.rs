@@ -1,4 +1,4 @@
-//! Restricted summaries, and the peers of a members-only hub and of an employer. All people are sample data.
+//! Restricted summaries, as peers treat them. All people are sample data.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +9,7 @@ use knackmesh_protocol::{
     id::NodeId,
     key::SecretKey,
     limits::LEASE_MAX_MS,
-    message::{Envelope, Frame, Item, Leads, Refusal, Replica, Response, Scope},
+    message::{Envelope, Item, Leads, Replica, Response},
     peer::{
         ChannelId, Command, CommandId, Contact, Failure, GossipId, Group, Identity, Input, Keeping, Lent,
         Memory, Output, Peer, Reply, RequestId, Specification, Verdict,
@@ -93,13 +93,6 @@ impl Machine {
         let summaries = summaries.iter().map(|one| (one.body().view(), one.clone())).collect();
         let stored = Shelf { summaries, ..Shelf::default() };
         Machine { peer: Peer::new(identity, [seed; 32], memory, NOW), stored, now: NOW }
-    }
-
-    fn members_only(seed: u8, summaries: &[Signed<Summary>]) -> Machine {
-        let mut hub = Machine::new(seed, summaries);
-        hub.peer.set_members_only(true);
-        hub.handle(Input::Wake);
-        hub
     }
 
     fn handle(&mut self, input: Input) -> Vec<Output> {
@@ -190,8 +183,7 @@ fn a_consent_for_one_hub_allows_no_summary_at_another() {
 #[test]
 fn a_leaked_summary_is_kept_by_no_other_node() {
     let item = Item::Summary(restricted());
-    for mut other in [Machine::new(STRANGER, &[]), Machine::members_only(STRANGER, &[])] {
-        assert!(!other.peer.may_spread(&item));
+    for mut other in [Machine::new(STRANGER, &[]), Machine::new(HUB, &[])] {
         let (from, topic) = (contact(EMPLOYER), item.topic());
         let outputs = other.handle(Input::Gossip { message: GossipId(1), from, topic, bytes: item.encode() });
         assert!(matches!(outputs[..], [Output::Verdict(_, Verdict::Reject)]), "{outputs:?}");
@@ -204,55 +196,13 @@ fn a_leaked_summary_is_kept_by_no_other_node() {
         assert!(other.finish(asked[&node(EMPLOYER)]).is_empty());
         assert!(other.holds_nothing());
     }
-    assert!(Machine::members_only(STRANGER, &[restricted()]).holds_nothing());
 }
 
 #[test]
-fn a_members_only_hub_answers_a_stranger_as_an_empty_one_does() {
-    let (mut hub, mut empty) = (Machine::members_only(HUB, &[restricted()]), Machine::members_only(HUB, &[]));
-    let frame = Frame::new(vec![0x61, 0, 0, 2, 0]).unwrap();
-    let reconcile = |scope| Request::Reconcile { as_of: NOW, frame: frame.clone(), scope };
-    for request in [
-        Request::find(rust(), 50),
-        Request::Find { query: rust(), limit: 0, skip: 0, cell: Some(Box::new(cell())) },
-        reconcile(Scope::All),
-        reconcile(Scope::Withdrawals),
-        reconcile(Scope::Cell(Box::new(cell()))),
-        Request::Fetch { ids: vec![restricted().id()] },
-        Request::Store { cells: vec![cell()], items: Vec::new() },
-    ] {
-        assert_eq!(hub.ask(&request), Response::Refused(Refusal::NotKept), "{request:?}");
-    }
-    let replayed = Request::Withdraw(tombstone(9));
-    assert_eq!(hub.ask(&replayed), empty.ask(&replayed));
-    assert!(hub.handle(Input::Connected(node(STRANGER))).is_empty());
-    assert!(!hub.peer.may_spread(&Item::Tombstone(tombstone(10))));
-
-    let find = Request::find(rust(), 50);
-    assert!(hub.peer.needs_admission(&find.encode()));
-    hub.peer.allow_find(ChannelId(7));
-    assert!(
-        matches!(hub.ask(&find), Response::Leads(leads) if leads.summaries == [Envelope(restricted().encode())])
-    );
-    assert_eq!(hub.ask(&find), Response::Refused(Refusal::NotKept), "one search is allowed at a time");
-    hub.ask(&Request::Withdraw(tombstone(10)));
-    assert!(hub.holds_nothing());
-}
-
-#[test]
-fn a_switch_of_the_audience_drops_what_was_signed_for_the_other() {
-    let mut hub = Machine::members_only(HUB, &[restricted()]);
-    hub.peer.set_members_only(false);
+fn a_peer_forgets_a_restricted_summary_that_it_had_stored() {
+    let mut hub = Machine::new(HUB, &[restricted()]);
     hub.handle(Input::Wake);
     assert!(hub.holds_nothing());
-
-    let mut started_as_ordinary = Machine::new(HUB, &[restricted()]);
-    started_as_ordinary.handle(Input::Wake);
-    assert!(started_as_ordinary.holds_nothing());
-
-    let was_public = Machine::members_only(HUB, &[summary(&consent(None))]);
-    assert!(was_public.holds_nothing());
-    assert!(was_public.peer.may_spread(&Item::Tombstone(tombstone(10))));
 }
 
 #[test]

@@ -245,15 +245,12 @@ fn a_members_only_hub_serves_admitted_nodes_within_a_daily_budget() {
     let (member, employer, conversation) = (key(1), key(20), key(4));
     let mut bench = Bench::with_member(&member);
     let settings = bench.hub.settings_mut();
-    (settings.members_only, settings.finds_per_day, settings.puts_per_day) = (true, 1, 1);
+    (settings.members_only, settings.puts_per_day) = (true, 1);
     let from = Contact { node: node(&employer), ..party(1) };
     let put = |n, member| Action::Put { member, message: message(n), until: None };
-    let find =
-        |bench: &mut Bench, key| bench.hub.charge_find(&mut bench.storage, bench.now, &node(key)).unwrap();
     for view in [member.public(), key(9).public()] {
         assert_eq!(bench.order_from(&from, &conversation, put(1, view)), denied(Denial::NotMember));
     }
-    assert_eq!(find(&mut bench, &employer), Err(Denial::NotMember));
 
     let expires = bench.now.plus_ms(DAY_MS);
     let code = bench.hub.invite(&mut bench.storage, [1; 16], Invited::Employers, 1, expires).unwrap();
@@ -261,14 +258,11 @@ fn a_members_only_hub_serves_admitted_nodes_within_a_daily_budget() {
         assert_eq!(bench.order(&employer, Action::Join { code: code.clone() }), DONE);
     }
     for n in 0..2 {
-        assert_eq!([find(&mut bench, &employer), find(&mut bench, &employer)], [Ok(()), Err(Denial::Busy)]);
         assert_eq!(bench.order_from(&from, &conversation, put(n, member.public())), DONE);
         assert_eq!(bench.order_from(&from, &conversation, put(9, member.public())), denied(Denial::Busy));
         bench.wait(DAY_MS);
     }
-    assert_eq!(find(&mut bench, &member), Ok(()));
     bench.order(&member, Action::Open { code: String::new(), node: node(&employer) });
-    assert_eq!(find(&mut bench, &member), Err(Denial::NotMember));
     bench.order(&member, Action::Close);
     assert_eq!(bench.effects, [Effect::Closed(member.public())]);
     assert!(bench.hub.is_admitted(&bench.storage, &node(&employer)).unwrap());

@@ -6,8 +6,9 @@ use knackmesh_protocol::{
     hub::{
         HubAddress,
         memory::Memory,
+        profiles::Scan,
         request::{Action, Denial, Mailbox, Order, Request, Response, Stored},
-        rules::{Effect, Hub, Next, Outcome, Settings},
+        rules::{Effect, Errand, Hub, Next, Outcome, Settings},
         sealed::Sealed,
         signing::{Plan, Series},
     },
@@ -143,6 +144,19 @@ impl Bench {
 
     pub fn order(&mut self, signer: &SecretKey, action: Action) -> Response {
         self.order_from(&party(0), signer, action)
+    }
+
+    /// An order that may read profiles, answered as a node does.
+    pub fn read(&mut self, signer: &SecretKey, action: Action) -> Response {
+        let bytes = self.signed(signer, action);
+        match self.outcome(&party(0), &bytes) {
+            Outcome { errand: Some(Errand::Read(reading)), .. } => {
+                let index = Scan::of(&self.hub, &self.storage, self.now, &VOCABULARY).unwrap();
+                self.hub.read(&mut self.storage, self.now, &reading, &index).unwrap()
+            }
+            Outcome { next: Next::Respond(response), .. } => response,
+            other => panic!("{other:?}"),
+        }
     }
 
     pub fn next(&mut self, signer: &SecretKey, action: Action) -> Next {

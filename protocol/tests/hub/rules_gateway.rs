@@ -41,7 +41,8 @@ fn for_other_hub(bench: &Bench, action: Action) -> (Request, Action) {
 /// A members-only hub with member 1 and employer 2.
 fn members_only() -> Bench {
     let mut bench = Bench::with_member(&key(1));
-    bench.hub.settings_mut().members_only = true;
+    let settings = bench.hub.settings_mut();
+    (settings.members_only, settings.board, settings.listed_senders_only) = (true, false, true);
     let expires = bench.now.plus_ms(DAY_MS);
     let code = bench.hub.invite(&mut bench.storage, [0; 16], Invited::Employers, 1, expires).unwrap();
     assert_eq!(bench.order(&key(2), Action::Join { code }), DONE);
@@ -67,16 +68,11 @@ fn searches_are_bounded_and_rate_limited_by_mailbox_or_party() {
 }
 
 #[test]
-fn a_members_only_hub_searches_for_the_admitted_within_their_daily_budgets() {
+fn a_members_only_hub_searches_the_open_network_for_anybody() {
     let mut bench = members_only();
-    bench.hub.settings_mut().finds_per_day = 1;
-    assert_eq!(ask(&mut bench, 0, 9, search()), refused(Denial::NotMember));
-    for admitted in [1, 2] {
-        assert!(ask(&mut bench, 0, admitted, search()).is_ok());
-        assert_eq!(ask(&mut bench, 0, admitted, search()), refused(Denial::Busy));
+    for signer in [1, 2, 9] {
+        assert!(ask(&mut bench, 0, signer, search()).is_ok());
     }
-    let over_libp2p = bench.hub.charge_find(&mut bench.storage, bench.now, &node(&key(2)));
-    assert_eq!(over_libp2p.unwrap(), Err(Denial::Busy));
 }
 
 #[test]
@@ -148,8 +144,8 @@ fn a_guest_exchanges_sealed_requests_with_any_node_and_is_not_admitted() {
     assert_eq!(bench.order(&key(7), send(8, 4)), denied(Denial::Full), "the other half is for members");
     assert_eq!(bench.order(&key(9), Action::Guest), denied(Denial::Full));
 
-    bench.hub.settings_mut().members_only = true;
-    for action in [Action::Guest, Action::Search(search()), send(8, 4)] {
+    bench.hub.settings_mut().board = false;
+    for action in [Action::Guest, send(8, 4)] {
         assert_eq!(bench.order(&key(7), action), denied(Denial::NotMember));
     }
 }

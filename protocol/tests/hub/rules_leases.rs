@@ -128,21 +128,24 @@ fn a_standby_announces_only_while_the_first_hub_has_been_silent_for_six_hours() 
 }
 
 #[test]
-fn a_change_of_audience_withdraws_what_was_signed_for_the_other() {
+fn a_members_only_hub_announces_no_lease_and_takes_no_public_one() {
     let member = key(1);
     let mut bench = Bench::with_member(&member);
     let public = series(&member, bench.now, 7);
     bench.order(&member, deposit(&public));
-    assert_eq!(bench.hub.settle_audience(&mut bench.storage, bench.now).unwrap(), []);
     bench.hub.settings_mut().members_only = true;
-    let effects = bench.hub.settle_audience(&mut bench.storage, bench.now).unwrap();
-    assert_eq!(effects, [Effect::Withdraw { tombstones: public.tombstones, is_member: true }]);
+    assert_eq!(bench.announcements(), []);
+    let profile =
+        |bench: &Bench| bench.hub.profile(&bench.storage, bench.now, &member.public()).unwrap().unwrap();
+    assert_eq!(profile(&bench), public.leases[0].all()[0]);
     bench.wait(HOUR_MS);
     assert_eq!(bench.order(&member, deposit(&series(&member, bench.now, 7))), denied(Denial::Illegal));
     let mut plan = plan(&member, &[node(&hub_key())], bench.now.plus_ms(DAY_MS));
     plan.readers = knackmesh_protocol::consent::Readers::OwnEmployers;
     bench.order(&member, deposit(&plan.sign(&member, bench.now).unwrap()));
-    assert!(bench.announcements()[0].is_restricted());
+    assert_eq!(bench.effects[1..], [Effect::Withdraw { tombstones: public.tombstones, is_member: true }]);
+    assert_eq!(bench.announcements(), []);
+    assert!(profile(&bench).is_restricted());
 }
 
 fn notify(address: &str) -> Action {

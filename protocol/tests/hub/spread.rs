@@ -273,7 +273,7 @@ impl Network {
     }
 
     fn host(&mut self, at: usize, lease: &Signed<Summary>) {
-        let outputs = self.nodes[at].peer.host(self.now, lease, true);
+        let outputs = self.nodes[at].peer.host(self.now, lease);
         self.persist(at, &outputs);
     }
 

@@ -249,7 +249,7 @@ fn the_messages_are_as_the_schema_says() {
 }
 
 #[test]
-fn requests_over_their_bounds_and_those_to_a_members_only_hub_are_refused() {
+fn requests_over_their_bounds_are_refused() {
     let refusal = |replica: &mut Machine, request| Rank::read_response(&replica.answer(request)).err();
     let ask_summaries = |count| AskSummaries { ids: vec![PEOPLE[0].id(); count] }.to_request();
     let mut replica = Machine::new(Replica::Full, PEOPLE[..20].to_vec());
@@ -261,9 +261,6 @@ fn requests_over_their_bounds_and_those_to_a_members_only_hub_are_refused() {
         refusal(&mut Machine::new(Replica::Cells, Vec::new()), ask_ranking(3)),
         Some(Refusal::NotKept)
     );
-    replica.peer.set_members_only(true);
-    assert_eq!(refusal(&mut replica, ask_ranking(3)), Some(Refusal::NotKept));
-    assert_eq!(refusal(&mut replica, ask_summaries(1)), Some(Refusal::NotKept));
 }
 
 #[test]

@@ -94,6 +94,15 @@ impl Composer<'_> {
                 let text = self.language.say("notification-decision");
                 self.with_button("notification-decision", text, "notification-app", "/home")
             }
+            MailEvent::Narrowed { was_public } => {
+                let change = if *was_public {
+                    "notification-narrowed-public"
+                } else {
+                    "notification-narrowed-members"
+                };
+                let text = [change, "notification-narrowed"].map(|id| self.language.say(id)).join("\n\n");
+                self.with_button("notification-narrowed", text, "notification-app", "/home")
+            }
             MailEvent::Jobs(digest) => self.job_digest(digest),
             MailEvent::Expired(at) => self.renewal("notification-expired", *at),
             MailEvent::StillExpired(at) => self.renewal("notification-still-expired", *at),

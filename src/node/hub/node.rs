@@ -22,6 +22,7 @@ pub(crate) mod operation;
 pub(crate) mod partners;
 pub(crate) mod passes;
 pub(crate) mod postings;
+pub(crate) mod profiles;
 pub(crate) mod reports;
 pub(crate) mod requests;
 pub(crate) mod searching;

@@ -513,7 +513,6 @@ impl Node {
     }
 
     pub(crate) fn decide(&mut self, input: Input) -> Vec<Output> {
-        self.gate_input(&input);
         let lent = lend(&self.shelf, &self.own);
         let Some(witness) = &mut self.witness else { return self.peer.handle(now(), input, &lent) };
         witness.enters(&input);

@@ -4,8 +4,10 @@
 mod tests;
 
 use knackmesh_protocol::{
+    hub::rules::has_closed_catalogue,
     limits::SERVER_SUMMARIES_MAX,
-    peer::{Keeping, Peer},
+    message::Item,
+    peer::{Change, Keeping, Peer},
 };
 
 use super::{Node, ShelfError, summary_store::Shelf};
@@ -42,9 +44,9 @@ pub(crate) fn recover(own: &OpenHome, extent: Extent, seed: [u8; 32]) -> Result<
             let peer = Peer::new(own.identity.clone(), seed, memory, now()).with_former_keys(former);
             return Ok((Shelf::without_index(items, &index, vocabulary)?, peer));
         }
-        let shelf = Shelf::open(items, &index, vocabulary)?;
+        let mut shelf = Shelf::open(items, &index, vocabulary)?;
         let (view, now) = (own.identity.view.public(), now());
-        memory.items.extend(shelf.items.without_header()?.into_iter().filter(|item| item.view() != view));
+        memory.items.extend(public_tombstones(own, &mut shelf)?);
         // Only a node that runs knows its capacity. A command must not evict what an index hub holds.
         let keeping = Keeping { summaries_max: SERVER_SUMMARIES_MAX, ..Keeping::default() };
         let mut peer =
@@ -56,6 +58,24 @@ pub(crate) fn recover(own: &OpenHome, extent: Extent, seed: [u8; 32]) -> Result<
         })?;
         Ok((shelf, peer))
     })
+}
+
+/// The tombstones of other views. It deletes what a members-only hub of 0.6.0 kept among them: its members' summaries and
+/// withdrawals, which the peer would pass on.
+fn public_tombstones(own: &OpenHome, shelf: &mut Shelf) -> Result<Vec<Item>, StoreError> {
+    let is_closed = matches!(has_closed_catalogue(&own.store.mailboxes()), Ok(true));
+    let others =
+        shelf.items.without_header()?.into_iter().filter(|item| item.view() != own.identity.view.public());
+    let (private, public): (Vec<Item>, _) = others.partition(|item| is_closed || item.summary().is_some());
+    private.iter().for_each(|item| shelf.apply(&Change::Forget(item.view())));
+    if is_closed {
+        shelf.items.series_heads().iter().try_for_each(|head| shelf.items.forget_series(&head.id))?;
+    }
+    if is_closed || !private.is_empty() {
+        shelf.commit();
+        shelf.has_withdrawn = true;
+    }
+    Ok(public)
 }
 
 impl Node {

@@ -71,7 +71,7 @@ impl Node {
                 _ if self.own.knowledge.is_erased(&view) => Presence::Ended,
                 Some(presence) => *presence,
                 None if self.peer.has_withdrawn(&view) => Presence::Ended,
-                None if items.summary_id(&view, true)?.is_some() => Presence::Held,
+                None if items.summary_id(&view)?.is_some() => Presence::Held,
                 None => Presence::Unknown,
             })
         };

@@ -58,6 +58,12 @@ impl Mailboxes {
         !self.changes.is_empty()
     }
 
+    /// The keys that were put or deleted.
+    #[doc(hidden)]
+    pub fn changed_keys(&self) -> impl Iterator<Item = &[u8]> {
+        self.changes.keys().map(Vec::as_slice)
+    }
+
     /// Lets the commit use the hub's reserve, as one that deletes something does.
     #[doc(hidden)]
     pub fn draw_on_reserve(&mut self) {

@@ -542,25 +542,6 @@ impl Hub {
     pub fn is_admitted(&self, storage: &dyn Storage, node: &NodeId) -> Result<bool> {
         Ok(payer(storage, node)?.is_some())
     }
-
-    /// Charges a search to a node's daily budget, if the hub is members-only.
-    pub fn charge_find(
-        &self,
-        storage: &mut dyn Storage,
-        now: Timestamp,
-        node: &NodeId,
-    ) -> Result<Result<(), Denial>> {
-        if !self.settings.members_only {
-            return Ok(Ok(()));
-        }
-        let Some(payer) =
-            payer(storage, node)?.filter(|_| matches!(self.has_barred(storage, node), Ok(false)))
-        else {
-            return Ok(Err(Denial::NotMember));
-        };
-        let finds = self.allowance(now, "finds", &[&payer], self.settings.finds_per_day.into());
-        Ok(require(storage.spend(&[finds])?, Denial::Busy))
-    }
 }
 
 #[cfg(test)]

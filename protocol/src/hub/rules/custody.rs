@@ -62,6 +62,9 @@ impl Hub {
             }
             Introduce(introduction) => (true, vec![introduction.body().root.did()]),
             Upload { .. } | Put { .. } | Search(_) | Send { notifies: true, .. } => (true, Vec::new()),
+            Action::Scores(_) | Action::Profiles { .. } | Action::Summaries(_) => {
+                (true, vec![order.signer.did()])
+            }
             Receive { .. } | Respond { .. } => (false, vec![order.signer.did()]),
             Unhost { .. } | Notify { .. } | Proxy { .. } | Send { .. } => (false, Vec::new()),
             _ => return Ok(()),

@@ -3,16 +3,19 @@
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Effect, Failure, Hub, Outcome, Result, Work, clock, mail,
+    Effect, Failure, Hub, Outcome, Result, Work, clock, hiding, mail,
     mailboxes::Account,
     marks::DAY_MS,
     node_key, require,
     restoration::{self, kind},
+    retractions::{self, Retraction},
     tables::{ALL, Table, damaged},
 };
 use crate::{
     hub::{
         HubAddress,
+        audience::HideList,
+        card::Card,
         request::{Denial, Response},
         series::{Leases, Tombstones},
         storage::Storage,
@@ -56,8 +59,33 @@ pub(super) struct Deposit {
     pub expires: Timestamp,
     count: u8,
     bytes: usize,
-    is_restricted: bool,
-    standby_for: Option<NodeId>,
+    pub is_restricted: bool,
+    pub standby_for: Option<NodeId>,
+    /// `None` until [`Hub::narrow`].
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub shown: Option<Shown>,
+    /// The member's other hub.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    other: Option<HubAddress>,
+}
+
+/// Who gets a series.
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(super) enum Shown {
+    Everybody,
+    Employers,
+}
+
+/// The fields of the action `deposit`.
+pub(super) struct Offer {
+    pub leases: Leases,
+    pub tombstones: Tombstones,
+    pub standby_for: Option<HubAddress>,
+    pub standby: Option<HubAddress>,
+    pub partners: bool,
+    pub hidden: Option<Signed<HideList>>,
+    pub card: Option<Card>,
 }
 
 impl Deposit {
@@ -88,7 +116,7 @@ struct First {
     is_silent: bool,
 }
 
-fn deposit_key(view: &PublicKey) -> Vec<u8> {
+pub(super) fn deposit_key(view: &PublicKey) -> Vec<u8> {
     Table::Deposit.key(&[view.as_bytes()])
 }
 
@@ -110,6 +138,10 @@ fn standing_by(storage: &dyn Storage, first: &NodeId, limit: usize) -> Result<Ve
 
 fn read_lease(storage: &dyn Storage, view: &PublicKey, position: u8) -> Result<Vec<u8>> {
     storage.get(&lease_key(view, position))?.ok_or_else(|| damaged("a series is incomplete"))
+}
+
+fn read_tombstones(storage: &dyn Storage, view: &PublicKey) -> Result<Tombstones> {
+    wire::decode_kept(&read_lease(storage, view, TOMBSTONES)?).map_err(damaged)
 }
 
 pub(super) fn load(storage: &dyn Storage, view: &PublicKey) -> Result<Option<Deposit>> {
@@ -154,7 +186,7 @@ impl Hub {
         self.announcing = Announcing::Repeating { after: None };
     }
 
-    /// The leases to announce now, of at most `limit` series. After [`Hub::resume`], each current lease comes once more.
+    /// The public leases to announce now, of at most `limit` series. After [`Hub::resume`], each current lease comes once more.
     ///
     /// `ceiling` gives the greatest sequence that the node knows a view to have withdrawn. A series under it is deleted.
     pub fn announcements(
@@ -198,7 +230,9 @@ impl Hub {
                     if deposit.is_active(storage)? { deposit.position(now).1 } else { deposit.expires };
                 storage.reschedule(&key, next)?;
                 super::cards::wake(storage, &deposit.view)?;
-                leases.extend(self.current(storage, now, &deposit)?);
+                if self.shown(&deposit) == Some(Shown::Everybody) {
+                    leases.extend(self.current(storage, now, &deposit)?);
+                }
             }
         }
         if let Some(progress) = progress {
@@ -207,7 +241,7 @@ impl Hub {
         Ok(leases)
     }
 
-    /// The lease that the hub announces for a view now.
+    /// A view's current lease, whoever may read it.
     pub fn lease(
         &self,
         storage: &dyn Storage,
@@ -215,6 +249,34 @@ impl Hub {
         view: &PublicKey,
     ) -> Result<Option<Signed<Summary>>> {
         load(storage, view)?.map_or(Ok(None), |deposit| self.current(storage, now, &deposit))
+    }
+
+    /// A view's current lease, if it is for employers. It leaves the hub only by [`Hub::read`].
+    pub fn profile(
+        &self,
+        storage: &dyn Storage,
+        now: Timestamp,
+        view: &PublicKey,
+    ) -> Result<Option<Signed<Summary>>> {
+        let deposit = load(storage, view)?.filter(|deposit| self.shown(deposit) == Some(Shown::Employers));
+        deposit.map_or(Ok(None), |deposit| self.current(storage, now, &deposit))
+    }
+
+    /// The views that have a series.
+    pub fn depositors(&self, storage: &dyn Storage) -> Result<Vec<PublicKey>> {
+        let rows = storage.rows::<Deposit>(&Table::Deposit.key(&[]), ALL)?;
+        Ok(rows.into_iter().map(|(_, deposit)| deposit.view).collect())
+    }
+
+    /// The view whose [`Hub::profile`], or whose readers, may differ after the row with this key has changed.
+    pub fn profile_affected_by(key: &[u8]) -> Option<PublicKey> {
+        let view = key.get(1..).filter(|_| Table::Deposit.has(key) || Table::Audience.has(key))?;
+        view.try_into().ok().map(PublicKey::from_bytes)
+    }
+
+    /// The ceiling of a member's last withdrawal, or 0; `None` while she has a series.
+    pub fn withdrawn_up_to(&self, storage: &dyn Storage, view: &PublicKey) -> Result<Option<u64>> {
+        load(storage, view)?.map_or_else(|| ceiling(storage, view).map(Some), |_| Ok(None))
     }
 
     /// Takes note of a member's withdrawal, from wherever it is known, and deletes a series that it covers.
@@ -235,21 +297,6 @@ impl Hub {
             self.note_lasting(storage, kind::CEILING, view.as_bytes(), ceiling)?;
         }
         Ok(())
-    }
-
-    /// After a change of [`Settings::members_only`](super::Settings), withdraws the series that were signed for the other audience.
-    pub fn settle_audience(&self, storage: &mut dyn Storage, now: Timestamp) -> Result<Vec<Effect>> {
-        let (key, members_only) = (Table::State.key(&[b"members only"]), self.settings.members_only);
-        let mut effects = Vec::new();
-        if storage.read::<bool>(&key)? != Some(members_only) {
-            for (_, deposit) in storage.rows::<Deposit>(&Table::Deposit.key(&[]), ALL)? {
-                if deposit.is_restricted != members_only {
-                    effects.extend(self.withdraw_deposit(storage, now, &deposit.view)?);
-                }
-            }
-            storage.write(&key, &members_only, None)?;
-        }
-        Ok(effects)
     }
 
     /// The first hubs to probe now. Each is due again after [`STANDBY_PROBE_MS`].
@@ -287,12 +334,17 @@ impl Hub {
         let was_silent = probed.is_silent;
         probed.is_silent = now.since_ms(probed.heard) >= STANDBY_SILENCE_MS;
         storage.write(&key, &probed, Some(now.plus_ms(STANDBY_PROBE_MS)))?;
-        if probed.is_silent && !was_silent {
+        if probed.is_silent != was_silent {
             for (_, view) in standing_by(storage, first, ALL)? {
                 storage.reschedule(&deposit_key(&view), now)?;
             }
         }
         Ok(())
+    }
+
+    /// A members-only hub announces nothing, whatever was signed.
+    fn shown(&self, deposit: &Deposit) -> Option<Shown> {
+        deposit.shown.map(|shown| if self.settings.members_only { Shown::Employers } else { shown })
     }
 
     fn current(
@@ -302,7 +354,7 @@ impl Hub {
         deposit: &Deposit,
     ) -> Result<Option<Signed<Summary>>> {
         let Some(position) = deposit.position(now).0 else { return Ok(None) };
-        if deposit.is_restricted != self.settings.members_only || !deposit.is_active(storage)? {
+        if !deposit.is_active(storage)? {
             return Ok(None);
         }
         let bytes = read_lease(storage, &deposit.view, position)?;
@@ -315,13 +367,13 @@ impl Hub {
         storage: &mut dyn Storage,
         now: Timestamp,
         mut account: Account,
-        leases: &Leases,
-        tombstones: &Tombstones,
-        standby_for: Option<HubAddress>,
-    ) -> Result<(), Failure> {
+        offer: Offer,
+    ) -> Result<Vec<Effect>, Failure> {
+        let Offer { leases, tombstones, standby_for, standby, partners, hidden, card } = offer;
         let (view, first, last) = (account.view, leases.first(), leases.last());
-        let is_restricted = self.settings.members_only;
+        let is_restricted = leases.all()[0].is_restricted();
         let is_legal = first.view() == view
+            && (is_restricted || !self.settings.members_only)
             && *first.reach().node() == self.id
             && leases.all().iter().all(|lease| lease.is_restricted() == is_restricted)
             && first.issued() <= now.plus_ms(DAY_MS)
@@ -330,16 +382,39 @@ impl Hub {
             && tombstones.ceiling() >= last.sequence()
             && first.sequence() >= account.series
             && first.sequence() > ceiling(storage, &view)?
-            && standby_for.as_ref().is_none_or(|other| other.is_legal() && other.node != self.id);
+            && standby_for.iter().chain(&standby).all(|other| other.is_legal() && other.node != self.id);
         require(is_legal, Denial::Illegal)?;
+        self.check_card(storage, &leases, card.as_ref())?;
 
         let mut rows: Vec<(u8, Vec<u8>)> =
             (0..TOMBSTONES).zip(leases.all().iter().map(Signed::encode)).collect();
         let count = u8::try_from(rows.len()).map_err(|_| Denial::Illegal)?;
-        rows.push((TOMBSTONES, wire::encode(tombstones)));
+        rows.push((TOMBSTONES, wire::encode(&tombstones)));
         let bytes: usize = rows.iter().map(|(_, row)| row.len()).sum();
-        let growth = bytes.saturating_sub(load(storage, &view)?.map_or(0, |old| old.bytes));
+        let old = load(storage, &view)?;
+        let growth = bytes.saturating_sub(old.as_ref().map_or(0, |old| old.bytes));
         require(growth == 0 || self.has_room(storage, growth)?, Denial::Full)?;
+
+        // Handing a narrowed series in again does not make it public.
+        let is_narrowed =
+            |old: &Deposit| old.sequence == first.sequence() && old.shown != Some(Shown::Everybody);
+        let is_public = !is_restricted && !old.as_ref().is_some_and(is_narrowed);
+        let mut effects = vec![Effect::LeasesDue];
+        if is_restricted && old.is_some_and(|old| !old.is_restricted) {
+            // What was public is withdrawn at once, whether or not she says so.
+            let tombstones =
+                Some(read_tombstones(storage, &view)?).filter(|old| old.ceiling() < first.sequence());
+            effects.extend(tombstones.map(|tombstones| Effect::Withdraw { tombstones, is_member: true }));
+        }
+        // Leases of a members-only hub of 0.6.0 that are renewed without her choice keep their readers.
+        if hidden.is_some() || partners || !is_restricted || !hiding::is_undecided(storage, &view)? {
+            self.set_audience(storage, now, view, partners || !is_restricted, hidden.as_ref())?;
+        }
+        if is_restricted {
+            self.note_unannounced(storage, &view, first.sequence(), last.expires())?;
+        } else {
+            self.note_announced(storage, &view)?;
+        }
 
         end(storage, &view)?;
         for (position, row) in &rows {
@@ -355,6 +430,8 @@ impl Hub {
             bytes,
             is_restricted,
             standby_for: standby_for.as_ref().map(|other| other.node.clone()),
+            shown: Some(if is_public { Shown::Everybody } else { Shown::Employers }),
+            other: standby.or_else(|| standby_for.clone()),
         };
         storage.write(&deposit_key(&view), &deposit, Some(now))?;
         if let Some(address) = standby_for {
@@ -374,7 +451,9 @@ impl Hub {
         )?;
         account.series = deposit.sequence;
         account.save(storage)?;
-        Ok(mail::schedule_ending(storage, now, &account)?)
+        mail::schedule_ending(storage, now, &account)?;
+        self.keep_card(storage, now, &leases, deposit.standby_for.is_some(), card.as_ref())?;
+        Ok(effects)
     }
 
     /// Withdraws a series with the tombstones that were deposited with it.
@@ -384,24 +463,29 @@ impl Hub {
         now: Timestamp,
         view: &PublicKey,
     ) -> Result<Option<Effect>> {
-        if load(storage, view)?.is_none() {
-            return Ok(None);
+        let Some(deposit) = load(storage, view)? else { return Ok(None) };
+        let tombstones = read_tombstones(storage, view)?;
+        if let Some(to) = deposit.other.filter(|_| deposit.is_restricted) {
+            retractions::schedule(storage, now, &Retraction { to, tombstones: tombstones.clone() })?;
         }
-        let tombstones: Tombstones =
-            wire::decode_kept(&read_lease(storage, view, TOMBSTONES)?).map_err(damaged)?;
-        self.withdrawn(storage, now, view, tombstones.ceiling())?;
-        Ok(Some(Effect::Withdraw { tombstones, is_member: true }))
+        let ceiling = tombstones.ceiling();
+        let effect = self.withdrawal(storage, tombstones, true)?;
+        self.withdrawn(storage, now, view, ceiling)?;
+        Ok(Some(effect))
     }
 
     pub(super) fn confirm_withdrawal(
         &self,
+        storage: &mut dyn Storage,
         now: Timestamp,
         tombstones: Tombstones,
         is_member: bool,
-    ) -> Outcome {
+    ) -> Result<Outcome> {
         let confirmation =
             Acknowledgement { node: self.node.public(), tombstone: tombstones.all()[0].id(), at: now };
-        let response = Response::Withdrawn(Signed::sign(confirmation, &self.node));
-        Outcome::new(response, vec![Effect::Withdraw { tombstones, is_member }])
+        let (view, ceiling) = (tombstones.view(), tombstones.ceiling());
+        let effect = self.withdrawal(storage, tombstones, is_member)?;
+        self.withdrawn(storage, now, &view, ceiling)?;
+        Ok(Outcome::new(Response::Withdrawn(Signed::sign(confirmation, &self.node)), vec![effect]))
     }
 }

@@ -1,6 +1,11 @@
 //! A hub as the gateway of clients that reach nobody else: it searches for them, and passes their requests on to other hubs.
 
-use super::{Failure, Hub, Next, Outcome, Result, admission, mailboxes::Account, require};
+use super::{
+    Failure, Hub, Next, Outcome, Result, admission,
+    mailboxes::Account,
+    reading::{Reading, Wanted},
+    require,
+};
 use crate::{
     hub::{
         HubAddress,
@@ -46,8 +51,10 @@ pub enum Errand {
     SuggestJobs(PublicKey),
     /// The same for the jobs that require one of these occupations.
     ListJobs(Vec<crate::skill::SkillId>),
-    /// Answer [`Response::Found`] with the summaries of these views.
+    /// Answer [`Response::Found`] with the public summaries of these views.
     FindSummaries(Vec<PublicKey>),
+    /// Answer with [`Hub::read`].
+    Read(Reading),
     /// Answer with a report from the counts of jobs, for this member if one has asked.
     #[doc(hidden)]
     ReportTrends(crate::hub::trends::TrendQuery, Option<PublicKey>),
@@ -85,13 +92,12 @@ impl Client {
 impl Hub {
     pub(super) fn search(
         &mut self,
-        storage: &mut dyn Storage,
         now: Timestamp,
         client: &Client,
         search: Search,
     ) -> Result<Outcome, Failure> {
         require(search.is_legal(), Denial::Illegal)?;
-        self.charge_search(storage, now, client)?;
+        client.take_turn(&mut self.gateway.searches, now)?;
         let mut outcome = Outcome::from(Response::Denied(Denial::Unsupported));
         outcome.search = Some(search);
         Ok(outcome)
@@ -102,15 +108,19 @@ impl Hub {
         storage: &dyn Storage,
         now: Timestamp,
         client: &Client,
+        signer: PublicKey,
         views: Vec<PublicKey>,
     ) -> Result<Outcome, Failure> {
         require(views.len() <= HUB_SUMMARIES_MAX, Denial::Illegal)?;
-        self.admit_reader(storage, now, client)?;
+        match self.order_reading(storage, now, signer, Wanted::Summaries(views.clone())) {
+            Err(Failure::Denied(_)) => self.admit_reader(storage, now, client)?,
+            outcome => return outcome,
+        }
         let errand = Some(Errand::FindSummaries(views));
         Ok(Outcome { errand, ..Outcome::from(Response::Denied(Denial::Unsupported)) })
     }
 
-    /// Admits a client that may search, without charging it for a search.
+    /// Admits a client to what is public.
     pub(super) fn admit_reader(
         &mut self,
         storage: &dyn Storage,
@@ -118,13 +128,10 @@ impl Hub {
         client: &Client,
     ) -> Result<(), Failure> {
         require(!self.has_barred(storage, &client.contact.node)?, Denial::NotMember)?;
-        if self.settings.members_only {
-            admission::payer(storage, &client.contact.node)?.ok_or(Denial::NotMember)?;
-        }
         Ok(client.take_turn(&mut self.gateway.proxied, now)?)
     }
 
-    /// Admits and charges a search that a hosted workspace runs on the hub's index itself, like an [`Action::Search`].
+    /// Admits and charges a search that a hosted workspace runs on the hub's public index itself, like an [`Action::Search`].
     #[doc(hidden)]
     pub fn admit_search(
         &mut self,
@@ -136,19 +143,9 @@ impl Hub {
         let client = Client { contact: from.clone(), party: Party::of(from) };
         let charged = match self.has_barred(storage, &from.node)? {
             true => Err(Denial::NotMember.into()),
-            false => self.charge_search(storage, now, &client),
+            false => client.take_turn(&mut self.gateway.searches, now).map_err(Failure::from),
         };
         self.counted(charged)
-    }
-
-    fn charge_search(
-        &mut self,
-        storage: &mut dyn Storage,
-        now: Timestamp,
-        client: &Client,
-    ) -> Result<(), Failure> {
-        client.take_turn(&mut self.gateway.searches, now)?;
-        Ok(self.charge_find(storage, now, &client.contact.node)??)
     }
 
     pub(super) fn proxy(
@@ -163,7 +160,7 @@ impl Hub {
         if hub == self.id {
             return self.carry_out_for(storage, now, client, request);
         }
-        if self.settings.members_only {
+        if !self.settings.board {
             admission::payer(storage, &client.contact.node)?.ok_or(Denial::NotMember)?;
         }
         client.take_turn(&mut self.gateway.proxied, now)?;
@@ -206,7 +203,7 @@ impl Hub {
         from: &Contact,
         node: &NodeId,
     ) -> Result<(), Failure> {
-        require(!self.settings.members_only, Denial::NotMember)?;
+        require(self.settings.board, Denial::NotMember)?;
         if !storage.contains(&self.guest(node))? {
             let party = Party::of(from).number().to_be_bytes();
             require(self.has_room_for_guests(storage)?, Denial::Full)?;
@@ -217,7 +214,7 @@ impl Hub {
     }
 
     pub(super) fn is_guest(&self, storage: &dyn Storage, node: &NodeId) -> Result<bool> {
-        Ok(!self.settings.members_only && storage.contains(&self.guest(node))?)
+        Ok(self.settings.board && storage.contains(&self.guest(node))?)
     }
 
     /// Half of the quota is out of the reach of guests, who need no invitation.
@@ -229,7 +226,7 @@ impl Hub {
         self.mark("guest", &[&super::node_key(node)])
     }
 
-    /// HTTPS names no node, so this is how an admitted one writes to the members of a members-only hub.
+    /// HTTPS names no node, so this is how an admitted one shows itself.
     fn carry_out_for(
         &mut self,
         storage: &mut dyn Storage,

@@ -274,13 +274,19 @@ impl Hub {
     }
 }
 
+/// Whether a member of a former members-only hub has not chosen her readers since.
+pub(super) fn is_undecided(storage: &dyn Storage, view: &PublicKey) -> Result<bool> {
+    Ok(was_members_only(storage)?
+        && storage.read::<Choice>(&choice_key(view))?.is_none_or(|choice| choice.partners.is_none()))
+}
+
 /// The members of a former members-only hub whose leases are still those that they signed for it.
 fn former_views(storage: &dyn Storage) -> Result<Vec<PublicKey>> {
     let mut views = Vec::new();
     if was_members_only(storage)? {
         for (key, _) in storage.rows::<IgnoredAny>(&Table::Deposit.key(&[]), ALL)? {
             let view = view_in(&key)?;
-            if storage.read::<Choice>(&choice_key(&view))?.is_none_or(|choice| choice.partners.is_none()) {
+            if is_undecided(storage, &view)? {
                 views.push(view);
             }
         }

@@ -46,4 +46,9 @@ pub enum MailEvent {
     StatusEnds(String, Timestamp),
     /// Her consent to a staff map ends at this instant.
     StaffConsentEnds(Timestamp),
+    /// Only confirmed employers read her profile from now on.
+    Narrowed {
+        /// Whether it was public.
+        was_public: bool,
+    },
 }

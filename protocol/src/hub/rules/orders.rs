@@ -1,9 +1,13 @@
 //! The dispatch of verified orders.
 
 use super::{
-    Effect, Errand, Failure, Hub, Next, Outcome, Result, folders, gateway, listing,
+    Effect, Errand, Failure, Hub, Next, Outcome, Result,
+    deposits::Offer,
+    folders, gateway, listing,
     messages::{self, Head, Incoming, Room},
-    nodes, organisations, relays, require, staff_maps,
+    nodes, organisations,
+    reading::Wanted,
+    relays, require, staff_maps,
 };
 use crate::{
     hub::{
@@ -84,15 +88,12 @@ impl Hub {
                 self.receive_guest(storage, now, from, &NodeId::of(&signer))?;
                 done(Vec::new())
             }
-            Action::Search(search) => self.search(
-                storage,
-                now,
-                &gateway::Client::new(from, &signer, account.as_ref().ok()),
-                search,
-            )?,
+            Action::Search(search) => {
+                self.search(now, &gateway::Client::new(from, &signer, account.as_ref().ok()), search)?
+            }
             Action::Summaries(views) => {
                 let client = gateway::Client::new(from, &signer, account.as_ref().ok());
-                self.find_summaries(storage, now, &client, views)?
+                self.find_summaries(storage, now, &client, signer, views)?
             }
             Action::Proxy { hub, request } => {
                 let client = gateway::Client::new(from, &signer, account.as_ref().ok());
@@ -128,18 +129,22 @@ impl Hub {
                 done(Vec::new())
             }
             Action::CheckIn { token } => self.check_in(storage, now, &account?.view, token)?.into(),
-            Action::Scores(_) | Action::Profiles { .. } => return Err(Denial::Unsupported.into()),
-            Action::Deposit { leases, tombstones, standby_for, card, .. } => {
-                let (account, is_standby) = (account?, standby_for.is_some());
-                self.check_card(storage, &leases, card.as_ref())?;
-                self.deposit(storage, now, account, &leases, &tombstones, standby_for)?;
-                self.keep_card(storage, now, &leases, is_standby, card.as_ref())?;
-                Outcome::new(Response::Mailbox(self.status(storage, now, &signer)?), vec![Effect::LeasesDue])
+            Action::Scores(search) => {
+                self.order_reading(storage, now, signer, Wanted::Scores(Box::new(search)))?
+            }
+            Action::Profiles { search, skip, take } => {
+                let wanted =
+                    Wanted::Profiles { search: Box::new(search), skip: skip.into(), take: take.into() };
+                self.order_reading(storage, now, signer, wanted)?
+            }
+            Action::Deposit { leases, tombstones, standby_for, standby, partners, hidden, card } => {
+                let offer = Offer { leases, tombstones, standby_for, standby, partners, hidden, card };
+                let effects = self.deposit(storage, now, account?, offer)?;
+                Outcome::new(Response::Mailbox(self.status(storage, now, &signer)?), effects)
             }
             Action::Withdraw(tombstones) => {
                 require(tombstones.view() == signer, Denial::Illegal)?;
-                self.withdrawn(storage, now, &signer, tombstones.ceiling())?;
-                self.confirm_withdrawal(now, tombstones, is_member)
+                self.confirm_withdrawal(storage, now, tombstones, is_member)?
             }
             Action::Host(hosting) => self.host(storage, now, signer, &hosting)?.into(),
             Action::Unhost { posting, tombstone } => {

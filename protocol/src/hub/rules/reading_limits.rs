@@ -266,6 +266,23 @@ impl Hub {
         Ok(delivery)
     }
 
+    /// Until when a reader gets no new profiles, if a limit has withheld some.
+    pub(super) fn reading_limit(
+        &self,
+        storage: &dyn Storage,
+        now: Timestamp,
+        reader: &Reader,
+    ) -> Result<Option<Timestamp>> {
+        let mut until = None;
+        for payer in [&reader.account().0].into_iter().chain(reader.partner.as_ref().map(PublicKey::as_bytes))
+        {
+            let reached = storage.read::<LimitReached>(&self.reached_key(payer))?;
+            let reached = reached.filter(|one| !matches!(one.limit, Limit::Searches | Limit::Messages));
+            until = until.max(reached.map(|one| one.until));
+        }
+        Ok(until.filter(|until| now < *until))
+    }
+
     /// The organisations that have received a member's profile, the latest first.
     pub(super) fn seen_by(
         &self,

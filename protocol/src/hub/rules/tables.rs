@@ -151,6 +151,8 @@ pub(super) enum Table {
     Escrow = b'j',
     /// By what an escrow is asked for with, and the vault's id.
     EscrowHandle = b'y',
+    /// By view: tombstones for her other hub.
+    Retraction = b'}',
 }
 
 impl Table {
@@ -188,6 +190,7 @@ fn timer(key: &[u8], at: u64) -> Vec<u8> {
         (Table::Alert, Work::Alerts),
         (Table::Card, Work::Cards),
         (Table::First, Work::Probes),
+        (Table::Retraction, Work::Retractions),
         (Table::Queue, Work::Relays),
         (Table::Notification, Work::Mails),
     ];

@@ -229,7 +229,7 @@ impl Peer {
 
     /// Whether a hub's own index has everybody whom its clients may find.
     pub(super) fn answers_clients_alone(&self, now: Timestamp) -> bool {
-        self.is_complete_replica(now) || self.is_members_only()
+        self.is_complete_replica(now)
     }
 
     /// Whether a search of a hub's own index misses nobody.
@@ -253,10 +253,7 @@ impl Peer {
             search.replicas.asked.iter().map(|replica| replica.matched).chain([search.routing.matched()]);
         let matched = elsewhere.fold(search.coverage.matched.max(search.leads.len()), usize::max);
         let mut leads: Vec<_> = mem::take(&mut search.leads).into_values().collect();
-        leads.retain(|lead| {
-            self.catalogue.is_believed(&lead.summary, now)
-                && (self.is_members_only() || !lead.summary.is_restricted())
-        });
+        leads.retain(|lead| self.catalogue.is_believed(&lead.summary, now) && !lead.summary.is_restricted());
         if leads.iter().all(|lead| lead.own_place.is_some()) {
             leads.sort_by_key(|lead| lead.own_place);
         } else {
@@ -274,11 +271,7 @@ impl Peer {
         summaries.iter().filter_map(Tag::referenced_by).for_each(|tag| _ = confirmed.remove(&tag));
         summaries.extend(confirmed.into_iter().map(Tag::reference).take(KNOWN_LEADS_MAX - LEADS_MAX));
         search.coverage.cells = search.routing.coverage();
-        let complete = if self.is_members_only() {
-            self.has_spare_capacity()
-        } else {
-            self.has_covered(&search.coverage)
-        };
+        let complete = self.has_covered(&search.coverage);
         let (matched, held) = (count(matched), count(self.summaries()));
         let found = Found { summaries, matched, held, complete, limit_until: None };
         self.delegation.for_clients.insert(id, Some(Response::Found(found)));

@@ -236,8 +236,7 @@ impl Peer {
         }
         let mut decoded = signed::decode_all(&unverified).into_iter();
         let new = new.into_iter().filter_map(|verified| verified.or_else(|| decoded.next()?.ok()));
-        let (unkept, new): (Vec<_>, Vec<_>) =
-            new.partition(|summary| summary.is_restricted() || self.is_members_only());
+        let (unkept, new): (Vec<_>, Vec<_>) = new.partition(Signed::is_restricted);
         summaries.extend(unkept.into_iter().filter(|summary| self.accept_unkept_lead(now, from, summary)));
         let new: Vec<Item> = new.into_iter().map(Item::Summary).collect();
         let admitted = self.admit_all(now, &new, &Source::told(Party::SEARCHES, lent));

@@ -31,6 +31,8 @@ pub struct HubStatus {
     pub mailboxes_max: u64,
     /// Members whose leases are deposited.
     pub series: u64,
+    /// Profiles that only confirmed employers can read, while the hub runs.
+    pub profiles: usize,
     /// Employers who joined with a code.
     pub employers: u64,
     /// Stored messages.

@@ -1,9 +1,6 @@
-//! Members-only hubs: the gate before a hub's peer, and an employer's connections to the hubs that it has joined.
+//! An employer's connections to the hubs that it has joined.
 
-use knackmesh_protocol::{
-    id::NodeId,
-    peer::{Input, Peer},
-};
+use knackmesh_protocol::id::NodeId;
 use tracing::warn;
 
 use crate::{
@@ -11,16 +8,6 @@ use crate::{
     network,
     runtime::Node,
 };
-
-/// Lets a members-only peer answer the search in `input`, if `take_find` finds its sender admitted and within the daily budget.
-pub(crate) fn gate(peer: &mut Peer, input: &Input, take_find: impl FnOnce(&NodeId) -> bool) {
-    if let Input::Request { from, channel, bytes } = input
-        && peer.needs_admission(bytes)
-        && take_find(&from.node)
-    {
-        peer.allow_find(*channel);
-    }
-}
 
 #[knackmesh_macros::operations]
 impl Node {

@@ -95,7 +95,13 @@ impl Node {
     /// Those of `views` that are withdrawn and not published again, with their ceilings.
     #[operation(tuple, Computer, Internal)]
     pub(crate) fn find_withdrawn(&self, views: &[PublicKey]) -> Vec<(PublicKey, u64)> {
-        let all = views.iter().map(|view| (*view, self.withdrawn_ceiling(view)));
+        let table = self.own.store.mailboxes();
+        let stored = |view: &PublicKey| match &self.hub_server {
+            Some(server) => server.hub.withdrawn_up_to(&table, view).unwrap_or(Some(0)),
+            None => Some(0),
+        };
+        let all =
+            views.iter().filter_map(|view| Some((*view, self.withdrawn_ceiling(view).max(stored(view)?))));
         all.filter(|(view, ceiling)| *ceiling > 0 && self.shelf.summary(view).is_none()).collect()
     }
 

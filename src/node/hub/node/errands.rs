@@ -1,7 +1,7 @@
 //! What a hub does for a member's browser, which can neither fetch from other sites nor dial.
 
 use knackmesh_protocol::hub::{
-    request::{Denial, DocumentKind, Response},
+    request::{Denial, DocumentKind, Found, Response},
     rules::Errand,
 };
 use tracing::debug;
@@ -28,7 +28,11 @@ impl Node {
                 self.respond_as_hub(requester, Response::Done).await;
             }
             (Errand::FindSummaries(views), requester) => {
-                let response = self.summaries_of(&views);
+                let found = Found { summaries: self.public_summaries(&views), ..Found::default() };
+                self.respond_as_hub(requester, Response::Found(found)).await;
+            }
+            (Errand::Read(reading), requester) => {
+                let response = self.read_profiles(&reading);
                 self.respond_as_hub(requester, response).await;
             }
             (Errand::SuggestJobs(member), requester) => {

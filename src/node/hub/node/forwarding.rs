@@ -8,8 +8,9 @@ use std::{
 use knackmesh_protocol::{
     hub::{
         request::{Denial, Request, Response},
-        rules::Relay,
+        rules::{Relay, Retraction},
         storage::StorageError,
+        withdrawals,
     },
     id::NodeId,
     key::PublicKey,
@@ -52,6 +53,7 @@ pub(super) enum Purpose {
     Locate(NodeId, Requester),
     Relay(Relay),
     Probe(NodeId),
+    Retraction(Retraction),
 }
 
 impl Outgoing {
@@ -62,7 +64,9 @@ impl Outgoing {
 
     /// How many more relays or probes can begin.
     pub(super) fn room(&self) -> usize {
-        let is_background = |purpose: &&Purpose| matches!(purpose, Purpose::Probe(_) | Purpose::Relay(_));
+        let is_background = |purpose: &&Purpose| {
+            matches!(purpose, Purpose::Probe(_) | Purpose::Relay(_) | Purpose::Retraction(_))
+        };
         BACKGROUND_MAX.saturating_sub(self.waiting.values().filter(is_background).count())
     }
 
@@ -97,7 +101,7 @@ impl Node {
         if Kind::of(&request) != Some(Kind::Hub) {
             return self.send_as_hub(to, Vec::new(), request, Purpose::Forward(requester)).await;
         }
-        // A members-only hub that has admitted this node has not admitted its clients.
+        // A hub that has admitted this node has not admitted its clients.
         if self.peer.has_joined(&to) {
             return self.respond_as_hub(requester, Response::Denied(Denial::NotMember)).await;
         }
@@ -150,6 +154,19 @@ impl Node {
         Ok(())
     }
 
+    /// Tells members' other hubs of withdrawals that the network does not carry.
+    pub(super) async fn send_due_retractions(&mut self) -> Result<(), StorageError> {
+        let Some(server) = &mut self.hub_server else { return Ok(()) };
+        let room = server.outgoing.room();
+        let due = server.transact(&self.own.store, |hub, table| hub.due_retractions(table, now(), room))?;
+        let due = Vec::from_iter(due.into_iter().map(|one| (server.dialable(one.to.addresses.clone()), one)));
+        for (addresses, one) in due {
+            let request = withdrawals::Request::Offer(vec![one.tombstones.clone()]).to_request();
+            self.send_as_hub(one.to.node.clone(), addresses, request, Purpose::Retraction(one)).await;
+        }
+        Ok(())
+    }
+
     /// A node has connected: relays for it need not wait.
     pub(crate) fn hurry_relays(&mut self, node: &NodeId) {
         if let Some(server) = &mut self.hub_server {
@@ -186,6 +203,12 @@ impl Node {
                 let response = result.ok().and_then(|bytes| Request::read_response(&bytes).ok());
                 let _ =
                     server.transact(store, |hub, table| hub.probed(table, now(), &node, response.is_some()));
+            }
+            Purpose::Retraction(retraction) => {
+                let response = result.ok().and_then(|bytes| withdrawals::Request::read_response(&bytes).ok());
+                if response == Some(withdrawals::Response::Taken) {
+                    let _ = server.transact(store, |hub, table| hub.retracted(table, &retraction));
+                }
             }
             Purpose::Relay(relay) => {
                 if let Ok(response) = result {

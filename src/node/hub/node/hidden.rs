@@ -42,6 +42,9 @@ impl Node {
         if crate::system::is_browser() || earlier == removed {
             return Ok(());
         }
+        if let Some(server) = &mut self.hub_server {
+            server.profiles.review();
+        }
         let jobs = self.own.store.saved_jobs().numbers(true)?;
         for number in jobs {
             let heads = self.own.store.saved_jobs().match_heads(number, now())?;

@@ -81,21 +81,24 @@ impl Node {
     /// Returns the pause until the next step. One kind of work does not hold up the others when it fails.
     async fn hub_step(&mut self) -> Result<Duration, StorageError> {
         let mut result =
-            self.watch_hub_clock().and(self.end_series_of_other_audience()).and(self.announce_due_leases());
+            self.watch_hub_clock().and(self.announce_due_leases()).and(self.refresh_profiles(STEP));
         result = result.and(self.announce_due_cards());
         result = result.and(self.tend_hub_postings()).and(self.schedule_warnings());
-        for work in [Work::Expiry, Work::Relays, Work::Probes, Work::Adverts] {
+        for work in [Work::Expiry, Work::Relays, Work::Probes, Work::Retractions, Work::Adverts] {
             if self.pause_before(work)? == Duration::ZERO {
                 result = result.and(match work {
                     Work::Relays => self.send_due_relays().await,
                     Work::Probes => self.send_due_probes().await,
+                    Work::Retractions => self.send_due_retractions().await,
                     Work::Adverts => self.fetch_due_adverts().await,
                     _ => self.expire_rows(),
                 });
             }
         }
         result?;
-        if self.has_unlisted_postings() {
+        if self.has_unlisted_postings()
+            || self.hub_server.as_ref().is_some_and(|one| !one.profiles.is_current())
+        {
             return Ok(Duration::ZERO);
         }
         let all = [
@@ -104,6 +107,7 @@ impl Node {
             Work::Expiry,
             Work::Relays,
             Work::Probes,
+            Work::Retractions,
             Work::Postings,
             Work::Adverts,
         ];
@@ -113,7 +117,7 @@ impl Node {
     fn pause_before(&self, work: Work) -> Result<Duration, StorageError> {
         let Some(server) = &self.hub_server else { return Ok(PAUSE_MAX) };
         // The end of a request makes room, and the next step due.
-        if matches!(work, Work::Relays | Work::Probes) && server.outgoing.room() == 0 {
+        if matches!(work, Work::Relays | Work::Probes | Work::Retractions) && server.outgoing.room() == 0 {
             return Ok(PAUSE_MAX);
         }
         if work == Work::Adverts && self.advert_room() == 0 {
@@ -179,24 +183,15 @@ impl Node {
         server.decide(&self.own.store, |hub, table| hub.schedule_warnings(table))?.saved
     }
 
-    /// One lookup, unless the operator has changed the audience.
-    fn end_series_of_other_audience(&mut self) -> Result<(), StorageError> {
-        let Some(server) = &mut self.hub_server else { return Ok(()) };
-        let decision = server.decide(&self.own.store, |hub, table| hub.settle_audience(table, now()))?;
-        self.carry_out_effects(decision.value);
-        decision.saved
-    }
-
     fn announce_due_leases(&mut self) -> Result<(), StorageError> {
         let Some(mut server) = self.hub_server.take() else { return Ok(()) };
         let ceiling = |view: &PublicKey| self.withdrawn_ceiling(view);
         let decision =
             server.decide(&self.own.store, |hub, table| hub.announcements(table, now(), &ceiling, STEP));
-        let is_public = !server.hub.settings().members_only;
         self.hub_server = Some(server);
         let decision = decision?;
         for lease in &decision.value {
-            self.announce_lease(lease, is_public);
+            self.announce_lease(lease);
         }
         decision.saved
     }
@@ -209,7 +204,7 @@ impl Node {
         self.hub_server = Some(server);
         let decision = decision?;
         for lease in &decision.value.leases {
-            self.announce_lease(lease, true);
+            self.announce_lease(lease);
         }
         for tombstones in &decision.value.tombstones {
             self.take_tombstones(tombstones);

@@ -1,10 +1,7 @@
 //! Members who have changed hubs: a searcher takes their change of address, and a hub looks their summaries up.
 
 use knackmesh_protocol::{
-    hub::{
-        moves::Moved,
-        request::{Found, Response},
-    },
+    hub::moves::Moved,
     key::PublicKey,
     message::{self, Refusal},
     peer::Contact,
@@ -21,14 +18,10 @@ impl Node {
         Some(Moved::response(self.own.commit(taken).map_err(|_| Refusal::Busy)))
     }
 
-    pub(super) fn summaries_of(&self, views: &[PublicKey]) -> Response {
-        let mut found = Found::default();
+    pub(super) fn public_summaries(&self, views: &[PublicKey]) -> Vec<message::Envelope> {
         // The store may lack a withdrawal.
-        if self.shelf.refused().is_none() {
-            let held = views.iter().filter_map(|view| self.shelf.items.summary(view).ok().flatten());
-            let visible = held.filter(|summary| self.peer.is_members_only() || !summary.is_restricted());
-            found.summaries = visible.map(|summary| message::Envelope(summary.encode())).collect();
-        }
-        Response::Found(found)
+        let views = if self.shelf.refused().is_none() { views } else { &[] };
+        let held = views.iter().filter_map(|view| self.shelf.items.summary(view).ok().flatten());
+        held.map(|summary| message::Envelope(summary.encode())).collect()
     }
 }

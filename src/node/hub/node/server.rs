@@ -13,6 +13,7 @@ use std::{
 use knackmesh_protocol::{
     hub::{
         HubAddress,
+        profiles::ProfileIndex,
         request::{Denial, Request, Response},
         rules::{ClockJump, Effect, Hub, Next, Outcome, Safeguard, Settings, clock_jump},
         series::Tombstones,
@@ -22,15 +23,14 @@ use knackmesh_protocol::{
     id::NodeId,
     key::PublicKey,
     limits::{HUB_DISK_RESERVE_BYTES, HUB_DOCUMENTS_AT_ONCE_MAX, MESSAGE_BYTES_MAX},
-    message::Refusal,
-    peer::{CommandId, Contact, Group, Input},
+    peer::{CommandId, Contact, Group},
     request::TypedRequest,
     time::Timestamp,
 };
 use tokio::{sync::Semaphore, time::Instant};
 use tracing::{debug, info, warn};
 
-use super::{audience::gate, forwarding::Outgoing, mails::Mails};
+use super::{forwarding::Outgoing, mails::Mails, profiles::Profiles};
 use crate::{
     api::{
         Error,
@@ -57,6 +57,7 @@ pub(crate) struct Server {
     pub(super) settings: HubSettings,
     pub(super) outgoing: Outgoing,
     pub(super) mails: Mails,
+    pub(super) profiles: Profiles,
     /// Room for the documents that are being fetched for browsers.
     pub(super) fetches: Arc<Semaphore>,
     /// The postings that may have changed since the hub listed them.
@@ -114,6 +115,7 @@ impl Server {
             settings: HubSettings::default(),
             outgoing: Outgoing::default(),
             mails: Mails::new(&own.home),
+            profiles: Profiles::default(),
             fetches: Arc::new(Semaphore::new(HUB_DOCUMENTS_AT_ONCE_MAX)),
             unlisted: BTreeSet::new(),
             searches: BTreeMap::new(),
@@ -151,6 +153,10 @@ impl Server {
         let mail = settings.mail.as_ref().map(|mail| mail.validate());
         if let Some(Err(error)) = &mail {
             warn!(%error, "the hub offers no e-mail notifications");
+        }
+        if self.hub.settings().members_only != (settings.audience == Audience::Members) {
+            self.hub.resume();
+            self.profiles.review();
         }
         let rules = self.hub.settings_mut();
         rules.name.clone_from(&settings.name);
@@ -210,6 +216,7 @@ impl Server {
         let (mut table, revision) = (store.mailboxes(), store.revision());
         let value = call(&mut self.hub, &mut table).inspect_err(|error| self.note_disk_error(error))?;
         let is_changed = table.is_changed();
+        self.profiles.touch(table.changed_keys().filter_map(Hub::profile_affected_by));
         let saved = table.commit().map_err(StorageError::from);
         store.mute_since(revision);
         match &saved {
@@ -290,6 +297,7 @@ impl Server {
             mailboxes: counted.mailboxes,
             mailboxes_max: rules.mailboxes_max as u64,
             series: counted.series,
+            profiles: self.profiles.count(),
             employers: counted.employers,
             messages: counted.messages,
             bytes: counted.bytes,
@@ -337,16 +345,11 @@ impl Node {
 
     pub(super) fn apply_hub_settings(&mut self, settings: HubSettings) {
         crate::clock::set_zone(settings.time_zone.clone());
-        let members_only = settings.audience == Audience::Members;
         match &mut self.hub_server {
             Some(server) => server.configure(&self.own.store, settings),
             None => {
                 self.hub_server.insert(Server::new(&self.own, settings)).unlisted.extend(self.notices.keys())
             }
-        }
-        // A running hub keeps its audience.
-        if self.network.is_none() {
-            self.peer.set_members_only(members_only);
         }
     }
 
@@ -477,6 +480,7 @@ impl Node {
                 self.take_tombstones(&tombstones);
                 return self.spreading.is_stored(&tombstones.view());
             }
+            Effect::Retract(tombstones) => return self.retract(&tombstones),
             Effect::Closed(view) => {
                 self.own.erasures.has_stale_copies = true;
                 self.stop_announcing(&view);
@@ -485,18 +489,6 @@ impl Node {
             Effect::LeasesDue | Effect::RelayDue | Effect::MailDue => {}
         }
         true
-    }
-
-    /// Lets a search through to the peer of a members-only hub, if its sender may search.
-    pub(crate) fn gate_input(&mut self, input: &Input) {
-        let Some(server) = &mut self.hub_server else { return };
-        let store = &self.own.store;
-        gate(&mut self.peer, input, |node| {
-            let charged = server.decide(store, |hub, table| hub.charge_find(table, now(), node));
-            let charged = charged.map_or(Err(Denial::Busy), |decision| decision.value);
-            server.unsaved += u64::from(charged == Err(Denial::Busy));
-            charged.is_ok()
-        });
     }
 
     /// Deletes the deposited leases that a tombstone from the network covers. If the disk refuses, that is tried again.
@@ -514,11 +506,8 @@ impl Node {
     /// Treats a withdrawal without a mailbox as a neighbour's offer, so that it is bounded by party. False if there is no room.
     fn take_from_stranger(&mut self, from: &Contact, tombstones: Tombstones) -> bool {
         let response = self.answer_withdrawals(from, withdrawals::Request::Offer(vec![tombstones]));
-        // `NotKept`: a members-only hub passes nothing on, and has nothing of that view.
-        match withdrawals::Request::read_response(&response) {
-            Ok(withdrawals::Response::Taken) => self.spreading.is_saved(),
-            other => matches!(other, Err(Refusal::NotKept)),
-        }
+        matches!(withdrawals::Request::read_response(&response), Ok(withdrawals::Response::Taken))
+            && self.spreading.is_saved()
     }
 }
 

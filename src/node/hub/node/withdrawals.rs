@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh_protocol::{
     hub::{
-        rules::clock_jump,
+        profiles::ProfileIndex,
+        rules::{clock_jump, has_closed_catalogue, open_catalogue},
         series::Tombstones,
         withdrawals::{Archive, Head, Request, Withdrawals},
     },
@@ -67,8 +68,7 @@ struct Unstored {
 struct HeldBack {
     until: Timestamp,
     latest: Timestamp,
-    /// Each with whether it is public.
-    leases: BTreeMap<PublicKey, (Signed<Summary>, bool)>,
+    leases: BTreeMap<PublicKey, Signed<Summary>>,
 }
 
 /// The series on the disk, and those that wait for it.
@@ -184,17 +184,17 @@ impl Spreading {
 
 impl Node {
     /// Announces a member's lease that is due. A repeat is cheap, and a withdrawn or outdated lease is ignored.
-    pub(crate) fn announce_lease(&mut self, lease: &Signed<Summary>, is_public: bool) {
+    pub(crate) fn announce_lease(&mut self, lease: &Signed<Summary>) {
         let view = lease.body().view();
         if lease.body().sequence() <= self.withdrawn_ceiling(&view) {
             return;
         }
         match &mut self.spreading.held_back {
             Some(held) if self.shelf.summary(&view).is_none() => {
-                held.leases.insert(view, (lease.clone(), is_public));
+                held.leases.insert(view, lease.clone());
             }
             _ => {
-                let outputs = self.peer.host(now(), lease, is_public);
+                let outputs = self.peer.host(now(), lease);
                 self.persist_hosted(outputs);
             }
         }
@@ -207,6 +207,25 @@ impl Node {
         }
         let outputs = self.peer.stop_hosting(view);
         self.persist_hosted(outputs);
+    }
+
+    /// Stops announcing a member who is for employers now. Other nodes' copies last until their lease ends.
+    pub(super) fn drop_public_lease(&mut self, view: &PublicKey) {
+        self.stop_announcing(view);
+        if self
+            .shelf
+            .summary(view)
+            .is_some_and(|held| *held.body().reach().node() == self.own.identity.node_id)
+        {
+            let outputs = self.peer.drop_lease(view);
+            self.persist_hosted(outputs);
+        }
+    }
+
+    /// Has a hub store a member's withdrawal, and tells nobody of it.
+    pub(super) fn keep_ceiling(&mut self, view: PublicKey, ceiling: u64) {
+        self.spreading.note_unstored(view, ceiling, None);
+        self.store_withdrawals(&[view]);
     }
 
     /// Keeps a series of the owner or of a member, applies its current tombstone here at once, and passes it on.
@@ -238,6 +257,7 @@ impl Node {
 
     fn store_withdrawal(&mut self, view: &PublicKey) -> Result<(), Error> {
         if let (Some(server), Some(unstored)) = (&mut self.hub_server, self.spreading.unstored.get(view)) {
+            server.profiles.touch([*view]);
             server.transact(&self.own.store, |hub, table| {
                 hub.withdrawn(table, now(), view, unstored.ceiling)
             })?;
@@ -257,6 +277,7 @@ impl Node {
         if self.hub_server.is_none() {
             return Ok(());
         }
+        let is_closed = has_closed_catalogue(&self.own.store.mailboxes())?;
         let held =
             BTreeSet::from_iter(self.shelf.items.series_heads().into_iter().map(|head| head.id.to_string()));
         let (mut before, mut ended) = ("~".to_owned(), Vec::new());
@@ -264,6 +285,12 @@ impl Node {
             let page = self.own.store.settings_between(WITHDRAWALS, "", &before, PAGE)?;
             let Some((last, _)) = page.last() else { break };
             before.clone_from(last);
+            if is_closed {
+                let mut ids = page.iter().filter_map(|(id, _)| id.parse::<Id>().ok());
+                let removed = ids.try_for_each(|id| self.own.store.remove(&WITHDRAWALS.at(&id)));
+                self.own.commit(removed.map_err(Error::from))?;
+                continue;
+            }
             for (id, series) in page.iter().filter(|(id, _)| !held.contains(id)) {
                 let (withdrawals, mut archive) = self.spreading.parts(&self.shelf.items);
                 withdrawals.take(now(), series, &mut archive);
@@ -272,13 +299,17 @@ impl Node {
             self.spreading.save(&self.shelf.items);
         }
         self.spreading.ended.extend(ended);
+        if let Some(server) = self.hub_server.as_mut().filter(|_| self.shelf.refused().is_none()) {
+            server.transact(&self.own.store, |_, table| open_catalogue(table))?;
+        }
         self.apply_due_tombstones();
         Ok(())
     }
 
     /// The highest ceiling that is known of a view; 0 for none.
     pub(crate) fn withdrawn_ceiling(&self, view: &PublicKey) -> u64 {
-        self.spreading.withdrawals.ceiling(view).max(self.peer.ceiling(view))
+        let unstored = self.spreading.unstored.get(view).map_or(0, |unstored| unstored.ceiling);
+        self.spreading.withdrawals.ceiling(view).max(self.peer.ceiling(view)).max(unstored)
     }
 
     /// A hub that knows nothing of the network announces nothing before `until`, by when its neighbours are connected.
@@ -300,6 +331,12 @@ impl Node {
         }
         if let Request::Offer(all) = &mut request {
             all.retain(|series| !self.own.is_guarded(&series.view()));
+            let (unannounced, public): (Vec<_>, _) =
+                std::mem::take(all).into_iter().partition(|series| self.is_unannounced(series));
+            *all = public;
+            if !unannounced.iter().all(|series| self.retract(series)) {
+                return refused(Refusal::Busy);
+            }
             all.iter().for_each(|series| self.await_series(series.view()));
         }
         let (withdrawals, mut archive) = self.spreading.parts(&self.shelf.items);
@@ -315,6 +352,14 @@ impl Node {
             }
         }
         Request::response(response)
+    }
+
+    fn is_unannounced(&self, series: &Tombstones) -> bool {
+        self.hub_server.as_ref().is_some_and(|server| {
+            // If the store cannot be read, the index knows.
+            let is_stored = server.hub.is_unannounced(&self.own.store.mailboxes(), series);
+            is_stored.unwrap_or_else(|_| server.profiles.has(&series.view()))
+        })
     }
 
     /// Has a view's series kept if its summary is stored here. Hubs and full replicas keep all series.
@@ -348,8 +393,8 @@ impl Node {
         self.delete_ended_series();
         self.apply_due_tombstones();
         if let Some(held) = self.spreading.held_back.take_if(|held| held.until <= now()) {
-            for (lease, is_public) in held.leases.into_values() {
-                self.announce_lease(&lease, is_public);
+            for lease in held.leases.into_values() {
+                self.announce_lease(&lease);
             }
         }
         for (request, peer, bytes) in self.spreading.withdrawals.take_requests() {
@@ -390,9 +435,9 @@ impl Node {
         self.peer.peers().iter().for_each(|node| self.spreading.connected(node));
     }
 
-    /// A member keeps nothing for others and leaves its own series to its hubs; a members-only hub names no view to anybody.
+    /// A member keeps nothing for others and leaves its own series to its hubs.
     fn exchanges_series(&self) -> bool {
-        !self.peer.is_members_only() && !self.is_hub_member()
+        !self.is_hub_member()
     }
 
     fn apply_due_tombstones(&mut self) {

@@ -47,7 +47,6 @@ pub(crate) struct Host {
 struct HubIndex {
     snapshot: Snapshot,
     items: ItemReader,
-    is_members_only: bool,
 }
 
 impl IndexReader for HubIndex {
@@ -56,11 +55,11 @@ impl IndexReader for HubIndex {
     }
 
     fn id(&self, view: &PublicKey) -> Result<Option<Id>, StoreError> {
-        self.items.summary_id(view, self.is_members_only)
+        self.items.summary_id(view)
     }
 
     fn summary(&self, view: &PublicKey) -> Option<Signed<Summary>> {
-        stored(&self.items, view).filter(|summary| self.is_members_only || !summary.is_restricted())
+        stored(&self.items, view)
     }
 }
 
@@ -143,11 +142,11 @@ impl Node {
         if self.shelf.refused().is_some() {
             return Err(Denial::Busy.into());
         }
-        let (items, is_members_only) = (self.shelf.items.reader(), self.peer.is_members_only());
+        let (items, profiles) = (self.shelf.items.reader(), self.profiles_version(&from.node)?);
         // A removal changes only the count, and a store that was made again repeats its serial numbers.
-        let state = (self.shelf.items.serial(), self.peer.summaries(), items.last_id()?);
+        let state = (self.shelf.items.serial(), self.peer.summaries(), items.last_id()?, profiles);
         let version = self.holds_everybody().then(|| Id::of(&wire::encode(&state)));
-        let reader = Box::new(HubIndex { snapshot: self.shelf.snapshot(), items, is_members_only });
+        let reader = Box::new(HubIndex { snapshot: self.shelf.snapshot(), items });
         Ok(SharedIndex { reader, version })
     }
 
