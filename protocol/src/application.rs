@@ -216,7 +216,12 @@ mod tests {
             let job = Job { place: place.into(), ..Job::default() };
             apply.inquiry(employer.public(), node.clone(), job).unwrap()
         };
-        let accepted = Tidings::Accepted { name: String::new(), contact: String::new(), text: String::new() };
+        let accepted = Tidings::Accepted {
+            name: String::new(),
+            contact: String::new(),
+            text: String::new(),
+            answers: Vec::new(),
+        };
         let letter = Letter::write(&provisional(offered("")), view.public(), 1, now, accepted).unwrap();
         let complete = Complete::new(apply.clone(), Signed::sign(letter, &view), None);
         assert!(apply.is_answered_by(&offered(""), &employer.did(), &node) && offered("").issued() == now);

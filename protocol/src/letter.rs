@@ -16,6 +16,7 @@ use crate::{
         ORGANISATION_BYTES_MAX,
     },
     matter::{Matter, ProjectInvitation},
+    screening::{self, Answer},
     signed::{Signed, Statement},
     text::is_visible,
     time::Timestamp,
@@ -112,6 +113,9 @@ pub enum Tidings {
         contact: String,
         /// What else the holder writes; may be empty.
         text: String,
+        /// The screening questions that the holder did not skip.
+        #[serde(default, skip_serializing_if = "Vec::is_empty")]
+        answers: Vec<Answer>,
     },
     /// The holder does not, and says why.
     Declined {
@@ -149,15 +153,23 @@ impl Tidings {
         }
     }
 
+    /// The answers of an acceptance.
+    pub fn answers(&self) -> &[Answer] {
+        if let Tidings::Accepted { answers, .. } = self { answers } else { &[] }
+    }
+
     /// The words together with the name or the matter in English, for a reader who is shown only a text.
     pub fn to_text(&self) -> String {
         match self {
-            Tidings::Accepted { name, text, .. } if !name.is_empty() => {
-                if text.is_empty() {
-                    format!("Name: {name}")
-                } else {
-                    format!("Name: {name}\n\n{text}")
-                }
+            Tidings::Accepted { name, text, answers, .. } => {
+                let said = answers
+                    .iter()
+                    .map(|one| format!("{}: {}", if one.yes { "Yes" } else { "No" }, one.question));
+                let head = Vec::from_iter(
+                    (!name.is_empty()).then(|| format!("Name: {name}")).into_iter().chain(said),
+                );
+                let gap = if head.is_empty() || text.is_empty() { "" } else { "\n\n" };
+                format!("{}{gap}{text}", head.join("\n"))
             }
             Tidings::Wrote { text, matter: Some(matter) } => matter.to_text(text),
             _ => self.words().to_owned(),
@@ -199,8 +211,11 @@ impl TryFrom<Draft> for Letter {
     fn try_from(d: Draft) -> Result<Self, LetterError> {
         let is_line = |text: &str, most: usize| text.len() <= most && !text.chars().any(char::is_control);
         let is_legal = match &d.tidings {
-            Tidings::Accepted { name, contact, text } => {
-                is_line(name, HEADER_VALUE_BYTES_MAX) && is_line(contact, CONTACT_BYTES_MAX) && is_text(text)
+            Tidings::Accepted { name, contact, text, answers } => {
+                is_line(name, HEADER_VALUE_BYTES_MAX)
+                    && is_line(contact, CONTACT_BYTES_MAX)
+                    && is_text(text)
+                    && screening::are_legal(answers.iter().map(|one| &one.question))
             }
             Tidings::Declined { text } | Tidings::Wrote { text, matter: None } => {
                 !text.is_empty() && is_text(text)
@@ -348,6 +363,7 @@ mod tests {
             name: String::new(),
             contact: contact.into(),
             text: String::new(),
+            answers: Vec::new(),
         };
         assert!(Letter::try_from(draft(accepted("bea@example.org"))).is_ok());
         assert_eq!(Letter::try_from(draft(accepted("a\nb"))), Err(LetterError::Text));

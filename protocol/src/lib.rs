@@ -25,6 +25,8 @@ pub use knackmesh_text::{extraction, keywords, linking, place, titles, vocabular
 
 mod encryption;
 pub mod limits;
+
+pub mod screening;
 pub mod signed;
 pub mod version;
 

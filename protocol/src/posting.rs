@@ -74,6 +74,9 @@ pub struct Details {
     /// For the role's needs in order, required ones first: the bytes of the advert's text that name each. Empty where none do.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub quotations: Vec<Range<usize>>,
+    /// What applicants are asked, to answer by yes or no.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub questions: Vec<String>,
     /// Whether people apply on the posting's page.
     #[serde(skip_serializing_if = "Not::not")]
     pub applies_outside: bool,
@@ -97,6 +100,9 @@ pub enum IllegalDetails {
     /// There are more quotations than needs, or one lies outside every advert.
     #[error("a need has one quotation, of at most {WORDING_BYTES_MAX} bytes of the advert")]
     Quotation,
+    /// There are too many screening questions, or one is blank, too long or repeated.
+    #[error("the screening questions are out of bounds")]
+    Questions,
 }
 
 impl Details {
@@ -119,7 +125,7 @@ impl Details {
         if self.quotations.len() > 2 * ROLE_NEEDS_MAX || !self.quotations.iter().all(is_quotation) {
             return Err(IllegalDetails::Quotation);
         }
-        Ok(())
+        if crate::screening::are_legal(&self.questions) { Ok(()) } else { Err(IllegalDetails::Questions) }
     }
 
     /// The posting's `page`, if Apply leads there.

@@ -13,6 +13,7 @@ mod message;
 pub(super) mod names;
 mod organisation;
 mod rules;
+pub(super) mod screening;
 mod send;
 mod sent;
 mod template;

@@ -207,6 +207,7 @@ impl Hiring<'_> {
             with_advert("Your profile matches our job. Would you like to talk?".to_owned(), &advert)
         }));
         let details = details.unwrap_or_else(|| advert.stated_job());
+        let details = knackmesh_protocol::inquiry::Job { questions: advert.screening_questions(), ..details };
         let is_of_job = retention_days == Contact::RETENTION_OF_JOB;
         let retention_days = if is_of_job { advert.retention_days() } else { retention_days };
         let invite =

@@ -223,7 +223,7 @@ fn job_in(text: &str) -> (Job, &str) {
     let known = Hours::ALL.into_iter().find(|known| known.as_str() == hours);
     let hours = Some(known.map_or(OrText::Text(hours), OrText::Value));
     let pay = Some(pay_in(&pay).map_or(OrText::Text(pay), OrText::Value));
-    (Job { employer, website, place, remote, hours, pay }.shown(), message)
+    (Job { employer, website, place, remote, hours, pay, questions: Vec::new() }.shown(), message)
 }
 
 fn headers(text: &str) -> Option<([String; 6], &str)> {
@@ -317,6 +317,7 @@ mod tests {
             remote: true,
             hours: Some(OrText::Value(Hours::PartTime)),
             pay: Some(OrText::Value(pay)),
+            questions: Vec::new(),
         };
         assert_eq!((&invitation.job, invitation.text.as_str()), (&job, "Hello"));
         assert_eq!(job_in("\nPay: a lot"), (Job::default(), "Pay: a lot"));

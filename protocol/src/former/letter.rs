@@ -45,7 +45,7 @@ pub(crate) fn lift(bytes: &[u8]) -> Option<Letter> {
         }
         FormerTidings::Accepted { contact, text } => {
             let (name, text) = name_in(&text).unwrap_or((String::new(), text.as_str()));
-            Tidings::Accepted { name, contact, text: text.to_owned() }
+            Tidings::Accepted { name, contact, text: text.to_owned(), answers: Vec::new() }
         }
         FormerTidings::Declined { text } => Tidings::Declined { text },
         FormerTidings::Wrote { text } => match matter_in(&text, written) {
@@ -212,8 +212,12 @@ mod tests {
         ] {
             let letter =
                 lifted(FormerTidings::Accepted { contact: String::new(), text: text.into() }).unwrap();
-            let expected =
-                Tidings::Accepted { name: name.into(), contact: String::new(), text: message.into() };
+            let expected = Tidings::Accepted {
+                name: name.into(),
+                contact: String::new(),
+                text: message.into(),
+                answers: Vec::new(),
+            };
             assert_eq!((letter.tidings(), expected.to_text().as_str()), (&expected, text));
         }
     }

@@ -208,6 +208,7 @@ mod tests {
             takes_enrolments: true,
             pay_wording: Some("from £40,000".to_owned()),
             quotations: vec![0..0, 17..32],
+            questions: Vec::new(),
             applies_outside: true,
             source: Some("b.example".to_owned()),
             endorsement: Some(Signature([0; 64])),

@@ -25,6 +25,9 @@ pub struct Job {
     /// Its pay.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pay: Option<OrText<Pay>>,
+    /// What the candidate is asked, to answer by yes or no.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub questions: Vec<String>,
 }
 
 impl Job {
@@ -38,6 +41,7 @@ impl Job {
             remote: self.remote,
             hours: self.hours.as_ref().and_then(shown_if_stated),
             pay: self.pay.as_ref().and_then(shown_if_stated),
+            questions: self.questions.clone(),
         }
     }
 
@@ -49,6 +53,9 @@ impl Job {
         let Job { employer, website, place, hours, pay, .. } = self;
         if !pay.as_ref().and_then(OrText::value).is_none_or(Pay::is_legal) {
             return Err(InquiryError::Pay);
+        }
+        if !crate::screening::are_legal(&self.questions) {
+            return Err(InquiryError::Job("questions"));
         }
         let texts = [
             ("employer", employer.as_str()),
@@ -64,7 +71,7 @@ impl Job {
 
     /// Employer, website, place, hours and pay in English, as reports print them.
     pub fn in_english(&self) -> [String; 5] {
-        let Job { employer, website, place, remote, hours, pay } = self.shown();
+        let Job { employer, website, place, remote, hours, pay, .. } = self.shown();
         let place = match (remote, place.is_empty()) {
             (false, _) => place,
             (true, true) => WorkMode::Remote.name().to_owned(),
@@ -78,7 +85,10 @@ impl Job {
     pub fn above(&self, message: &str) -> String {
         let fields = ["Employer", "Website", "Place", "Hours", "Pay"].into_iter().zip(self.in_english());
         let stated = fields.filter(|(_, value)| !value.is_empty());
-        let lines = Vec::from_iter(stated.map(|(key, value)| format!("{key}: {value}"))).join("\n");
+        let questions =
+            self.questions.iter().zip(1_usize..).map(|(text, number)| format!("Question {number}: {text}"));
+        let lines =
+            Vec::from_iter(stated.map(|(key, value)| format!("{key}: {value}")).chain(questions)).join("\n");
         let gap = if lines.is_empty() || message.is_empty() { "" } else { "\n\n" };
         format!("{lines}{gap}{message}")
     }

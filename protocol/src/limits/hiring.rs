@@ -21,6 +21,10 @@ limits! {
     EXPORTS_MAX: usize = 1000;
     /// The characters of an introduction.
     INTRODUCTION_CHARS_MAX: usize = 280;
+    /// The screening questions of a job.
+    SCREENING_QUESTIONS_MAX: usize = 5;
+    /// The characters of one.
+    SCREENING_QUESTION_CHARS_MAX: usize = 160;
     /// The length of an interview, in minutes.
     INTERVIEW_MINUTES_MAX: u32 = 1440;
     /// The place of an interview, which may be the link of a video call.

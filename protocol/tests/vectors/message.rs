@@ -132,7 +132,12 @@ fn team_parts() -> Vec<Part> {
 }
 
 fn accepted() -> Tidings {
-    Tidings::Accepted { name: "Bea Sample".into(), contact: "bea@example.org".into(), text: String::new() }
+    Tidings::Accepted {
+        name: "Bea Sample".into(),
+        contact: "bea@example.org".into(),
+        text: String::new(),
+        answers: Vec::new(),
+    }
 }
 
 fn interview() -> Matter {

@@ -61,11 +61,24 @@ pub struct Args {
     /// A message to include
     #[arg(long, value_name = "TEXT", value_parser = written)]
     message: Option<String>,
+
+    #[command(flatten)]
+    answers: super::screening::Answers,
 }
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let Args { number, share, bare, name, cv, contact, message, checked_name, .. } = self;
+        let Args { number, share, bare, name, cv, contact, message, checked_name, answers, .. } = self;
+        let stated = match answers.is_empty() {
+            true => None,
+            false => client(home)
+                .call(crate::api::inquiry::Track(vec![number]))
+                .await?
+                .of(number)
+                .details
+                .stated_job
+                .clone(),
+        };
         let cv = cv.map(|path| attachment(&path, ATTACHMENT_BYTES_MAX)).transpose()?;
         let reply = Acceptance {
             name: name.unwrap_or_default(),
@@ -75,6 +88,7 @@ impl Args {
             share,
             bare,
             checked_name,
+            answers: answers.to(&stated.unwrap_or_default().questions)?,
         };
         let shows_name = reply.shows_checked_name(client(home).privacy().is_discreet().await?);
         let before = client(home).call(ListDisclosures { newest: RECENT }).await?;

@@ -78,6 +78,9 @@ pub struct Args {
     #[arg(value_parser = clap::builder::BoolishValueParser::new())]
     checked_name: Option<bool>,
 
+    #[command(flatten)]
+    answers: crate::inquiry::screening::Answers,
+
     /// Cancel an application that is waiting to be sent
     #[arg(long, conflicts_with_all = ["out", "send"])]
     cancel: bool,
@@ -122,10 +125,12 @@ impl Args {
                 screen.say(&crate::inquiry::hosted(host));
             }
         }
+        let questions = board.details(job.notice).questions;
+        crate::inquiry::screening::print_questions(&questions, screen);
         if self.send {
             let gone = || Error::new(Exit::Failed, "the posting has ended", "see `knack job matches`");
             let key = board.key(job.notice).ok_or_else(gone)?;
-            return self.send(key, home, screen).await;
+            return self.send(key, &questions, home, screen).await;
         }
         let holdings = Having::default().holdings(home, &vocabulary, screen).await?;
         let application = client(home).jobs().application(job, &holdings, &vocabulary)?;
@@ -152,7 +157,7 @@ impl Args {
         Ok(ExitCode::SUCCESS)
     }
 
-    async fn send(self, posting: PublicKey, home: &Home, screen: &Screen) -> Outcome {
+    async fn send(self, posting: PublicKey, questions: &[String], home: &Home, screen: &Screen) -> Outcome {
         let cv = self.cv.as_deref().map(announced::input).transpose()?.map(|input| {
             Attachment::new(
                 input.name.file_name().unwrap_or_default().to_string_lossy().into_owned(),
@@ -167,6 +172,7 @@ impl Args {
             share: self.share,
             bare: self.bare,
             checked_name: self.checked_name,
+            answers: self.answers.to(questions)?,
         };
         confirm_address(home, posting, !reply.contact.trim().is_empty(), screen).await?;
         let row = client(home).jobs().send_application(posting, reply, None).await?;

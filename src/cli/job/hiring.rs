@@ -159,6 +159,10 @@ pub struct Candidates {
     #[arg(long, value_name = "MILESTONE")]
     milestone: Option<Milestone>,
 
+    /// Leave out people who answered no to a screening question
+    #[arg(long)]
+    without_no: bool,
+
     /// The order: new, best, nearest, updated or good-fits
     #[arg(long, value_name = "ORDER", default_value = "new")]
     sort: Order,
@@ -386,6 +390,7 @@ impl Candidates {
             within_km: self.within,
             career: self.career,
             milestone: self.milestone,
+            without_no: self.without_no,
         };
         let selection = Selection {
             skip: self.skip,

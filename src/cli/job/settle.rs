@@ -14,6 +14,7 @@ use crate::{
 Examples:
   knack job saved settle 1
   knack job saved settle 1 2 --interview
+  knack job saved settle 1 2 --ask 'Can you work nights?'
   knack job saved settle 1 1 --require biology")]
 pub struct Args {
     /// The number of the saved job
@@ -27,6 +28,10 @@ pub struct Args {
     /// Require the skill or licence that it means; repeat it for alternatives
     #[arg(long, value_name = "SKILL", group = "decision")]
     require: Vec<String>,
+
+    /// Ask applicants this question about it, to answer by yes or no
+    #[arg(long, value_name = "QUESTION", group = "decision")]
+    ask: Option<String>,
 
     /// Ask about it at the interview
     #[arg(long, group = "decision")]
@@ -55,7 +60,10 @@ impl Args {
                 Args { undo: true, .. } => ConditionDecision::Open,
                 _ => ConditionDecision::Require,
             };
-            job = client.hiring().settle(self.job, &one.text, decision, &self.require).await?;
+            job = match &self.ask {
+                Some(question) => client.hiring().ask_applicants(self.job, &one.text, question).await?,
+                None => client.hiring().settle(self.job, &one.text, decision, &self.require).await?,
+            };
         }
         screen.show(&job, || {
             let mut rows = table(["number", "the advert asks for", "decision"]);
@@ -88,6 +96,10 @@ pub fn print_requirements(job: &SavedJob, screen: &Screen) {
 /// Prints what is not compared.
 pub fn print_uncompared(job: &SavedJob, screen: &Screen) {
     let with = |decision| job.conditions.iter().filter(move |one| one.decision == decision);
+    job.conditions
+        .iter()
+        .flat_map(|one| &one.question)
+        .for_each(|text| screen.say(&format!("ask applicants: {text}")));
     with(ConditionDecision::Interview)
         .for_each(|one| screen.say(&format!("ask at the interview: {}", one.text)));
     with(ConditionDecision::Open).for_each(|one| screen.say(&format!("not compared: {}", one.text)));

@@ -7,7 +7,11 @@ use knackmesh_protocol::{
 
 use super::{Hiring, SavedJob};
 use crate::{
-    api::{Error, hiring::ReplaceJob, jobs::ConditionDecision},
+    api::{
+        Error,
+        hiring::ReplaceJob,
+        jobs::{Advert, ConditionDecision},
+    },
     jobs::inputs,
     taxonomies,
 };
@@ -42,11 +46,28 @@ impl Hiring<'_> {
         decision: ConditionDecision,
         need: Option<Need>,
     ) -> Result<SavedJob, Error> {
+        self.decide(number, |advert| advert.settle(text, decision, need)).await
+    }
+
+    /// Has applicants answer `question` about one of [`SavedJob::conditions`], by yes or no. The job's posting follows.
+    ///
+    /// # Errors
+    /// As for [`Advert::ask_applicants`] and [`Hiring::edit`].
+    pub async fn ask_applicants(&self, number: u64, text: &str, question: &str) -> Result<SavedJob, Error> {
+        self.decide(number, |advert| advert.ask_applicants(text, question)).await
+    }
+
+    async fn decide(
+        &self,
+        number: u64,
+        change: impl FnOnce(&mut Advert) -> Result<(), Error> + Send,
+    ) -> Result<SavedJob, Error> {
         let mut draft = self.draft(number).await?;
-        let required = draft.advert.required.clone();
-        draft.advert.settle(text, decision, need)?;
+        let posted = |advert: &Advert| (advert.required.clone(), advert.screening_questions());
+        let before = posted(&draft.advert);
+        change(&mut draft.advert)?;
         // A new posting would refuse the applications that are under way.
-        if draft.advert.required == required {
+        if posted(&draft.advert) == before {
             self.client.call(ReplaceJob { number, draft }).await
         } else {
             self.replace(number, draft).await

@@ -253,6 +253,9 @@ pub struct StatedJob {
     website: String,
     place: String,
     remote: bool,
+    /// What the candidate is asked, to answer by yes or no.
+    #[schemars(default, skip_serializing_if = "Vec::is_empty")]
+    questions: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     hours: Option<StatedHours>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -284,6 +287,14 @@ pub enum SharedItem {
     Cv(String),
     NoCredential,
     NameAndWords,
+}
+
+/// A candidate's own answer to a screening question.
+#[derive(JsonSchema)]
+pub struct ScreeningAnswer {
+    /// The question as the candidate was shown it.
+    question: String,
+    yes: bool,
 }
 
 /// A skill that somebody has.

@@ -280,6 +280,9 @@ pub struct Filter {
     /// This milestone.
     #[serde(default)]
     pub milestone: Option<Milestone>,
+    /// Nobody who answered no to a screening question. People who skipped one stay.
+    #[serde(default)]
+    pub without_no: bool,
 }
 
 /// An order of candidates. The best meet the most requirements; among equals, good fits and people like them come first.
@@ -367,6 +370,10 @@ pub struct Candidate {
     /// Whether they sent a CV.
     #[serde(default)]
     pub has_cv: bool,
+    /// Their own answers to the screening questions. None turns anybody down.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(with = "Vec<crate::api::schemas::ScreeningAnswer>")]
+    pub answers: Vec<knackmesh_protocol::screening::Answer>,
     /// Their applications for other jobs that have a milestone or notes, the newest job first.
     #[serde(default)]
     pub other_jobs: Vec<OtherApplication>,

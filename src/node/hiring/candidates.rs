@@ -67,7 +67,9 @@ impl<'a> Comparison<'a> {
         let mut entries: Vec<_> = pipeline.entries.values().filter(|entry| entry.is_at(*stage)).collect();
         entries
             .retain(|entry| filter.milestone.is_none_or(|wanted| entry.candidate.milestone == Some(wanted)));
-        let is_filtered = *filter != Filter { milestone: filter.milestone, ..Filter::default() };
+        entries.retain(|entry| !filter.without_no || entry.candidate.answers.iter().all(|one| one.yes));
+        let is_filtered = *filter
+            != Filter { milestone: filter.milestone, without_no: filter.without_no, ..Filter::default() };
         let is_of_matches = matches!(stage, Stage::Matches | Stage::NotAFit);
         let facts = match order {
             Order::New if !is_filtered => BTreeMap::new(),

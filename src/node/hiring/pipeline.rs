@@ -108,6 +108,7 @@ impl Entry {
             can_be_shortlisted: false,
             milestone: None,
             has_cv: false,
+            answers: Vec::new(),
             other_jobs: Vec::new(),
             profile: None,
         };
@@ -131,6 +132,7 @@ impl Entry {
         one.can_be_shortlisted =
             standing.state == InquiryState::Accepted && state.stage() == Stage::Interested;
         (one.state, one.inquiry, one.has_cv) = (state, Some(standing.number), standing.has_cv);
+        one.answers = standing.answers;
         one.name = standing.name.or(one.name.take());
         one.unread |= standing.unread && !standing.erased;
     }

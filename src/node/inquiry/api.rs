@@ -258,6 +258,10 @@ pub struct LetterRow {
     /// What a message states.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub matter: Option<MatterRow>,
+    /// An acceptance's answers to the screening questions.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(with = "Vec<crate::api::schemas::ScreeningAnswer>")]
+    pub answers: Vec<knackmesh_protocol::screening::Answer>,
 }
 
 /// What a message states besides its writer's words.

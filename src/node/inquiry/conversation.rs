@@ -193,6 +193,7 @@ impl OpenHome {
                 message: message_of(letter, asked),
                 name: stated(name),
                 matter: matter.map(Into::into),
+                answers: tidings.answers().to_vec(),
             }
         };
         let is_retained = self.is_retained(number, thread)?;

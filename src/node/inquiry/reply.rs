@@ -267,7 +267,12 @@ impl OpenHome {
         self.store.inquiries.remember_name(seeker.did().as_str(), thread.stated_name())?;
         let (name, text) = (shown(&reply.name), crate::api::inquiry::details::normalised(&reply.text));
         Ok(Consented {
-            tidings: Tidings::Accepted { name, contact: reply.contact.clone(), text },
+            tidings: Tidings::Accepted {
+                name,
+                contact: reply.contact.clone(),
+                text,
+                answers: reply.answers.clone(),
+            },
             disclosure,
             credentials,
         })

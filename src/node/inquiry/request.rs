@@ -170,6 +170,11 @@ impl OpenHome {
             name: thread.stated_name().filter(|_| is_retained),
             unread: thread.has_news,
             has_cv: cv.is_some_and(|(file, held)| held == file.size),
+            answers: thread
+                .acceptance()
+                .filter(|_| is_retained)
+                .map(|letter| letter.body().tidings().answers().to_vec())
+                .unwrap_or_default(),
             was_accepted: thread.state == Progress::Accepted || thread.acceptance().is_some(),
             erased: !is_retained || self.store.inquiries.journal(number)?.erased.is_some(),
         })

@@ -68,7 +68,7 @@ impl OpenHome {
         let showable =
             openings.iter().map(row).filter_map(Result::transpose).collect::<Result<_, Error>>()?;
         let seen = digest(&vacancy, &content);
-        Ok(ApplicationPreview { seen, content, showable, terms: vacancy.terms })
+        Ok(ApplicationPreview { seen, content, showable, terms: vacancy.terms, questions: vacancy.questions })
     }
 
     /// The profile as it would be published now. With `may_be_empty`, somebody without one can apply.
@@ -133,7 +133,7 @@ impl OpenHome {
         };
         let summary = sign_summary(content, &self.identity.view, applicant, reach, now())
             .map_err(|e| Error::new(Exit::Refused, e.to_string(), "leave some claims out of your profile"))?;
-        let Vacancy { posting, title, by, organisation, node, terms, offer } = vacancy;
+        let Vacancy { posting, title, by, organisation, node, terms, offer, .. } = vacancy;
         let apply = Apply::new(posting, title.clone(), terms, summary);
         let offered = by.public_key().and_then(|key| apply.inquiry(key, node.clone(), offer).ok());
         let mut complete = None;

@@ -190,6 +190,7 @@ pub(crate) fn stated_details(content: &Announced, options: &PostingOptions, post
         text: (!options.text.is_empty()).then(|| advert::digest(&options.text)),
         pay_wording: pay_wording.map(shown).filter(|words| !words.is_empty()),
         quotations,
+        questions: options.questions.clone(),
         applies_outside: options.apply_url.is_some(),
         ..Details::default()
     }

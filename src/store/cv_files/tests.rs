@@ -48,6 +48,7 @@ pub(crate) fn receive(store: &Store, person: u8, cv: &[u8]) -> u64 {
         name: "qzname".into(),
         contact: "qzcontact@example.org".into(),
         text: String::new(),
+        answers: Vec::new(),
     };
     let letter = Signed::sign(Letter::write(&asked, view.public(), 1, NOW, yes).unwrap(), &view);
     assert!(store.inquiries.take_letter(&letter, None, NOW).unwrap());

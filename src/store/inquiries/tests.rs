@@ -83,7 +83,12 @@ fn an_acceptance_that_overtakes_the_response_to_its_inquiry_stands() {
     let (number, inquiry) = (store.inquiries.send(&sent).unwrap(), sent.inquiry);
     let shown = |at| Disclosure::answer(&inquiry, &seeker(1), &view, &[], Vec::new(), at).unwrap();
     let (automatic, chosen) = (shown(NOW), shown(NOW.plus_ms(5000)));
-    let accepted = Tidings::Accepted { name: String::new(), contact: String::new(), text: String::new() };
+    let accepted = Tidings::Accepted {
+        name: String::new(),
+        contact: String::new(),
+        text: String::new(),
+        answers: Vec::new(),
+    };
     let letter = Signed::sign(Letter::write(&inquiry, view.public(), 1, NOW, accepted).unwrap(), &view);
     assert!(store.inquiries.take_letter(&letter, Some(&chosen), NOW).unwrap());
 
@@ -102,7 +107,12 @@ fn a_file_enters_only_an_accepted_conversation_in_order_and_leaves_with_it() {
     let (inquiries, view) = (&store.inquiries, SecretKey::from_seed([1; 32]));
     let sent = Thread { sent: true, ..thread(&summary(), &seeker(0), 0) };
     let number = inquiries.send(&sent).unwrap();
-    let accepted = Tidings::Accepted { name: "Maren".into(), contact: String::new(), text: String::new() };
+    let accepted = Tidings::Accepted {
+        name: "Maren".into(),
+        contact: String::new(),
+        text: String::new(),
+        answers: Vec::new(),
+    };
     let letter = Signed::sign(Letter::write(&sent.inquiry, view.public(), 1, NOW, accepted).unwrap(), &view);
     let file = File::after(&letter, "cv.pdf".into(), PART + 1);
     let (first, last) = (file.part(0, vec![1; PART]).unwrap(), file.part(PART, vec![2]).unwrap());
@@ -154,7 +164,12 @@ fn a_filled_job_of_format_9_keeps_its_rating_and_note_and_knows_its_hire() {
     );
     let (posting, who) = (seeker(2).public(), view.public().to_string());
     let mut applied = Thread { sent: true, state: Progress::Accepted, ..thread(&summary(), &seeker(1), 1) };
-    let yes = Tidings::Accepted { name: String::new(), contact: String::new(), text: String::new() };
+    let yes = Tidings::Accepted {
+        name: String::new(),
+        contact: String::new(),
+        text: String::new(),
+        answers: Vec::new(),
+    };
     applied
         .letters
         .push(Signed::sign(Letter::write(&applied.inquiry, view.public(), 1, NOW, yes).unwrap(), &view));

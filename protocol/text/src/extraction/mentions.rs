@@ -325,7 +325,7 @@ fn is_mere_letter(clause: &Clause<'_>, mention: &Mention, starts: &[usize]) -> b
         && !words[at - 1].is_in(
             "in with using use uses of know embedded ansi and or to from for as including like languages",
         )
-        && !(at == 1 && support::is_verb(&words[0]));
+        && (at > 1 || !support::is_verb(&words[0]));
     is_mark || words.get(at + 1).is_some_and(is_joined)
 }
 

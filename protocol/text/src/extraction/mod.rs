@@ -249,6 +249,11 @@ pub fn is_trait(label: &str) -> bool {
     tally::is_trait(label)
 }
 
+/// Whether a requirement or a question may be about age, health, family, religion, origin or present pay.
+pub fn is_about_person(text: &str) -> bool {
+    personal::is_asked_of_person(&words::split(prefix(text, crate::limits::EXTRACTION_SENTENCE_BYTES_MAX)))
+}
+
 /// Whether an entry of a list of skills can be offered as a keyword.
 #[doc(hidden)]
 pub fn may_be_keyword(name: &str) -> bool {

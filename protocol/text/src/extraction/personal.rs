@@ -148,6 +148,32 @@ pub(super) fn is_protected(words: &[Word<'_>]) -> bool {
         })
 }
 
+/// Whether these words, said to or of an applicant, touch a protected characteristic or her present pay.
+pub(super) fn is_asked_of_person(words: &[Word<'_>]) -> bool {
+    let has = |list: &str| words.iter().any(|word| word.is_form_of(list));
+    let follows = |first: &str, second: &str| {
+        words.windows(2).any(|pair| pair[0].is_in(first) && pair[1].is_form_of(second))
+    };
+    let is_age = |(at, word): (usize, &Word<'_>)| {
+        word.key.trim_end_matches('+').parse().is_ok_and(|years: u32| (16..=70).contains(&years))
+            && words
+                .get(at + 1)
+                .is_none_or(|next| next.follows_break || next.is_in("or and to year years jahre jahren"))
+    };
+    is_protected(words)
+        || words.iter().enumerate().any(is_age) && !has("experience erfahrung berufserfahrung hour stunden")
+        || has(
+            "old older younger born birth nationality citizen citizenship ethnicity ethnic race healthy illness sick \
+                vaccinate vaccination smoker marital spouse dependant alter staatsangehorigkeit muttersprache \
+                muttersprachler gesund gesundheitliche konfession familienstand schwanger earn verdienen",
+        )
+        || follows("native", "speaker english german language")
+        || follows("good your physically medically", "health fit")
+        || follows("have no any haben sie", "child children kid family kinder")
+        || has("salary pay wage income gehalt lohn")
+            && has("current currently present last previous history aktuelles letztes bisheriges")
+}
+
 /// Whether a line is all about personal details other than the name.
 pub(super) fn is_detail(line: &str) -> bool {
     let mut ignored = Vec::new();

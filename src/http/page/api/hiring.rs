@@ -63,6 +63,8 @@ pub(super) struct ConditionSettlement {
     /// With `require`: the names of the skills or licences that it means, of which any one is enough.
     #[serde(default)]
     skills: Vec<String>,
+    /// With `ask`: the question; by default the words of the requirement.
+    question: Option<String>,
 }
 
 query_parameters! {
@@ -81,6 +83,8 @@ query_parameters! {
         /// Those whose application has this milestone.
         #[schemars(with = "Option<schemas::Milestone>")]
         milestone: Option<Milestone>,
+        /// Leave out those who answered no to a screening question.
+        without_no: Option<bool>,
         /// The order; `new` if it is left out.
         order: Option<Order>,
     }
@@ -210,6 +214,9 @@ pub(super) async fn settle(
     Path(at): Path<JobNumber>,
     Body(asked): Body<ConditionSettlement>,
 ) -> Result<SavedJob, Error> {
+    if let (ConditionDecision::Ask, Some(question)) = (asked.decision, &asked.question) {
+        return client.hiring().ask_applicants(at.number, &asked.text, question).await;
+    }
     client.hiring().settle(at.number, &asked.text, asked.decision, &asked.skills).await
 }
 
@@ -232,6 +239,7 @@ pub(super) async fn candidates(
             within_km: filter.within_km,
             career: filter.career,
             milestone: filter.milestone,
+            without_no: filter.without_no.unwrap_or_default(),
         },
         order: filter.order.unwrap_or_default(),
         ..Selection::of(filter.stage.unwrap_or_default())

@@ -81,6 +81,10 @@ pub struct Yes {
     bare: bool,
     /// Show each credential with the name that its issuer has checked. Default: if `name` is given, unless discreet.
     checked_name: Option<bool>,
+    /// Answers to the screening questions, each with its question. Any may be left out.
+    #[serde(default)]
+    #[schemars(with = "Vec<crate::api::schemas::ScreeningAnswer>")]
+    answers: Vec<knackmesh_protocol::screening::Answer>,
     #[serde(default)]
     contact: String,
     #[serde(default)]
@@ -188,8 +192,8 @@ pub(super) async fn inquire(client: Client, Body(question): Body<Question>) -> R
 }
 
 pub(super) async fn accept(client: Client, Body(yes): Body<Yes>) -> Result<Conversation, Error> {
-    let Yes { number, share, bare, contact, message, name, cv, checked_name } = yes;
-    let reply = Acceptance { name, contact, text: message, cv, share, bare, checked_name };
+    let Yes { number, share, bare, contact, message, name, cv, checked_name, answers } = yes;
+    let reply = Acceptance { name, contact, text: message, cv, share, bare, checked_name, answers };
     answered(&client, client.inquiry().reply(number, reply).await?).await
 }
 

@@ -68,6 +68,10 @@ pub(super) struct NewApplication {
     bare: bool,
     /// Show each credential with the name that its issuer has checked. Default: if `name` is given, unless discreet.
     checked_name: Option<bool>,
+    /// Answers to the screening questions, each with its question. Any may be left out.
+    #[serde(default)]
+    #[schemars(with = "Vec<crate::api::schemas::ScreeningAnswer>")]
+    answers: Vec<knackmesh_protocol::screening::Answer>,
 }
 
 #[derive(Debug, Deserialize, JsonSchema)]
@@ -137,8 +141,8 @@ pub(super) async fn applications(client: Client) -> Result<Vec<ApplicationRow>, 
 }
 
 pub(super) async fn apply(client: Client, Body(new): Body<NewApplication>) -> Result<ApplicationRow, Error> {
-    let NewApplication { posting, name, contact, message, cv, share, bare, checked_name } = new;
-    let reply = Acceptance { name, contact, text: message, cv, share, bare, checked_name };
+    let NewApplication { posting, name, contact, message, cv, share, bare, checked_name, answers } = new;
+    let reply = Acceptance { name, contact, text: message, cv, share, bare, checked_name, answers };
     client.jobs().send_application(posting, reply, None).await
 }
 

@@ -51,6 +51,7 @@ pub(super) async fn render(
                 }
             }
         }
+        @if !letter.answers.is_empty() { section { (crate::page::inquiry::screening::answers(language, &letter.answers)) } }
         @if let Some(cv) = cv {
             section.cv {
                 h3 { (language.say("reply-cv")) " " span { "· " a href={ "/inbox/" (inquiry) "/cv" } { (language.say("letter-cv-download")) } } }

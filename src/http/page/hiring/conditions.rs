@@ -1,5 +1,6 @@
 //! The requirements that were not compared: quoted above a job's list, and settled on a screen of their own.
 
+use knackmesh_protocol::limits::{SCREENING_QUESTION_CHARS_MAX, SCREENING_QUESTIONS_MAX};
 use maud::{Markup, html};
 
 use super::{
@@ -26,6 +27,7 @@ pub(super) fn uncompared(language: Language, advert: &Advert, job: Option<u64>) 
         Vec::from_iter(conditions.iter().filter(|one| one.decision == decision).map(|one| one.text.as_str()))
     };
     let (open, asked) = (with(ConditionDecision::Open), with(ConditionDecision::Interview));
+    let screened = Vec::from_iter(conditions.iter().filter_map(|one| one.question.as_deref()));
     let quotes = |texts: &[&str]| html! { @for (at, text) in texts.iter().enumerate() { @if at > 0 { " · " } q { (text) } } };
     let (first, others) = open.split_at(open.len().min(QUOTED));
     html! {
@@ -37,6 +39,7 @@ pub(super) fn uncompared(language: Language, advert: &Advert, job: Option<u64>) 
                 p {
                     @if !open.is_empty() { b { (language.say("settle-uncompared")) ": " } (quotes(first)) " " }
                     @if !asked.is_empty() { b { (language.say("settle-interview")) ": " } (quotes(&asked)) " " }
+                    @if !screened.is_empty() { b { (language.say("settle-ask")) ": " } (quotes(&screened)) " " }
                     @if let Some(number) = job { a href={ "/hire/" (number) "/requirements" } { (language.say("settle-title")) } }
                 }
                 @if !others.is_empty() {
@@ -49,13 +52,14 @@ pub(super) fn uncompared(language: Language, advert: &Advert, job: Option<u64>) 
 
 fn decided(language: Language, one: &JobCondition) -> Shown {
     let now = language.with("settle-now-changed", [("text", one.text.as_str().into())]);
-    Shown::new().fact(&one.text, &(one.decision.as_str(), &one.skills), now)
+    Shown::new().fact(&one.text, &(one.decision.as_str(), &one.skills, &one.question), now)
 }
 
 pub(super) async fn show(site: &Site, number: u64, form: &Form) -> Outcome {
     let (language, labels) = (form.language, Labels::new(site, form.language));
     let advert = site.client().hiring().draft(number).await?.advert;
     let title = language.say("settle-title");
+    let has_room = advert.screening_questions().len() < SCREENING_QUESTIONS_MAX;
     let button = |decision: ConditionDecision| {
         html! { button name="decision" value=(decision.as_str()) { (language.say(&format!("settle-{}", decision.as_str()))) } }
     };
@@ -75,10 +79,18 @@ pub(super) async fn show(site: &Site, number: u64, form: &Form) -> Outcome {
                     @if one.decision == ConditionDecision::Open {
                         (labels::picker(form, &field, "settle-skill", Wanted::Skill))
                         p.actions { (button(ConditionDecision::Require)) (button(ConditionDecision::Interview)) (button(ConditionDecision::NotNeeded)) }
+                        @if one.may_be_asked() && has_room {
+                            @let field = format!("question-{at}");
+                            @let typed = Some(form.sent.get(&field)).filter(|typed| !typed.is_empty());
+                            label for=(field) { (language.say("settle-question")) }
+                            input id=(field) name=(field) value=(typed.unwrap_or(&one.text)) maxlength=(SCREENING_QUESTION_CHARS_MAX);
+                            p.actions { (button(ConditionDecision::Ask)) }
+                        }
                     } @else {
                         p.actions {
                             span {
-                                @if one.skills.is_empty() { (language.say(&format!("settle-{}", one.decision.as_str()))) }
+                                @if let Some(question) = &one.question { (language.say("settle-ask")) ": " q { (question) } }
+                                @else if one.skills.is_empty() { (language.say(&format!("settle-{}", one.decision.as_str()))) }
                                 @else { (language.say("hire-required")) ": " (requirements::joined(language, labels, one.skills.iter())) }
                             }
                             (button(ConditionDecision::Open))
@@ -93,7 +105,12 @@ pub(super) async fn show(site: &Site, number: u64, form: &Form) -> Outcome {
 }
 
 pub(super) async fn settle(site: &Site, number: u64, mut form: Form) -> Outcome {
-    let others = [ConditionDecision::Open, ConditionDecision::Interview, ConditionDecision::NotNeeded];
+    let others = [
+        ConditionDecision::Open,
+        ConditionDecision::Ask,
+        ConditionDecision::Interview,
+        ConditionDecision::NotNeeded,
+    ];
     let decision = others.into_iter().find(|one| one.as_str() == form.sent.get("decision"));
     let at: usize = form.sent.get("at").parse().unwrap_or_default();
     let (field, labels, mut need) = (format!("skill-{at}"), Labels::new(site, form.language), None);
@@ -109,7 +126,14 @@ pub(super) async fn settle(site: &Site, number: u64, mut form: Form) -> Outcome 
     }
     if !form.has_faults() {
         let decision = decision.unwrap_or(ConditionDecision::Require);
-        match site.client().hiring().settle_with(number, form.sent.get("text"), decision, need).await {
+        let (hiring, text) = (site.client().hiring(), form.sent.get("text"));
+        let settled = match decision {
+            ConditionDecision::Ask => {
+                hiring.ask_applicants(number, text, form.sent.get(&format!("question-{at}"))).await
+            }
+            _ => hiring.settle_with(number, text, decision, need).await,
+        };
+        match settled {
             Ok(_) => return Ok(Answer::Go(format!("/hire/{number}/requirements#condition-{at}"))),
             Err(error) => form.error("", &error),
         }

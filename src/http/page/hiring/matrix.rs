@@ -68,8 +68,16 @@ impl Matrix<'_> {
             _ => &[],
         };
         let reached = milestones.iter().map(|one| (one.to_string(), marks::reached(language, *one)));
-        let choices: [Vec<_>; 5] =
-            [meets.collect(), proofs.into(), nearer.collect(), careers.into(), reached.collect()];
+        let has_answers = self.view.is_of_applicants() && !advert.screening_questions().is_empty();
+        let answers = has_answers.then(|| ("yes".to_owned(), language.say("screening-filter-yes")));
+        let choices: [Vec<_>; 6] = [
+            meets.collect(),
+            proofs.into(),
+            nearer.collect(),
+            careers.into(),
+            reached.collect(),
+            Vec::from_iter(answers),
+        ];
         let chosen = self.view.selection().order;
         html! {
             div.filters-button {
@@ -77,7 +85,7 @@ impl Matrix<'_> {
                 button type="button" popovertarget="filters" { (language.say("desk-filter")) }
             }
             form.filters #filters popover method="get" action={ "/hire/" (self.view.number) } {
-                (self.view.hidden(&["meets", "proof", "km", "career", "reached", "sort", "page"]))
+                (self.view.hidden(&["meets", "proof", "km", "career", "reached", "answers", "sort", "page"]))
                 @for (name, options) in FILTERS.into_iter().zip(choices).filter(|(_, options)| !options.is_empty()) {
                     select name=(name) aria-label=(language.say(&format!("desk-by-{name}"))) {
                         option value="" { (language.say(&format!("desk-any-{name}"))) }
@@ -235,6 +243,7 @@ impl Matrix<'_> {
                                 @if one.unread { em { (language.say("desk-unread")) } " " }
                                 (verdict.into_iter().flatten().chain(second).flatten().collect::<Vec<_>>().join(" · "))
                             }
+                            @for said in one.answers.iter().filter(|said| !said.yes) { " " small.caveat { (crate::page::inquiry::screening::sentence(language, said)) } }
                             @for warning in marks::warnings(self.cards.site, language, one) { " " small.caveat { (warning) } }
                             @if let Some(verifiers) = profile.and_then(|profile| marks::verifiers(self.cards.site, language, profile)) { " " small.verifiers { (verifiers) } }
                         }

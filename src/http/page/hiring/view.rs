@@ -17,9 +17,10 @@ pub(super) const ORDERS: [(&str, Order); 5] = [
     ("updated", Order::Updated),
     ("good", Order::GoodFits),
 ];
-pub(super) const FILTERS: [&str; 5] = ["meets", "proof", "km", "career", "reached"];
+pub(super) const FILTERS: [&str; 6] = ["meets", "proof", "km", "career", "reached", "answers"];
 /// `since` is the start of the visit: new matches keep their mark during it.
-const KEPT: [&str; 9] = ["since", "tab", "meets", "proof", "km", "career", "reached", "sort", "page"];
+const KEPT: [&str; 10] =
+    ["since", "tab", "meets", "proof", "km", "career", "reached", "answers", "sort", "page"];
 
 pub(super) struct View<'s> {
     pub number: u64,
@@ -51,6 +52,7 @@ impl View<'_> {
             within_km: sent.get("km").parse().ok(),
             career: sent.get("career").parse().ok(),
             milestone: sent.get("reached").parse().ok(),
+            without_no: sent.get("answers") == "yes",
         };
         Selection {
             skip: usize::from(sent.get("page").parse::<u16>().unwrap_or(1).saturating_sub(1)) * ROWS,

@@ -161,6 +161,7 @@ async fn reply_screen(site: &Site, number: u64, form: &Form) -> Outcome {
                 section.shown aria-labelledby="shown" {
                     h2 #shown { (language.with("reply-to", [("who", other.as_str().into())])) }
                     (reply::fields(form, &report.showable, &checked, names, &caution))
+                    @if let Some(job) = &tracking.details.stated_job { (super::screening::fields(form, &job.questions)) }
                 }
                 (hosted)
                 p.actions {

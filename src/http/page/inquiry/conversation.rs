@@ -262,6 +262,7 @@ impl Conversation<'_> {
                 (interview::step(language, *step, &interview::when(language, *start, *minutes, *offset_minutes), place))
             }
             (written(&letter.message))
+            (super::screening::answers(language, &letter.answers))
             @if let Some(MatterRow::Project { project }) = matter { (invitations::card(language, project, letter.own, self.may_write)) }
             @if letter.name.is_some() || letter.contact.is_some() || cv.is_some() {
                 dl.facts {

@@ -12,6 +12,7 @@ mod organisation;
 pub(super) mod reply;
 pub(super) mod retention;
 mod rules;
+pub(crate) mod screening;
 pub(super) mod templates;
 
 use super::{admin::recognising, dates, form, frame, parts, sent, site, words};

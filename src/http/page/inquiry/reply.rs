@@ -195,6 +195,7 @@ pub(crate) async fn read(site: &Site, form: &mut Form) -> Result<Acceptance, Err
         bare: share.is_empty(),
         checked_name: Some(!form.sent.get("checked-name").is_empty()),
         share,
+        answers: super::screening::read(form),
     };
     if !form.sent.get("asks-hosted").is_empty() && form.sent.get("hosted").is_empty() {
         form.fault("hosted", form.language.say("hosted-agree-needed"));

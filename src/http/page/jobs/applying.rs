@@ -218,6 +218,7 @@ async fn screen(site: &Site, language: Language, key: PublicKey, form: Option<Fo
                 input type="hidden" name="key" value=(key);
                 (offered(language, &preview))
                 (reply::fields(&form, &preview.showable, &checked, &names, &caution))
+                (crate::page::inquiry::screening::fields(&form, &preview.questions))
                 @if has_profile {
                     h3 { (language.say("apply-profile")) }
                     (Card::of(site, language, String::new(), &preview.content).with_titles(&titles).render(language))

@@ -8,6 +8,7 @@ use knackmesh_protocol::{
     inquiry::{Job, OrText},
     letter::Letter,
     limits::{ATTACHMENT_BYTES_MAX, CONTACT_BYTES_MAX, HEADER_VALUE_BYTES_MAX, LETTER_TEXT_BYTES_MAX},
+    screening::{self, Answer},
     signed::Signed,
     text::shown,
     time::Timestamp,
@@ -135,7 +136,7 @@ pub struct JobDetails {
 impl From<JobDetails> for Job {
     fn from(JobDetails { employer, website, place, hours, pay }: JobDetails) -> Job {
         let (hours, pay) = (Some(OrText::Text(hours)), Some(OrText::Text(pay)));
-        Job { employer, website, place, remote: false, hours, pay }.shown()
+        Job { employer, website, place, hours, pay, ..Job::default() }.shown()
     }
 }
 
@@ -181,6 +182,10 @@ pub struct Acceptance {
     /// the profile is discreet.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub checked_name: Option<bool>,
+    /// Answers to the screening questions. Any may be left out.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(with = "Vec<schemas::ScreeningAnswer>")]
+    pub answers: Vec<Answer>,
 }
 
 impl Acceptance {
@@ -219,7 +224,8 @@ impl Acceptance {
             (None, Some(CvFault::Name(safe))) => {
                 format!("the CV's name is too long, or has characters that not every system allows; `{safe}` would do")
             }
-            (None, None) => return Ok(()),
+            (None, None) if screening::are_legal(self.answers.iter().map(|one| &one.question)) => return Ok(()),
+            (None, None) => "a question is answered twice, or is none that a job can ask".to_owned(),
         };
         Err(Error::new(Exit::Usage, message, "correct it; nothing was sent").with_code(Code::REPLY_INVALID))
     }
@@ -248,6 +254,10 @@ pub struct Standing {
     pub unread: bool,
     /// Whether a CV can be downloaded.
     pub has_cv: bool,
+    /// The candidate's answers to the screening questions.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(with = "Vec<schemas::ScreeningAnswer>")]
+    pub answers: Vec<Answer>,
     /// Whether the candidate accepted, even if it has ended since.
     pub was_accepted: bool,
     /// Whether the candidate's data was deleted.

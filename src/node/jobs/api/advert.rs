@@ -184,6 +184,7 @@ impl Advert {
             remote: self.modes.contains(&WorkMode::Remote),
             hours: self.hours.map(OrText::Value),
             pay: self.pay.clone().map(OrText::Value).or_else(|| self.pay_wording.clone().map(OrText::Text)),
+            questions: self.screening_questions(),
             ..inquiry::Job::default()
         }
     }
@@ -193,7 +194,18 @@ impl Advert {
     pub fn posting_options(&self, options: PostingOptions) -> PostingOptions {
         let Advert { town, hours, closes, text, keep_days, pay_wording, wordings, apply_url, .. } =
             self.clone();
-        PostingOptions { town, hours, closes, text, keep_days, pay_wording, wordings, apply_url, ..options }
+        PostingOptions {
+            town,
+            hours,
+            closes,
+            text,
+            keep_days,
+            pay_wording,
+            wordings,
+            apply_url,
+            questions: self.screening_questions(),
+            ..options
+        }
     }
 
     /// Asks for the occupation if there is nothing to search for.

@@ -90,6 +90,8 @@ pub struct ApplicationPreview {
     pub showable: Vec<ShowableRow>,
     /// The employer's purpose, retention period and contact.
     pub terms: Undertaking,
+    /// The screening questions.
+    pub questions: Vec<String>,
     /// A digest of all this and of the job title. An application that names it is made only if nothing has changed.
     pub seen: Id,
 }
@@ -119,6 +121,8 @@ pub struct Vacancy {
     pub terms: Undertaking,
     /// The job that the employer's inquiry will state.
     pub offer: Job,
+    /// They are not in the offer, so that an edit of them refuses no application that is under way.
+    pub questions: Vec<String>,
 }
 
 /// What an applicant's client reads before it stores an application.

@@ -1,6 +1,12 @@
 //! Requirements of an advert that no profile is compared with, and what the recruiter decides about each.
 
-use knackmesh_protocol::{growth::Need, limits::ROLE_NEEDS_MAX, skill::SkillId};
+use knackmesh_protocol::{
+    extraction::is_about_person,
+    growth::Need,
+    limits::{ROLE_NEEDS_MAX, SCREENING_QUESTION_CHARS_MAX, SCREENING_QUESTIONS_MAX},
+    screening,
+    skill::SkillId,
+};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -18,6 +24,16 @@ pub struct JobCondition {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(with = "Vec<String>")]
     pub skills: Vec<SkillId>,
+    /// With `ask`: what applicants are asked.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub question: Option<String>,
+}
+
+impl JobCondition {
+    /// Whether applicants may be asked about it: not about age, health, family, religion, origin or present pay.
+    pub fn may_be_asked(&self) -> bool {
+        !is_about_person(&self.text)
+    }
 }
 
 /// What a recruiter decides about a requirement that was not compared.
@@ -28,6 +44,8 @@ pub enum ConditionDecision {
     Open,
     /// It means a skill or a licence, which the job requires.
     Require,
+    /// Applicants answer a question about it by yes or no.
+    Ask,
     /// Candidates are asked about it at the interview.
     Interview,
     /// The job does without it.
@@ -49,6 +67,7 @@ impl ConditionDecision {
         match self {
             ConditionDecision::Open => "open",
             ConditionDecision::Require => "require",
+            ConditionDecision::Ask => "ask",
             ConditionDecision::Interview => "interview",
             ConditionDecision::NotNeeded => "not-needed",
         }
@@ -57,7 +76,8 @@ impl ConditionDecision {
 
 impl StoredCondition {
     pub fn open(text: String) -> StoredCondition {
-        let condition = JobCondition { text, decision: ConditionDecision::Open, skills: Vec::new() };
+        let condition =
+            JobCondition { text, decision: ConditionDecision::Open, skills: Vec::new(), question: None };
         StoredCondition { condition, added: None }
     }
 }
@@ -79,6 +99,39 @@ impl Advert {
         open.map(|one| one.text).collect()
     }
 
+    /// What applicants are asked, in the advert's order.
+    pub fn screening_questions(&self) -> Vec<String> {
+        self.stored().into_iter().filter_map(|one| one.condition.question).collect()
+    }
+
+    /// Has applicants answer `question` about the condition with the words `text`.
+    ///
+    /// # Errors
+    /// [`Code::SAVED_JOB_INVALID`] when there is no such condition, it or the question is about the person and not the work,
+    /// or the questions would be out of bounds.
+    pub fn ask_applicants(&mut self, text: &str, question: &str) -> Result<(), Error> {
+        let question = Vec::from_iter(question.split_whitespace()).join(" ");
+        if is_about_person(text) || is_about_person(&question) {
+            return Err(invalid(
+                "applicants are not asked about age, health, family, religion, origin or present pay",
+            ));
+        }
+        let mut edited = self.clone();
+        edited.settle(text, ConditionDecision::Open, None)?;
+        if let Some(one) =
+            edited.stored_conditions.iter_mut().flatten().find(|one| one.condition.text == text)
+        {
+            (one.condition.decision, one.condition.question) = (ConditionDecision::Ask, Some(question));
+        }
+        if !screening::are_legal(&edited.screening_questions()) {
+            return Err(invalid(&format!(
+                "a job has at most {SCREENING_QUESTIONS_MAX} different questions, each of 1 to {SCREENING_QUESTION_CHARS_MAX} characters"
+            )));
+        }
+        *self = edited;
+        Ok(())
+    }
+
     /// Decides the condition with these words, and undoes an earlier decision about it. `need` goes with
     /// [`ConditionDecision::Require`].
     ///
@@ -91,6 +144,9 @@ impl Advert {
         decision: ConditionDecision,
         need: Option<Need>,
     ) -> Result<(), Error> {
+        if decision == ConditionDecision::Ask && need.is_none() {
+            return self.ask_applicants(text, text);
+        }
         let mut stored = self.stored();
         let Some(at) = stored.iter().position(|one| one.condition.text == text) else {
             return Err(invalid("the job has no such requirement to settle"));
@@ -100,6 +156,7 @@ impl Advert {
         }
         let (mut required, mut preferred) = (self.required.clone(), self.preferred.clone());
         stored[at].condition.skills.clear();
+        stored[at].condition.question = None;
         if let Some((added, was_preferred)) = stored[at].added.take() {
             if let Some(other) = stored.iter_mut().find(|one| one.condition.skills == added.any_of()) {
                 other.added = Some((added, was_preferred));
@@ -128,7 +185,10 @@ impl Advert {
         let undecided = self.stored();
         for one in earlier.conditions().into_iter().filter(|one| one.decision != ConditionDecision::Open) {
             if undecided.contains(&StoredCondition::open(one.text.clone())) {
-                self.settle(&one.text, one.decision, earlier.need_of(&one.skills).cloned())?;
+                match &one.question {
+                    Some(question) => self.ask_applicants(&one.text, question)?,
+                    None => self.settle(&one.text, one.decision, earlier.need_of(&one.skills).cloned())?,
+                }
             }
         }
         Ok(())

@@ -53,6 +53,9 @@ pub struct PostingOptions {
     /// As [`Advert::pay_wording`](super::Advert::pay_wording).
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pay_wording: Option<String>,
+    /// What applicants are asked, to answer by yes or no.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub questions: Vec<String>,
     #[doc(hidden)]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub wordings: Vec<(Vec<knackmesh_protocol::skill::SkillId>, String)>,

@@ -68,6 +68,7 @@ impl<'a> PostingSource<'a> {
             node,
             terms,
             offer: job_of_posting(&role, &details),
+            questions: details.questions.clone(),
         });
         let (own_hubs, is_discreet) = (home.own_hubs()?, home.is_discreet()?);
         Ok(Some(Advertised { vacancy, role: *role, page, hub: details.hub(), own_hubs, is_discreet }))
