@@ -31,10 +31,11 @@ pub mod signed;
 pub mod version;
 
 pub mod money;
-pub mod query;
 
 pub mod consent;
 pub mod summary;
+
+pub mod query;
 
 pub mod cell;
 pub mod published;

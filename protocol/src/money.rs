@@ -55,6 +55,12 @@ pub struct Currency(String);
 pub struct NotACurrency;
 
 impl Per {
+    /// The one with this name in JSON and on the wire.
+    pub(crate) fn named(name: &str) -> Option<Per> {
+        let all = [("hour", Per::Hour), ("day", Per::Day), ("month", Per::Month), ("year", Per::Year)];
+        all.into_iter().find_map(|(known, per)| (known == name).then_some(per))
+    }
+
     /// What an amount for this time comes to in a year of full-time work: 260 days of 8 hours.
     pub fn yearly(self, amount: u64) -> u64 {
         amount.saturating_mul(match self {

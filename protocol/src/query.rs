@@ -19,6 +19,7 @@ use crate::{
     time::Day,
 };
 
+mod condition;
 mod error;
 mod filter;
 mod job;
@@ -33,6 +34,7 @@ mod simplify;
 mod words;
 
 pub(crate) use self::job::NAMESAKE_SHARE;
+pub use condition::Condition;
 pub use error::{QueryError, QueryErrorKind};
 pub use job::Job;
 pub(crate) use job_term::JobFields;
@@ -71,7 +73,7 @@ pub enum Expr {
     Region(Region),
     /// Has published this area.
     Area(Area),
-    /// Has published an area that is so near to a town.
+    /// Is near a town: by this radius, or by the person's own travel distance or wish to move.
     Within(Within),
     /// Does not want only the other kind of hours.
     Hours(Hours),
@@ -85,6 +87,8 @@ pub enum Expr {
     Mode(WorkMode),
     /// Can start on this day or earlier.
     Available(Day),
+    /// States nothing that goes against this.
+    Condition(Condition),
 }
 
 /// A claim of one of several skills, within a range of levels.
@@ -180,6 +184,9 @@ pub enum IllegalQuery {
     /// Too many filters by distance, too great a distance, or hours that exclude nobody.
     #[error("more than {QUERY_PLACES_MAX} places, too great a distance, or hours that exclude nobody")]
     Filter,
+    /// A condition under a NOT, which would select by age or origin, or a pay out of its bounds.
+    #[error("experience, education, contract, sponsor or pay under a NOT, or a pay out of its bounds")]
+    Condition,
     /// The query, or one of its alternatives, only excludes.
     #[error("an alternative that only excludes: each must ask for something")]
     NothingPositive,
@@ -443,6 +450,7 @@ impl fmt::Display for Expr {
             }
             Expr::Mode(mode) => write!(f, "mode:{mode}"),
             Expr::Available(day) => write!(f, "available:{day}"),
+            Expr::Condition(condition) => condition.fmt(f),
         }
     }
 }

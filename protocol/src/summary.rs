@@ -41,6 +41,7 @@ mod reduction;
 mod renewal;
 mod selection;
 mod tombstone;
+mod wishes;
 
 pub(crate) use self::{
     encoding::{CAREER_URI, INTRODUCTION_URI},
@@ -50,9 +51,10 @@ pub use self::{
     identifiers::Identifier,
     introduction::{CareerStage, Introduction, IntroductionError},
     month::{Month, NotAMonth},
-    particulars::{Contract, Particulars, ParticularsError, PayWish, Start},
+    particulars::{Contract, NotAPayWish, Particulars, ParticularsError, PayWish, Start},
     selection::Selection,
     tombstone::Tombstone,
+    wishes::Wishes,
 };
 pub use crate::career::{Education, Experience, Fluency};
 

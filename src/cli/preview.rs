@@ -131,6 +131,10 @@ fn print(p: &PreviewReport, hubs: &[Membership], vocabulary: &Vocabulary, screen
     list("languages", terms.languages.iter().map(ToString::to_string).collect());
     list("modes", terms.modes.iter().map(ToString::to_string).collect());
     list("available", terms.available.iter().map(ToString::to_string).collect());
+    let near = p.content.area().and_then(|area| area.town());
+    super::profile::stated(p.content.particulars(), near)
+        .iter()
+        .for_each(|line| data!("  you state   {line}"));
     for (claim, number) in p.content.claims().iter().zip(1..) {
         let kind = match claim.skill() {
             id if id.is_occupation() => "occupation, ",

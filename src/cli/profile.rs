@@ -4,9 +4,9 @@ use std::process::ExitCode;
 
 use knackmesh_protocol::{
     keywords::OwnWords,
-    place::Lookup,
+    place::{Lookup, Town},
     skill::Level,
-    summary::Introduction,
+    summary::{Introduction, Particulars},
     terms::{Region, WorkMode},
     text::shown,
     time::Day,
@@ -22,10 +22,15 @@ use crate::{
         wallet::{
             DeclarePapers,
             paper::{PaperCertificate, PaperRow},
+            particulars,
         },
     },
-    client::wallet::profile::{LEVEL_HINT, ProfileEdit, Reading},
+    client::wallet::{
+        particulars::ParticularsEdit,
+        profile::{LEVEL_HINT, ProfileEdit, Reading},
+    },
     home::Home,
+    language::Language,
 };
 
 /// Show or change your profile: working conditions and self-asserted skills
@@ -40,7 +45,8 @@ use crate::{
 Examples:
   knack profile --town Delmenhorst --travel 30 --hours part-time --language German
   knack profile --region DE-BE --language de --language en --mode remote
-  knack profile --claim haskell=3 --drop cobol
+  knack profile --claim haskell=3 --claim SQL --drop cobol
+  knack profile --experience 7 --education bachelor --pay '38000 GBP a year' --start 1-month
   knack profile --title 'Java Developer' --keyword Spring,Hibernate,Kafka
   knack profile --claim electrician --claim 'driving licence'
   knack profile --discreet yes
@@ -55,9 +61,17 @@ pub struct Args {
     #[arg(long, value_name = "yes|no", value_parser = clap::builder::BoolishValueParser::new(), hide_possible_values = true)]
     publish_area: Option<bool>,
 
-    /// How far you would travel, such as 30 or 20mi, which is not published; `none` removes it
+    /// How far you would travel, such as 30 or 20mi; `none` removes it
     #[arg(long, value_name = "KM")]
     travel: Option<String>,
+
+    /// Whether to publish that distance, which then decides for which jobs you are near [default: no]
+    #[arg(long, value_name = "yes|no", value_parser = clap::builder::BoolishValueParser::new(), hide_possible_values = true)]
+    publish_travel: Option<bool>,
+
+    /// Whether you would move for a job; you are then near for all jobs in your country
+    #[arg(long, value_name = "yes|no", value_parser = clap::builder::BoolishValueParser::new(), hide_possible_values = true)]
+    would_move: Option<bool>,
 
     /// full-time, part-time or either; `none` removes it
     #[arg(long, value_name = "HOURS")]
@@ -79,7 +93,43 @@ pub struct Args {
     #[arg(long, value_name = "DAY")]
     available: Option<Day>,
 
-    /// An occupation, a licence, or a skill with its level, claimed without proof; may be repeated
+    /// How soon you can start, in place of a day: now, 1-month, 2-months or later; `none` removes it
+    #[arg(long, value_name = "WHEN", conflicts_with = "available")]
+    start: Option<String>,
+
+    /// Your whole years in this work; only a band such as 6-9 is kept; `none` removes it
+    #[arg(long, value_name = "YEARS")]
+    experience: Option<String>,
+
+    /// The title of your latest job, without employer or dates; `none` removes it
+    #[arg(long, value_name = "TITLE")]
+    latest_role: Option<String>,
+
+    /// school, vocational, bachelor, master or doctorate; `none` removes it
+    #[arg(long, value_name = "EDUCATION")]
+    education: Option<String>,
+
+    /// The least full-time pay that you would work for, such as '38000 GBP a year'; `none` removes it
+    #[arg(long, value_name = "PAY")]
+    pay: Option<String>,
+
+    /// Another job that you would take, replacing those set before; at most 3; `none` removes them
+    #[arg(long, value_name = "TITLE")]
+    open_to: Vec<String>,
+
+    /// permanent, fixed-term, contract or locum, replacing those set before; may be repeated; `none` removes them
+    #[arg(long, value_name = "KIND", value_delimiter = ',')]
+    contract: Vec<String>,
+
+    /// Whether you need an employer to sponsor a work permit in your country; `none` removes it
+    #[arg(long, value_name = "yes|no")]
+    needs_sponsor: Option<String>,
+
+    /// A language with basic, working, fluent or `none`, such as German=fluent; may be repeated
+    #[arg(long, value_name = "LANGUAGE=FLUENCY")]
+    fluency: Vec<String>,
+
+    /// An occupation, a licence or a skill, with a level only if you state one, claimed without proof; may be repeated
     #[arg(long, value_name = "NAME[=LEVEL]", value_parser = optional_level)]
     claim: Vec<(String, Option<Level>)>,
 
@@ -124,7 +174,7 @@ pub struct Args {
     certified_level: Vec<String>,
 
     /// My employer must not recognise me: leave out issuers, months and titles of credentials, own job titles and
-    /// keywords, the introduction, the career stage, the area and the availability date
+    /// keywords, the introduction, the career stage, the area, the availability date, experience, education and pay
     #[arg(long, value_name = "yes|no", value_parser = clap::builder::BoolishValueParser::new(), hide_possible_values = true)]
     discreet: Option<bool>,
 
@@ -197,7 +247,19 @@ impl Args {
             languages,
             modes: self.mode,
             available: self.available,
-            particulars: None,
+            particulars: ParticularsEdit {
+                experience: self.experience,
+                latest_role: self.latest_role,
+                education: self.education,
+                pay: self.pay,
+                wanted_titles: self.open_to,
+                publish_travel: self.publish_travel,
+                would_move: self.would_move,
+                contracts: self.contract,
+                start: self.start,
+                needs_sponsor: self.needs_sponsor,
+                fluency: self.fluency,
+            },
             claim: self.claim,
             drop: self.drop,
             titles: self.title,
@@ -227,6 +289,8 @@ impl Args {
                 })
                 .await?;
         }
+        // First, since the edit may publish its travel distance.
+        let place = if place == before { place } else { session.wallet().set_place(place).await? };
         let profile = session.wallet().edit_profile(edit, &on_reading).await?;
         let (own, introduction) =
             (session.call(GetOwnWords {}).await?, session.call(GetIntroduction {}).await?);
@@ -236,7 +300,6 @@ impl Args {
                 session.call(ChooseLevel::new(skill, own)).await?;
             }
         }
-        let place = if place == before { place } else { session.wallet().set_place(place).await? };
         if let Some(is_on) = self.discreet {
             session.privacy().set_discreet(is_on).await?;
         }
@@ -265,6 +328,7 @@ impl Args {
             data!("languages  {}", list(terms.languages.iter().map(ToString::to_string).collect()));
             data!("modes      {}", list(terms.modes.iter().map(ToString::to_string).collect()));
             data!("available  {}", list(terms.available.iter().map(ToString::to_string).collect()));
+            stated(&profile.particulars, place.town).iter().for_each(|line| data!("you state  {line}"));
             let claims = profile.claims.iter().map(ToString::to_string).collect();
             data!("claims     {}", list(claims));
             for (kind, texts) in [("job titles", own.titles()), ("keywords", own.keywords())] {
@@ -294,6 +358,16 @@ impl Args {
         }
         Ok(ExitCode::SUCCESS)
     }
+}
+
+/// Experience, education and wishes, one a line.
+pub(super) fn stated(own: &Particulars, near: Option<Town>) -> Vec<String> {
+    let mut lines = particulars::lines(own, near, Language::English);
+    let spoken = Vec::from_iter(own.fluency.iter().map(|(language, _)| language.clone()));
+    if !spoken.is_empty() {
+        lines.push(particulars::languages(&spoken, own, Language::English).join(", "));
+    }
+    lines
 }
 
 /// The career stage and the text in one line.

@@ -361,6 +361,10 @@ pub fn print_compared(
                 let age = crate::api::search::confirmation::age(at);
                 detail!(screen, "{WEAK}#{} {age}, through a hub{WEAK:#}", result.rank);
             }
+            if !result.particulars.is_empty() {
+                let near = result.area.and_then(Area::town);
+                data!("#{} {}", result.rank, crate::profile::stated(&result.particulars, near).join("; "));
+            }
             let label = |proof: &ClaimProof| {
                 result
                     .claims

@@ -8,6 +8,7 @@ mod copies;
 pub mod draft;
 mod import;
 pub mod openid;
+pub mod particulars;
 pub mod profile;
 mod scans;
 pub mod source;

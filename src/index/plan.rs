@@ -7,7 +7,7 @@ use std::ops::{Bound, RangeInclusive};
 
 use knackmesh_protocol::{
     key::Did,
-    query::{Expr, Query, SkillTerm, Words},
+    query::{Condition, Expr, Query, SkillTerm, Words},
     skill::{Level, SkillId, Tier},
 };
 use tantivy::{
@@ -88,7 +88,12 @@ fn translate<'q>(expr: &'q Expr, scope: &Scope<'q>, fields: &Fields) -> Box<dyn 
         Expr::Skill(term) => skill(term, scope, fields),
         Expr::Job(term) => skill(term.claims(), scope, fields),
         Expr::Area(area) => any_of(vec![fields.area(*area)]),
-        Expr::Within(within) => any_of(within.areas().map(|area| fields.area(area)).collect()),
+        Expr::Within(within) => any_of(fields.near(*within)),
+        Expr::Condition(Condition::Pay(most)) => {
+            let [first, last] = fields.wishing_more(most);
+            all_but(Box::new(RangeQuery::new(Bound::Included(first), Bound::Included(last))), fields)
+        }
+        Expr::Condition(condition) => all_but(any_of(vec![fields.failing(condition)]), fields),
         Expr::Hours(hours) => {
             all_but(any_of(Vec::from_iter(hours.opposite().map(|other| fields.hours(other)))), fields)
         }

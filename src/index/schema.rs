@@ -9,11 +9,11 @@ use std::ops::Range;
 use knackmesh_protocol::{
     id::Id,
     key::PublicKey,
-    place::{Area, Hours},
-    query::{NotWords, Words},
+    place::{Area, Hours, Within},
+    query::{Condition, NotWords, Words},
     ranking::{self, Focus, Phrase},
     skill::{Level, SkillId, Tier},
-    summary::{Claim, Month, Summary},
+    summary::{Claim, Month, Particulars, PayWish, Summary},
     time::Timestamp,
     vocabulary::Vocabulary,
 };
@@ -76,6 +76,10 @@ pub(super) struct Fields {
     language: Field,
     /// Term: the area.
     area: Field,
+    /// Terms: for which searches around a town the person is near. See [`Fields::near`].
+    near: Field,
+    /// Terms: the conditions that the person fails, and the pay wish.
+    condition: Field,
     /// Term: the hours that the person wants to work.
     hours: Field,
     /// Terms: modes of work.
@@ -107,6 +111,8 @@ impl Fields {
             region: schema.add_text_field("region", terms.clone()),
             language: schema.add_text_field("language", terms.clone()),
             area: schema.add_text_field("area", terms.clone()),
+            near: schema.add_text_field("near", terms.clone()),
+            condition: schema.add_text_field("condition", terms.clone()),
             hours: schema.add_text_field("hours", terms.clone()),
             mode: schema.add_text_field("mode", terms),
             available: schema.add_u64_field("available", NumericOptions::default().set_fast()),
@@ -156,6 +162,23 @@ impl Fields {
         }
         if let Some(area) = content.area() {
             document.add_text(self.area, area.to_string());
+        }
+        let stated = content.particulars();
+        match (content.area(), stated.travel_km) {
+            (Some(area), Some(km)) => (0..=Particulars::travel_steps(km))
+                .for_each(|steps| document.add_text(self.near, travelling(area, steps))),
+            (Some(area), None) => document.add_text(self.near, area.to_string()),
+            (None, _) => {}
+        }
+        if stated.would_move {
+            document
+                .add_text(self.near, moving(content.terms().region.as_ref().map_or("", |own| own.country())));
+        }
+        for failed in Condition::choices().filter(|condition| !condition.keeps(stated)) {
+            document.add_text(self.condition, failed.to_string());
+        }
+        if let Some(wish) = &stated.pay {
+            document.add_text(self.condition, pay(wish, wish.per.yearly(wish.minimum)));
         }
         if let Some(hours) = content.hours() {
             document.add_text(self.hours, hours.as_str());
@@ -225,6 +248,27 @@ impl Fields {
         Term::from_field_text(self.area, &area.to_string())
     }
 
+    /// The terms of everyone who is near: by the radius without a travel distance, by that distance, or by moving.
+    pub fn near(&self, within: Within) -> Vec<Term> {
+        let staying = within.areas().map(|area| area.to_string());
+        let steps = |area: Area| Particulars::travel_steps(area.least_km_from(within.town));
+        let coming =
+            Within::new(within.town, Within::KM_MAX).areas().map(|area| travelling(area, steps(area)));
+        let texts = staying.chain(coming).chain([moving(""), moving(within.town.region().country())]);
+        texts.map(|text| Term::from_field_text(self.near, &text)).collect()
+    }
+
+    /// The term of everyone who fails one of [`Condition::choices`].
+    pub fn failing(&self, condition: &Condition) -> Term {
+        Term::from_field_text(self.condition, &condition.to_string())
+    }
+
+    /// The first and the last term of everyone who wishes for more than `most`, in its currency.
+    pub fn wishing_more(&self, most: &PayWish) -> [Term; 2] {
+        [most.per.yearly(most.minimum).saturating_add(1), u64::MAX]
+            .map(|yearly| Term::from_field_text(self.condition, &pay(most, yearly)))
+    }
+
     /// The term of everyone who wants to work these hours.
     pub fn hours(&self, hours: Hours) -> Term {
         Term::from_field_text(self.hours, hours.as_str())
@@ -239,6 +283,19 @@ impl Fields {
     pub fn available(&self, days: u32) -> Term {
         Term::from_field_u64(self.available, u64::from(days))
     }
+}
+
+fn travelling(area: Area, steps: u32) -> String {
+    format!("{area}+{steps}")
+}
+
+fn moving(country: &str) -> String {
+    format!("to {country}")
+}
+
+/// Terms of one currency sort by their amounts.
+fn pay(of: &PayWish, yearly: u64) -> String {
+    format!("{} {yearly:020}", of.currency.as_str())
 }
 
 /// A term dictionary costs time for each byte of a term, and an ESCO URI has seventy. Whoever finds a URI with another's

@@ -103,7 +103,7 @@ fn lift(expr: &Expr) -> Option<Expr> {
             None => Expr::Not(Box::new(lift(part)?)),
         },
         Expr::Skill(term) => job(term).map_or_else(|| expr.clone(), Expr::from),
-        Expr::Job(_) | Expr::Area(_) | Expr::Within(_) | Expr::Hours(_) => return None,
+        Expr::Job(_) | Expr::Area(_) | Expr::Within(_) | Expr::Hours(_) | Expr::Condition(_) => return None,
         other => other.clone(),
     })
 }

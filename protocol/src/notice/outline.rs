@@ -6,6 +6,8 @@
 use crate::{
     former,
     limits::CLOCK_SKEW_MAX_MS,
+    money::{Pay, Per},
+    place::Hours,
     skill::{Level, Tier},
     terms::{Region, WorkMode},
     time::Timestamp,
@@ -31,6 +33,10 @@ pub struct Outline<'b> {
     pub town_id: Option<u32>,
     /// Likewise.
     pub posted: Option<Timestamp>,
+    /// Likewise.
+    pub hours: Option<Hours>,
+    /// What a role pays.
+    pub pay: Option<Pay>,
     /// The region of its terms.
     pub region: Option<Region>,
     /// Whether its terms allow remote work.
@@ -103,6 +109,7 @@ impl<'b> Outline<'b> {
             organisation: details.organisation,
             town_id: details.town_id,
             posted: details.posted,
+            hours: details.hours,
             ..self
         }
     }
@@ -112,6 +119,7 @@ impl<'b> Outline<'b> {
             match name {
                 b"organisation" => self.organisation = Some(cursor.text()?.to_owned()),
                 b"town" => self.town_id = u32::try_from(cursor.number()?).ok(),
+                b"hours" => self.hours = cursor.text()?.parse().ok(),
                 b"posted" => self.posted = Some(Timestamp::from_unix_ms(cursor.number()?)),
                 _ => cursor.skip()?,
             }
@@ -126,6 +134,7 @@ impl<'b> Outline<'b> {
                 b"apply" | b"register" => self.page = cursor.text()?,
                 b"must" => cursor.elements(|cursor| self.read_need(cursor))?,
                 b"terms" => self.read_terms(cursor)?,
+                b"pay" => self.read_pay(cursor)?,
                 _ => cursor.skip()?,
             }
             Some(())
@@ -144,6 +153,22 @@ impl<'b> Outline<'b> {
             Some(())
         })?;
         self.needs.push((self.skills.len(), level?, tier?));
+        Some(())
+    }
+
+    fn read_pay(&mut self, cursor: &mut Cursor<'b>) -> Option<()> {
+        let (mut currency, mut from, mut to, mut per) = (None, 0, 0, None);
+        cursor.fields(|name, cursor| {
+            match name {
+                b"currency" => currency = cursor.text()?.parse().ok(),
+                b"from" => from = cursor.number()?,
+                b"to" => to = cursor.number()?,
+                b"per" => per = Per::named(cursor.text()?),
+                _ => cursor.skip()?,
+            }
+            Some(())
+        })?;
+        self.pay = Some(Pay { currency: currency?, from, to, per: per? });
         Some(())
     }
 
@@ -202,7 +227,7 @@ mod tests {
                 json!({ "offer": { "title": title, "gains": gains, "needs": needs[..1], "cost": cost, "days": 5, "terms": terms, "register": page } })
             };
             let key = SecretKey::from_seed([1; 32]);
-            let details = Details { organisation, town_id, posted: Some(NOW), quotations: vec![0..0, 3..9], ..Details::default() };
+            let details = Details { organisation, town_id, hours: Some(Hours::PartTime), posted: Some(NOW), quotations: vec![0..0, 3..9], ..Details::default() };
             let posting = Posting { content: serde_json::from_value(content).unwrap(), details: details.clone() };
             let signed = Notice::sign(posting, &key, &key, 1, 1000, NOW).unwrap();
             let (notice, item) = (signed.body(), NoticeItem::Notice(signed.clone()).encode());
@@ -218,6 +243,8 @@ mod tests {
             };
             prop_assert_eq!((&outline.organisation, outline.town_id, outline.posted), (&details.organisation, town_id, Some(NOW)));
             prop_assert_eq!((&outline.region, outline.is_remote), (&terms.region, modes.contains(&WorkMode::Remote)));
+            let pay = if let Announced::Role(role) = notice.content() { role.pay() } else { None };
+            prop_assert_eq!((outline.hours, outline.pay.as_ref()), (details.hours, pay));
             let read: Vec<_> = outline.must().map(|(skills, level, tier)| (skills.to_vec(), level, tier)).collect();
             let decoded = must.iter().map(|need| {
                 (need.any_of().iter().map(|skill| skill.as_str()).collect::<Vec<_>>(), need.level(), need.tier())

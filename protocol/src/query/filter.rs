@@ -1,7 +1,7 @@
 //! `key:value` terms, and what no key may be.
 
 use super::{
-    Expr,
+    Condition, Expr,
     error::{QueryError, QueryErrorKind},
     lexer::Span,
 };
@@ -126,7 +126,7 @@ pub(super) fn is_key(name: &str) -> bool {
             | "credential"
             | "within"
             | "hours"
-    )
+    ) || Condition::KEYS.contains(&name.to_ascii_lowercase().as_str())
 }
 
 /// The refusal of a protected attribute.
@@ -218,6 +218,11 @@ pub(super) fn read(
             let words = value.parse().map_err(|e| refuse("letters or digits".into(), &format!("{e}")))?;
             let note = format!("\"{words}\" in the headline or a skill's label");
             Ok((Expr::Text(words), note))
+        }
+        key if Condition::KEYS.contains(&key) => {
+            let condition = Condition::read(key, value).map_err(|(expected, hint)| refuse(expected, hint))?;
+            let note = condition.note();
+            Ok((Expr::Condition(condition), note))
         }
         _ if is_protected(key) => Err(refuse_protected(key, span)),
         other => Err(QueryError {

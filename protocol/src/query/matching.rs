@@ -5,6 +5,7 @@ use crate::{
     key::Did,
     place::{Area, Hours},
     skill::{Level, SkillId, Tier},
+    summary::Particulars,
     terms::{Language, Region, WorkMode},
     time::Day,
 };
@@ -28,6 +29,8 @@ pub struct Profile<'a> {
     pub modes: &'a [WorkMode],
     /// The first day on which the person can start; `None` when unstated, which matches no filter.
     pub available: Option<Day>,
+    /// Experience, education and wishes.
+    pub particulars: Option<&'a Particulars>,
 }
 
 /// What a query can ask about a claim.
@@ -95,7 +98,11 @@ fn holds(expr: &Expr, profile: &Profile<'_>, scope: &Scope<'_>) -> bool {
         Expr::Skill(term) => is_claimed(term),
         Expr::Job(term) => is_claimed(term.claims()),
         Expr::Area(area) => profile.area == Some(*area),
-        Expr::Within(within) => profile.area.is_some_and(|area| within.reaches(area)),
+        Expr::Within(within) => match profile.particulars {
+            Some(stated) => stated.is_near(profile.area, profile.region, *within),
+            None => profile.area.is_some_and(|area| within.reaches(area)),
+        },
+        Expr::Condition(condition) => profile.particulars.is_none_or(|stated| condition.keeps(stated)),
         Expr::Hours(hours) => profile.hours.is_none_or(|own| Some(own) != hours.opposite()),
         Expr::Tier(_) | Expr::Issuer(_) => {
             let scope = scope.narrowed_by(std::slice::from_ref(expr));

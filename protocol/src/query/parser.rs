@@ -155,6 +155,12 @@ fn parse_tokens(
             &[],
             "rust tier:issuer, (rust issuer:A) OR (rust tier:peer), or issuer:A|B",
         ),
+        IllegalQuery::Condition => error(
+            whole,
+            "experience, education, contract, sponsor and pay cannot be negated, by design",
+            &[],
+            "ask for what the job needs: experience:3",
+        ),
         other => too_large(whole, other.to_string()),
     })?;
     Ok(Parsed { query, notes, cut })

@@ -34,7 +34,7 @@ pub(super) fn simplified(expr: Expr) -> Result<Expr, IllegalQuery> {
 /// Whether each alternative asks for something.
 pub(super) fn is_positive(expr: &Expr) -> bool {
     match expr {
-        Expr::Not(_) | Expr::Hours(_) => false,
+        Expr::Not(_) | Expr::Hours(_) | Expr::Condition(_) => false,
         Expr::And(parts) => parts.iter().any(is_positive),
         Expr::Or(parts) => parts.iter().all(is_positive),
         _ => true,
@@ -60,7 +60,9 @@ fn check_size(expr: &Expr, depth_left: usize, nodes: &mut usize) -> Result<(), I
 fn check_lists(expr: &Expr) -> Result<(), IllegalQuery> {
     match expr {
         Expr::And(parts) | Expr::Or(parts) => parts.iter().try_for_each(check_lists),
+        Expr::Not(part) if has_condition(part) => Err(IllegalQuery::Condition),
         Expr::Not(part) => check_lists(part),
+        Expr::Condition(super::Condition::Pay(most)) if !most.is_legal() => Err(IllegalQuery::Condition),
         Expr::Skill(term) if term.any_of.is_empty() => Err(IllegalQuery::Empty),
         Expr::Skill(term) if term.any_of.len() > QUERY_EXPANSION_MAX => Err(IllegalQuery::TooManySkills),
         Expr::Skill(term) if term.min > term.max => Err(IllegalQuery::NoLevel),
@@ -69,6 +71,14 @@ fn check_lists(expr: &Expr) -> Result<(), IllegalQuery> {
         Expr::Hours(hours) if hours.opposite().is_none() => Err(IllegalQuery::Filter),
         Expr::Issuer(issuers) if issuers.is_empty() => Err(IllegalQuery::Empty),
         _ => Ok(()),
+    }
+}
+
+fn has_condition(expr: &Expr) -> bool {
+    match expr {
+        Expr::And(parts) | Expr::Or(parts) => parts.iter().any(has_condition),
+        Expr::Not(part) => has_condition(part),
+        other => matches!(other, Expr::Condition(_)),
     }
 }
 

@@ -251,6 +251,7 @@ pub fn matches(query: &Query, summary: &Summary, standing: &[Standing], vocabula
         languages: &terms.languages,
         modes: &terms.modes,
         available: summary.available(),
+        particulars: Some(summary.content().particulars()),
     })
 }
 

@@ -190,6 +190,33 @@ impl PayWish {
     }
 }
 
+/// Not a pay wish.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("an amount, a currency, and hour, day, month or year: 38000 GBP a year")]
+pub struct NotAPayWish;
+
+impl FromStr for PayWish {
+    type Err = NotAPayWish;
+
+    /// Reads `45,000 GBP a year` and `EUR 21.50/hour`. A comma only groups thousands, so `18,50` is refused and not misread.
+    fn from_str(text: &str) -> Result<PayWish, NotAPayWish> {
+        let words = text.split([' ', '/']).filter(|word| !["", "a", "an", "per"].contains(word));
+        let [first, second, per]: [&str; 3] = Vec::from_iter(words).try_into().or(Err(NotAPayWish))?;
+        let (amount, code) =
+            if first.starts_with(|c: char| c.is_ascii_digit()) { (first, second) } else { (second, first) };
+        let currency: Currency = code.to_ascii_uppercase().parse().or(Err(NotAPayWish))?;
+        let (whole, fraction) = amount.split_once('.').unwrap_or((amount, ""));
+        let digits = currency.digits() as usize;
+        if fraction.len() > digits || !whole.split(',').skip(1).all(|group| group.len() == 3) {
+            return Err(NotAPayWish);
+        }
+        let minimum =
+            format!("{}{fraction:0<digits$}", whole.replace(',', "")).parse().or(Err(NotAPayWish))?;
+        let wish = PayWish { currency, minimum, per: Per::named(per).ok_or(NotAPayWish)? };
+        if wish.is_legal() { Ok(wish) } else { Err(NotAPayWish) }
+    }
+}
+
 impl fmt::Display for PayWish {
     /// `45,000 GBP a year`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

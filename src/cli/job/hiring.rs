@@ -650,6 +650,8 @@ fn print_candidates(candidates: &[Candidate], town: Option<Town>) {
     data!("{lines}");
     for one in candidates {
         let said = one.profile.as_ref().map(|profile| crate::profile::introduced(&profile.introduction));
+        let wishes =
+            one.profile.as_ref().map(|profile| crate::profile::stated(&profile.particulars, town).join("; "));
         let note =
             one.note.as_deref().filter(|note| !note.is_empty()).map(|note| format!("note: {}", shown(note)));
         let claims = one.profile.iter().flat_map(|profile| &profile.claims);
@@ -662,7 +664,14 @@ fn print_candidates(candidates: &[Candidate], town: Option<Town>) {
             .other_jobs
             .iter()
             .filter_map(|other| Some(format!("job {}: {}", other.job, other.milestone?)));
-        for line in proofs.into_iter().chain(said.flatten()).chain(read).chain(others).chain(note) {
+        for line in proofs
+            .into_iter()
+            .chain(said.flatten())
+            .chain(wishes.filter(|line| !line.is_empty()))
+            .chain(read)
+            .chain(others)
+            .chain(note)
+        {
             data!("{}  {line}", short(&one.view));
         }
     }

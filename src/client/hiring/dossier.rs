@@ -18,7 +18,7 @@ use crate::{
     api::hub::confirmations::{origin, unchecked},
     api::{
         ChecksRow, ListedRow, hiring::export::Background, inquiry::details::Attachment,
-        search::number::person,
+        search::number::person, wallet::particulars,
     },
     files::document,
     language::{Language, Translate},
@@ -32,7 +32,7 @@ const STYLE: &str = "body{font:11pt/1.45 system-ui,sans-serif;margin:1.5rem auto
     @media print{article+article{break-before:page;border:0}a{display:none}}";
 
 /// The message of each heading, and the width in a spreadsheet.
-const COLUMNS: [(&str, u8); 15] = [
+const COLUMNS: [(&str, u8); 16] = [
     ("dossier-column-name", 24),
     ("dossier-column-job-title", 24),
     ("dossier-column-contact", 28),
@@ -46,6 +46,7 @@ const COLUMNS: [(&str, u8); 15] = [
     ("dossier-column-certificates", 44),
     ("dossier-column-area", 16),
     ("dossier-column-languages", 16),
+    ("dossier-column-particulars", 36),
     ("dossier-column-cv", 20),
     ("dossier-column-delete-by", 14),
 ];
@@ -149,8 +150,12 @@ impl Dossier {
         let certificates =
             self.certificates.iter().map(|[title, issuer, verdict]| format!("{title}, {issuer} ({verdict})"));
         let ListedRow { contact, sought, note, kept_until, .. } = self.listed.clone();
+        let spoken = self
+            .content
+            .as_ref()
+            .map(|own| particulars::languages(&own.terms().languages, own.particulars(), language));
         let [certificates, languages] =
-            [certificates.collect::<Vec<_>>().join("\n"), self.languages(language).join(", ")];
+            [certificates.collect::<Vec<_>>().join("\n"), spoken.unwrap_or_default().join(", ")];
         let area = self
             .town(language)
             .map(|town| language.with("dossier-near", [("town", town.into())]))
@@ -158,7 +163,17 @@ impl Dossier {
         let person = [name, title, contact.unwrap_or_default(), sought, note, career, introduction];
         person
             .into_iter()
-            .chain([verified, on_request, declared, certificates, area, languages, cv, day(kept_until)])
+            .chain([
+                verified,
+                on_request,
+                declared,
+                certificates,
+                area,
+                languages,
+                self.particulars(language),
+                cv,
+                day(kept_until),
+            ])
             .collect()
     }
 
@@ -186,6 +201,14 @@ impl Dossier {
             declared,
             cv,
         ]
+    }
+
+    /// Experience, education and wishes, one a line.
+    pub fn particulars(&self, language: Language) -> String {
+        let lines = |content: &Content| {
+            particulars::lines(content.particulars(), content.area().and_then(|area| area.town()), language)
+        };
+        self.content.as_ref().map(lines).unwrap_or_default().join("\n")
     }
 
     fn town(&self, language: Language) -> Option<String> {
@@ -233,6 +256,7 @@ impl Dossier {
             "languages": self.languages(language).iter().map(|name| json!({ "language": name })).collect::<Vec<_>>(),
             "meta": { "knack": {
                 "deleteBy": day(*kept_until), "job": sought, "notes": note, "contact": contact, "careerStage": career,
+                "particulars": self.content.as_ref().map(Content::particulars),
                 "cv": self.cv.as_ref().map(|cv| format!("cv/{}", cv.name)),
             } },
         })

@@ -138,9 +138,19 @@ fn write(
 
 /// The columns that scripts know, then those of a person.
 fn csv(rows: &[ListedRow], people: &[Dossier], language: Language) -> String {
-    let added = ["name", "title", "career", "introduction", "verified", "on_request", "self_declared", "cv"];
+    let added = [
+        "name",
+        "title",
+        "career",
+        "introduction",
+        "verified",
+        "on_request",
+        "self_declared",
+        "cv",
+        "particulars",
+    ];
     let line = |(row, person): (&ListedRow, &Dossier)| {
-        [&columns::cells(row)[..], &person.profile_cells(language)].concat()
+        [&columns::cells(row)[..], &person.profile_cells(language), &[person.particulars(language)]].concat()
     };
     let headings = columns::COLUMNS.into_iter().chain(added).map(String::from).collect();
     writer::marked(writer::csv(std::iter::once(headings).chain(rows.iter().zip(people).map(line))))

@@ -7,6 +7,7 @@ use knackmesh_protocol::{
     growth::Need,
     limits::{PAGE_RESULT_UNCHECKED_MS, SAVED_JOB_MATCHES_MAX},
     place::Within,
+    query::Condition,
     skill::{Level, Tier},
     terms::{Language, Region},
     time::Timestamp,
@@ -43,6 +44,7 @@ pub struct Find {
     pub within: Option<Within>,
     pub region: Option<Region>,
     pub languages: Vec<Language>,
+    pub conditions: Vec<Condition>,
 }
 
 /// A part of a search that can be left out.
@@ -135,6 +137,7 @@ impl Find {
         terms.extend(self.within.map(Within::term));
         terms.extend(self.region.iter().map(|region| format!("region:{region}")));
         terms.extend(self.languages.iter().map(|language| format!("lang:{language}")));
+        terms.extend(self.conditions.iter().map(ToString::to_string));
         terms.join(" ").trim_start().trim_start_matches("AND ").to_owned()
     }
 
@@ -286,6 +289,7 @@ fn compare(rows: &mut [Candidate], advert: &Advert, vocabulary: &Vocabulary) -> 
             score_lines: row.score_lines.clone(),
             own_words: row.own_words.clone(),
             introduction: row.introduction.clone(),
+            particulars: row.particulars.clone(),
             read_from_cv: Vec::new(),
         }
     };

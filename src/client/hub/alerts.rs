@@ -77,7 +77,8 @@ impl Hubs<'_> {
         self.ask_about_alert(JobRequest::Unsubscribe).await.map(drop)
     }
 
-    /// An alert whose distance is by default the owner's travel distance, or the usual one around a named town.
+    /// An alert whose distance is by default the owner's travel distance unless she would move, or the usual one around a
+    /// named town.
     #[doc(hidden)]
     pub async fn draft_job_alert(
         &self,
@@ -86,7 +87,8 @@ impl Hubs<'_> {
         km: Option<u32>,
     ) -> Result<Alert, Error> {
         let travel_km = self.client.call(GetPlace).await?.travel_km.map(|km| km.min(Within::KM_MAX));
-        let km = km.or(travel_km).or(town.map(|_| Within::KM_DEFAULT));
+        let would_move = self.client.call(crate::api::publication::GetParticulars {}).await?.would_move;
+        let km = km.or(travel_km.filter(|_| !would_move)).or(town.map(|_| Within::KM_DEFAULT));
         Ok(Alert::new(words, town.map(Town::id), km.filter(|_| town.is_some() || words.trim().is_empty())))
     }
 

@@ -5,6 +5,8 @@ use std::cmp::Reverse;
 use knackmesh_protocol::{
     growth::{Coverage, Holding, State},
     hub::alerts::Alert,
+    place::Within,
+    summary::{Particulars, Wishes},
     terms::{Region, WorkMode},
     vocabulary::Vocabulary,
 };
@@ -16,7 +18,7 @@ use crate::{
         Error,
         jobs::{
             alerts::radius,
-            selection::{Selection, Words},
+            selection::{Seeker, Selection, Words},
         },
         place::{GetPlace, Place},
     },
@@ -32,6 +34,7 @@ pub struct Market {
     pub holdings: Vec<Holding>,
     pub answered: Answered,
     pub place: Place,
+    pub particulars: Particulars,
     pub applications: Vec<ApplicationRow>,
     pub names: Directory,
 }
@@ -78,17 +81,18 @@ impl Jobs<'_> {
     }
 
     /// Others' jobs in the holder's occupation, or of which she meets at least half of the requirements; newest first.
-    /// A job that is known to be beyond her travel distance is left out.
+    /// Her other titles count too. A job is left out that is known to go against her distance, hours, contracts or pay.
     ///
     /// # Errors
     /// When the home cannot be read.
     pub async fn newest_fitting(&self, most: usize, vocabulary: &Vocabulary) -> Result<Vec<JobRow>, Error> {
         let mut market = self.market().await?;
-        let seeker = market.board.seeker(None, &market.holdings, vocabulary);
+        let seeker =
+            Seeker { wishes: market.wishes(), ..market.board.seeker(None, &market.holdings, vocabulary) };
         // Those that are set apart are left out afterwards.
         let looked_at =
             if market.names.vouching.selecting.is_some() { most.saturating_mul(20) } else { most };
-        let selection = Selection::Newest { seeker, within: market.place.within() };
+        let selection = Selection::Newest { seeker, within: market.reach() };
         self.select_for(&mut market, selection, 0, looked_at).await?;
         Ok(market.newest(most, vocabulary))
     }
@@ -122,7 +126,8 @@ impl Jobs<'_> {
         let (board, (holdings, _)) = (self.empty_board().await?, self.client.call(ListHoldings {}).await?);
         let (place, applications) = (self.client.call(GetPlace).await?, self.applications().await?);
         let (answered, names) = (self.answered().await?, self.client.inquiry().directory().await?);
-        Ok(Market { board, holdings, answered, place, applications, names })
+        let particulars = self.client.call(crate::api::publication::GetParticulars {}).await?;
+        Ok(Market { board, holdings, answered, place, particulars, applications, names })
     }
 
     /// The holder's side, with the jobs of `board` and all courses.
@@ -142,6 +147,15 @@ pub fn has_words(job: &JobRow, words: &Words) -> bool {
 }
 
 impl Market {
+    fn wishes(&self) -> Wishes {
+        Wishes { particulars: self.particulars.clone(), hours: self.place.hours }
+    }
+
+    /// Beyond this a job is too far, unless she would move.
+    fn reach(&self) -> Option<Within> {
+        self.place.within().filter(|_| !self.particulars.would_move)
+    }
+
     pub fn rows(&self, region: Option<&Region>, vocabulary: &Vocabulary) -> Vec<JobRow> {
         let coverage = Coverage::new(&self.holdings, vocabulary);
         let ranked = self.board.ranked(region, &self.holdings, vocabulary);
@@ -158,13 +172,16 @@ impl Market {
     }
 
     pub fn newest(&self, most: usize, vocabulary: &Vocabulary) -> Vec<JobRow> {
-        let mut rows = self.rows(None, vocabulary);
+        let (mut rows, wishes) = (self.rows(None, vocabulary), self.wishes());
         rows.retain(|row| {
-            let is_far = !row.is_near && row.town.is_some() && self.place.within().is_some();
+            let is_far = !row.is_near && row.town.is_some() && self.reach().is_some();
             !row.own
                 && !row.party.is_apart
                 && !is_far
-                && (row.is_own_occupation || (row.met > 0 && 2 * row.met >= row.required))
+                && (row.is_own_occupation
+                    || (row.met > 0 && 2 * row.met >= row.required)
+                    || wishes.name(&row.title))
+                && wishes.allow(&row.title, row.hours, row.pay.as_ref())
         });
         rows.sort_by_key(|row| Reverse(row.posted));
         rows.truncate(most);

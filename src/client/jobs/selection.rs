@@ -152,6 +152,7 @@ impl Board {
         Seeker {
             holdings: holdings.to_vec(),
             listed: self.listed.iter().cloned().collect(),
+            wishes: Default::default(),
             region: region.cloned(),
             vocabulary: vocabulary.digest(),
         }

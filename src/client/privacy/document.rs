@@ -22,6 +22,7 @@ const STYLE: &str = "body{font:1rem/1.5 system-ui,sans-serif;margin:1rem auto;pa
 const FIRST: &str = "candidate_number role title job name credential known_as with to by held_by act label skill level issuer verified \
     state from at until kept_until valid_from valid_until purpose text answer contact mail note sought points \
     score cv headline town area travel_km hours region languages modes available terms place own_words introduction career \
+    particulars latest_role experience education wanted_titles contracts would_move pay start needs_sponsor fluency \
     paper_certificates summary claims skills shown letters files";
 
 pub(super) fn html(export: &DataExport) -> String {

@@ -5,17 +5,18 @@ use knackmesh_protocol::{
     extraction::Merged,
     keywords::{OwnWords, is_same},
     skill::{Level, SkillId},
-    summary::{CareerStage, Introduction, Particulars, Terms},
+    summary::{CareerStage, Introduction, Terms},
     terms::{Language, Region, WorkMode},
     time::Day,
     titles,
     vocabulary::{Vocabulary, licence},
 };
 
-use super::Wallet;
+use super::{Wallet, particulars::ParticularsEdit};
 use crate::{
     api::{
         Error, ProfileOrder, ProfileReport,
+        place::GetPlace,
         publication::{GetIntroduction, GetOwnWords, SetIntroduction, SetOwnWords},
     },
     taxonomies,
@@ -32,8 +33,8 @@ pub struct ProfileEdit {
     pub languages: Vec<Language>,
     /// Replaces the work modes, unless it is empty.
     pub modes: Vec<WorkMode>,
-    /// Replaces the experience, education and wishes.
-    pub particulars: Option<Particulars>,
+    /// Experience, education and wishes.
+    pub particulars: ParticularsEdit,
     /// When the holder can start.
     pub available: Option<Day>,
     /// By name or URI. Each has a level only if its owner states one.
@@ -84,11 +85,21 @@ impl Wallet<'_> {
         edit: ProfileEdit,
         on_reading: &(dyn Fn(Reading<'_>) + Sync),
     ) -> Result<ProfileReport, Error> {
-        let before = self.profile(ProfileOrder::default()).await?.terms;
-        let terms = edit.terms(before.clone());
+        let ProfileReport { terms: before, particulars: stated, .. } =
+            self.profile(ProfileOrder::default()).await?;
+        let (mut terms, travel_km) =
+            (edit.terms(before.clone()), self.client.call(GetPlace).await?.travel_km);
+        let mut particulars = edit.particulars.apply(stated.clone(), travel_km, &mut terms.languages)?;
+        // There is one start: a date, or how soon.
+        if edit.available.is_some() {
+            particulars.start = None;
+        } else if edit.particulars.start.is_some() {
+            terms.available = None;
+        }
+        let particulars = (particulars != stated).then_some(particulars);
         let vocabulary = taxonomies::vocabulary(self.client.home()?);
         let introduction = self.edited_introduction(edit.introduction.as_deref(), edit.career).await?;
-        let ProfileEdit { claim: typed, mut drop, titles, mut keywords, particulars, .. } = edit;
+        let ProfileEdit { claim: typed, mut drop, titles, mut keywords, .. } = edit;
         let mut claim = Vec::new();
         for (name, level) in typed {
             if is_keyword(&name, &vocabulary) {

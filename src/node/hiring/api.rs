@@ -12,7 +12,7 @@ use knackmesh_protocol::{
     place::{Area, Hours, Within},
     ranking::{Band, ScoreLine, Term},
     skill::{Level, SkillId},
-    summary::{CareerStage, Introduction, Terms},
+    summary::{CareerStage, Introduction, Particulars, Terms},
     terms::WorkMode,
     time::Timestamp,
     vocabulary::licence,
@@ -491,6 +491,10 @@ pub struct CandidateProfile {
     #[serde(default, skip_serializing_if = "Introduction::is_empty")]
     #[schemars(with = "schemas::Introduction")]
     pub introduction: Introduction,
+    /// Their experience, education and wishes. None of them earns points.
+    #[serde(default, skip_serializing_if = "Particulars::is_empty")]
+    #[schemars(with = "schemas::Particulars")]
+    pub particulars: Particulars,
     /// What was read from their CV besides the claims. It meets the requirements that these do not.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub read_from_cv: Vec<CandidateClaim>,

@@ -258,6 +258,7 @@ impl<'a> Comparison<'a> {
             score_lines,
             own_words: content.own_words().clone(),
             introduction: content.introduction().clone(),
+            particulars: content.particulars().clone(),
             read_from_cv,
         }))
     }

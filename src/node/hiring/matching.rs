@@ -242,7 +242,7 @@ impl<'a> Scorer<'a> {
         let band = ranker.closeness(summary.body()).map(|closeness| closeness.band);
         let (area, region) = (summary.body().content().area(), &summary.body().content().terms().region);
         let is_reached = within.is_none_or(|within| match (area, region) {
-            (Some(area), _) => within.reaches(area),
+            (Some(_), _) => summary.body().content().particulars().is_near(area, region.as_ref(), within),
             (None, Some(region)) => within.town.region().contains(region),
             (None, None) => true,
         });

@@ -13,8 +13,10 @@ use knackmesh_protocol::{
     growth::NeedTerm,
     id::Id,
     key::{Did, PublicKey},
+    money::Pay,
     notice::Outline,
     peer::Notices,
+    place::Hours,
     skill::SkillId,
     terms::Region,
     time::Timestamp,
@@ -53,6 +55,8 @@ struct Entry {
     /// The GeoNames id.
     town: Option<u32>,
     region: Option<Region>,
+    hours: Option<Hours>,
+    pay: Option<Pay>,
     must: Box<[NeedTerm]>,
 }
 
@@ -112,6 +116,8 @@ impl PostingIndex {
             organisation: outline.organisation.clone(),
             town: outline.town_id,
             region: outline.region.clone(),
+            hours: outline.hours,
+            pay: outline.pay.clone(),
             must: must.into(),
         })
     }

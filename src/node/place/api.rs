@@ -55,7 +55,8 @@ pub fn length(km: u32, near: Option<Town>) -> String {
     }
 }
 
-/// The owner's town, travel distance and hours. Of these, only the town's area and the hours are published.
+/// The owner's town, travel distance and hours. The town's area and the hours are published, and the distance if
+/// the particulars say so.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Place {
@@ -97,7 +98,7 @@ impl Place {
 pub struct PlaceReport {
     /// The home town. It is not published.
     pub town: Option<String>,
-    /// How far a job may be from it. It is not published.
+    /// How far a job may be from it. It is published only if the particulars have it.
     pub travel_km: Option<u32>,
     /// `full-time`, `part-time` or `either`.
     #[schemars(with = "Option<String>")]

@@ -486,6 +486,7 @@ impl OpenHome {
     }
 
     /// Her experience, education and wishes, published or not.
+    #[operation(name = GetParticulars, role = Anyone)]
     pub(crate) fn particulars(&self) -> Result<Particulars, StoreError> {
         Ok(self.kept_profile()?.particulars)
     }

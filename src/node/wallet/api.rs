@@ -3,6 +3,7 @@
 pub mod checklist;
 pub mod import;
 pub mod paper;
+pub mod particulars;
 pub(crate) mod presentation;
 pub(crate) mod profile;
 pub mod report;

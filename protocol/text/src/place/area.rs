@@ -88,6 +88,12 @@ impl Area {
         ((self.centre().km_to(town.0.point) + 5) / 10).max(1) * 10
     }
 
+    /// How far its nearest point is from a town, where that is within a few hundred kilometres.
+    #[doc(hidden)]
+    pub fn least_km_from(self, town: Town) -> u32 {
+        self.least_km(town.0.point)
+    }
+
     /// The URI under which a summary states it.
     pub fn id(self) -> SkillId {
         SkillId::known(format!("{AREA}{self}"))

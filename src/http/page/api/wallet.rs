@@ -71,6 +71,8 @@ pub(super) struct ProfileChange {
     modes: Vec<WorkMode>,
     /// The earliest start, as `YYYY-MM-DD`.
     available: Option<String>,
+    #[serde(default)]
+    particulars: crate::client::wallet::particulars::ParticularsEdit,
 }
 
 #[derive(Deserialize, JsonSchema)]
@@ -125,7 +127,7 @@ pub(super) async fn edit_profile(
         languages: change.languages.iter().map(|name| place::language(name)).collect::<Result<_, _>>()?,
         modes: change.modes,
         available: parsed("available", change.available)?,
-        particulars: None,
+        particulars: change.particulars,
         claim: change.claim.into_iter().map(|claim| (claim.skill, claim.level)).collect(),
         drop: change.drop,
         titles: change.titles,

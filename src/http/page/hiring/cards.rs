@@ -53,6 +53,7 @@ impl Cards<'_> {
         )
         .at(AreaAndHours { area: profile.area, hours: profile.hours })
         .in_words(profile.own_words.clone(), profile.introduction.clone())
+        .stating(profile.particulars.clone())
         .seen_from(self.town)
         .confirmed_at(profile.confirmed)
     }

@@ -119,6 +119,8 @@ impl Details<'_> {
                         @if !profile.introduction.text().is_empty() {
                             section { h3 { (language.say("desk-own-words")) } p { q { (profile.introduction.text()) } } }
                         }
+                        @let rows = card.rows(language);
+                        @if !rows.0.is_empty() { section { (rows) } }
                         (self.skills(profile))
                         (self.issuers)
                         @let facts = card.facts(language);

@@ -11,7 +11,9 @@ use std::{
 use knackmesh_protocol::{
     limits::{PAGE_SEARCHES_MAX, TITLE_BYTES_MAX},
     place::Within,
+    query::Condition,
     skill::Level,
+    summary::Education,
 };
 use maud::{Markup, html};
 use tokio::sync::watch;
@@ -37,8 +39,28 @@ use crate::{
     },
 };
 
-const FIELDS: [&str; 9] =
-    ["skill", "town", "distance", "language", "level", "region", "advert", "project", "position"];
+const FIELDS: [&str; 13] = [
+    "skill",
+    "town",
+    "distance",
+    "language",
+    "level",
+    "region",
+    "advert",
+    "project",
+    "position",
+    "experience",
+    "education",
+    "contract",
+    "sponsor",
+];
+/// The fields that filter by particulars, each named as its key in a query, with its label.
+const CONDITIONS: [(&str, &str); 4] = [
+    ("experience", "find-experience"),
+    ("education", "find-education"),
+    ("contract", "particular-contracts"),
+    ("sponsor", "particular-sponsor"),
+];
 /// How long the POST waits for the results. After that, their screen follows the search.
 const PATIENCE: Duration = Duration::from_secs(10);
 
@@ -109,6 +131,26 @@ impl Search {
     }
 }
 
+/// The choices of one of [`CONDITIONS`], without those that everybody passes.
+fn condition_options(language: Language, name: &str) -> Vec<(String, String)> {
+    let option = |condition: Condition| {
+        let text = match &condition {
+            Condition::Experience(least) if least.least_years() > 0 => {
+                language.with("find-years", [("n", least.least_years().into())])
+            }
+            Condition::Education(least) if *least > Education::School => {
+                language.say(&format!("education-{least}"))
+            }
+            Condition::Contract(kind) => language.say(&format!("engagement-{kind}")),
+            Condition::NoSponsor => language.say("particular-sponsor-no"),
+            _ => return None,
+        };
+        Some((condition.to_string(), text)).filter(|(value, _)| value.starts_with(name))
+    };
+    let any = (String::new(), language.say("find-any"));
+    std::iter::once(any).chain(Condition::choices().filter_map(option)).collect()
+}
+
 /// The form, with what was found below it. Where the results have a filled button, the form has none.
 pub(super) fn show(site: &Site, form: &Form, found: Option<(Markup, bool)>) -> Outcome {
     let language = form.language;
@@ -131,12 +173,16 @@ pub(super) fn show(site: &Site, form: &Form, found: Option<(Markup, bool)>) -> O
                 (places::distance_field(form, "distance", "places-distance"))
                 (places::languages_field(form, "language", "places-languages"))
             }
-            details open[is_set("level") || is_set("region")] {
+            details open[is_set("level") || is_set("region") || CONDITIONS.iter().any(|(name, _)| is_set(name))] {
                 summary { (language.say("find-more")) }
                 div.line {
                     (form.field("level", "find-least-level").options([("0".to_owned(), language.say("find-any-level"))].into_iter().chain(levels)))
                     (places::country_field(form, "region", "places-country"))
                 }
+                div.line {
+                    @for (name, label) in CONDITIONS { (form.field(name, label).options(condition_options(language, name))) }
+                }
+                p.hint { (language.say("find-conditions-hint")) }
             }
             details open[is_set("advert")] {
                 summary { (language.say("find-by-advert")) }
@@ -191,6 +237,9 @@ pub(super) async fn begin(site: &Site, mut form: Form) -> Outcome {
     find.within = find.advert.town.zip(distance).map(|(town, km)| Within::new(town, km));
     find.languages = places::read_languages(&mut form, "language");
     find.region = places::read_country(&mut form, "region");
+    let is_chosen =
+        |one: &Condition| CONDITIONS.iter().any(|(name, _)| form.sent.get(name) == one.to_string());
+    find.conditions = Condition::choices().filter(is_chosen).collect();
     let language = form.language;
     let typed_bytes = typed.iter().map(|(text, _)| text.len()).sum();
     let read = move |site: &Site| search_terms::read(Labels::new(site, language), language, &typed, &find);

@@ -6,7 +6,7 @@ use knackmesh_protocol::{
     keywords::{OwnWords, is_same},
     place::Town,
     skill::{Level, SkillId},
-    summary::{Content, Introduction, Terms},
+    summary::{Content, Introduction, Particulars, Terms},
     time::Timestamp,
     vocabulary::licence,
 };
@@ -23,6 +23,7 @@ use crate::api::{
     hub::confirmations::{origin, unchecked},
     place::AreaAndHours,
     search::confirmation,
+    wallet::particulars,
 };
 use crate::client::hiring::{CandidateClaim, Support, Verification};
 
@@ -36,6 +37,7 @@ pub(crate) struct Card {
     pub words: OwnWords,
     pub introduction: Introduction,
     pub terms: Terms,
+    pub particulars: Particulars,
     pub area_and_hours: AreaAndHours,
     /// The town from which the distance is given.
     pub from: Option<Town>,
@@ -200,6 +202,7 @@ impl Card {
         Card::new(site, language, label, content.terms().clone(), claims)
             .at(AreaAndHours::of(content))
             .in_words(content.own_words().clone(), content.introduction().clone())
+            .stating(content.particulars().clone())
     }
 
     /// With certificates under the titles that their issuers wrote.
@@ -218,6 +221,10 @@ impl Card {
 
     pub(crate) fn in_words(self, words: OwnWords, introduction: Introduction) -> Card {
         Card { words, introduction, ..self }
+    }
+
+    pub(crate) fn stating(self, particulars: Particulars) -> Card {
+        Card { particulars, ..self }
     }
 
     pub(crate) fn confirmed_at(self, confirmed: Option<Timestamp>) -> Card {
@@ -254,7 +261,7 @@ impl Card {
         self.terms.region.as_ref().map(|region| places::region(language, region))
     }
 
-    /// The career stage, country, languages, modes of work and dates.
+    /// The career stage, country, modes of work and dates.
     pub(crate) fn facts(&self, language: Language) -> Vec<String> {
         let modes: Vec<String> =
             self.terms.modes.iter().map(|mode| language.say(&format!("mode-{}", mode.name()))).collect();
@@ -267,15 +274,33 @@ impl Card {
         let facts = [
             self.introduction.career().map(career).unwrap_or_default(),
             self.area_and_hours.area.and_then(|_| self.region(language)).unwrap_or_default(),
-            match places::languages(language, &self.terms.languages) {
-                spoken if spoken.is_empty() => spoken,
-                spoken => format!("{}: {spoken}", language.say("card-languages")),
-            },
             modes.join(", "),
             self.terms.available.map(available).unwrap_or_default(),
             self.confirmed.map(confirmed).unwrap_or_default(),
         ];
         facts.into_iter().filter(|fact| !fact.is_empty()).collect()
+    }
+
+    /// Experience, education, wishes and languages, one a row; nothing if none is stated.
+    pub(crate) fn rows(&self, language: Language) -> Markup {
+        let near = self.from.or_else(|| self.area_and_hours.area?.town());
+        // The headline has her first own title.
+        let is_new = |role: &String| self.words.titles().first().is_none_or(|title| !is_same(title, role));
+        let stated = Particulars {
+            latest_role: self.particulars.latest_role.clone().filter(is_new),
+            start: self.particulars.start.filter(|_| self.terms.available.is_none()),
+            ..self.particulars.clone()
+        };
+        let mut rows = particulars::rows(&stated, near, language);
+        if !self.terms.languages.is_empty() {
+            let spoken = particulars::languages(&self.terms.languages, &stated, language);
+            rows.push((language.say("card-languages"), spoken.join(", ")));
+        }
+        html! {
+            @if !rows.is_empty() {
+                dl.facts.particulars { @for (name, value) in &rows { div { dt { (name) } dd { (value) } } } }
+            }
+        }
     }
 
     /// Everything on the card. It has no heading and no control, so that it fits into any list.
@@ -304,6 +329,7 @@ impl Card {
                         (facts.join(" · "))
                     }
                 }
+                (self.rows(language))
                 @if !self.introduction.text().is_empty() { p { q { (self.introduction.text()) } } }
                 @if !groups.is_empty() || !further_titles.is_empty() || !self.words.keywords().is_empty() {
                     dl.facts {

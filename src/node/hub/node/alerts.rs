@@ -15,7 +15,7 @@ use knackmesh_protocol::{
     limits::{ALERT_JOBS_MAX, ALERT_MATCHES_MAX, SUGGESTED_JOBS_MAX},
     notice::NoticeItem,
     place::{Town, Within},
-    summary::Summary,
+    summary::{Summary, Wishes},
     text::shown,
 };
 
@@ -37,7 +37,7 @@ use crate::{
 
 /// Alerts in one list.
 const STEP: usize = 50;
-/// How far a member travels is not published, so she gets some jobs for each of these distances.
+/// A member need not publish how far she travels, so she gets some jobs for each of these distances.
 const SUGGESTION_KM: [Option<u32>; 3] = [Some(20), Some(60), None];
 
 /// A posted job, and how the hub stands to it.
@@ -161,10 +161,13 @@ impl Node {
         let seeker = Seeker {
             holdings: holdings(profile?),
             listed: Vec::new(),
+            wishes: Wishes::of(content),
             region: content.terms().region.clone().filter(|_| alert.town.is_none()),
             vocabulary: self.own.vocabulary.digest(),
         };
-        let within = radius(alert).or_else(|| Some(Within::new(content.area()?.town()?, alert.km?)));
+        let stated = content.particulars();
+        let km = alert.km.or(stated.travel_km.filter(|_| !stated.would_move));
+        let within = radius(alert).or_else(|| Some(Within::new(content.area()?.town()?, km?)));
         Some(Selection::Newest { seeker, within })
     }
 

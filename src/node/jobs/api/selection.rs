@@ -6,6 +6,7 @@ use knackmesh_protocol::{
     key::{Did, PublicKey},
     place::Within,
     skill::SkillId,
+    summary::Wishes,
     terms::Region,
 };
 use serde::{Deserialize, Serialize};
@@ -31,7 +32,7 @@ pub enum Selection {
     Readiest { seeker: Seeker, least_percent: u64 },
     /// Jobs in the order of the holder's list.
     Listed { seeker: Seeker, within: Option<Within>, words: Words },
-    /// Others' jobs that fit and are not known to be too far, newest first.
+    /// Others' jobs that fit her work or her other titles, go against no wish and are not known to be too far, newest first.
     Newest { seeker: Seeker, within: Option<Within> },
     /// Jobs whose title or organisation has each word, and that are not known to be too far, newest first.
     Searched { words: String, within: Option<Within> },
@@ -43,6 +44,9 @@ pub struct Seeker {
     pub holdings: Vec<Holding>,
     /// The organisations on the trust list, without the distrusted.
     pub listed: Vec<Did>,
+    /// They decide which of the newest jobs fit.
+    #[serde(default)]
+    pub wishes: Wishes,
     /// Only jobs of this region count.
     pub region: Option<Region>,
     /// The digest of the client's vocabulary.

@@ -157,7 +157,10 @@ impl<'p> Postings<'p> {
                 jobs.retain(|Scored { job, totals, .. }| {
                     let fits =
                         totals.is_own_occupation || (totals.met > 0 && 2 * totals.met >= totals.required);
-                    fits && !own.contains(&job.id) && !job.is_beyond(*within)
+                    (fits || seeker.wishes.name(&job.title))
+                        && !own.contains(&job.id)
+                        && !job.is_beyond(*within)
+                        && seeker.wishes.allow(&job.title, job.hours, job.pay.as_ref())
                 });
                 least(most, jobs, |one| (Reverse(one.job.posted), one.list_position()))
             }

@@ -8,7 +8,7 @@ use knackmesh_protocol::{
     peer::{Found, Outcome, Proof, Withheld},
     place::{Area, Hours, Town},
     ranking::{Closeness, Ranker, Reason, ScoreLine, Term},
-    summary::{Introduction, Terms},
+    summary::{Introduction, Particulars, Terms},
     time::Timestamp,
     vocabulary::Vocabulary,
     wire,
@@ -136,6 +136,10 @@ pub struct Candidate {
     #[serde(default, skip_serializing_if = "Introduction::is_empty")]
     #[schemars(with = "schemas::Introduction")]
     pub introduction: Introduction,
+    /// Their experience, education and wishes. None of them earns points.
+    #[serde(default, skip_serializing_if = "Particulars::is_empty")]
+    #[schemars(with = "schemas::Particulars")]
+    pub particulars: Particulars,
     /// Whether the query names an occupation, and neither theirs nor their title, skills or proof is like it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub weak_match: bool,
@@ -258,6 +262,7 @@ fn candidates(outcome: &Outcome, vocabulary: &Vocabulary) -> Vec<Candidate> {
             score_lines,
             own_words: content.own_words().clone(),
             introduction: content.introduction().clone(),
+            particulars: content.particulars().clone(),
             is_further: false,
             proofs: Vec::new(),
         }

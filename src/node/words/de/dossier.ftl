@@ -29,4 +29,5 @@ dossier-column-self-declared = Eigene Angabe
 dossier-column-certificates = Gezeigte Nachweise
 dossier-column-area = Gegend
 dossier-column-languages = Sprachen
+dossier-column-particulars = Erfahrung und Wünsche
 dossier-column-delete-by = Zu löschen bis

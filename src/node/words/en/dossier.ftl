@@ -29,4 +29,5 @@ dossier-column-self-declared = Self-declared
 dossier-column-certificates = Certificates shown
 dossier-column-area = Area
 dossier-column-languages = Languages
+dossier-column-particulars = Experience and wishes
 dossier-column-delete-by = Delete by

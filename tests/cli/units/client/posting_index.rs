@@ -175,6 +175,7 @@ async fn the_index_agrees_with_scoring_every_posting() {
         board: jobs.board().await.unwrap(),
         holdings: Vec::new(),
         place: Place::default(),
+        particulars: Default::default(),
         applications: Vec::new(),
     };
     for _ in 0..2 {
