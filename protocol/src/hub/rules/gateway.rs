@@ -70,7 +70,7 @@ pub(super) struct Gateway {
 /// Who has signed such a request.
 pub(super) struct Client {
     /// Where the request came from, with the signer's node in place of the connection's.
-    contact: Contact,
+    pub contact: Contact,
     /// Whose budgets it spends: a member's mailbox, or the sender's address group.
     party: Party,
 }

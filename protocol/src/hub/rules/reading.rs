@@ -127,20 +127,20 @@ impl Hub {
             Wanted::Profiles { search, skip, take } => {
                 let best = index.best(&search.query, skip + take, now, &unseen)?;
                 let views = best.views.into_iter().skip(*skip).map(|(view, _)| view).collect();
-                let found = self.hand_over(storage, now, &reader, views, &search.known)?;
+                let found = self.send_profiles(storage, now, &reader, views, &search.known)?;
                 Response::Found(Found { matched: count(best.matched), held, ..found })
             }
             Wanted::Summaries(views) => {
                 let views = BTreeSet::from_iter(views.iter().copied());
                 let views =
                     views.into_iter().filter(|view| index.has(view) && !unseen.contains(view)).collect();
-                Response::Found(self.hand_over(storage, now, &reader, views, &BTreeSet::new())?)
+                Response::Found(self.send_profiles(storage, now, &reader, views, &BTreeSet::new())?)
             }
         })
     }
 
     /// Records only what fits into the answer, and answers only with what is recorded.
-    fn hand_over(
+    fn send_profiles(
         &self,
         storage: &mut dyn Storage,
         now: Timestamp,
