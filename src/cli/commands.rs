@@ -113,6 +113,7 @@ commands! {
                 "unlock" (hub::recovery::Unlock, sync home),
                 "console" (hub::site::Console, async home),
                 "organisation" (hub::moderation::Organisation, async home),
+                "readers" (hub::readers::Args, async home),
                 "replace-key" (hub::keys::Args, async home),
                 "reports" (hub::moderation::Reports, async home),
                 "member" (hub::moderation::Member, async home),

@@ -11,6 +11,7 @@ pub(super) mod moderation;
 pub(super) mod operator;
 pub(super) mod operator_set_up;
 pub(super) mod partners;
+pub(super) mod readers;
 pub(super) mod recovery;
 pub(super) mod replica;
 mod roll;

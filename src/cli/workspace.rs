@@ -114,6 +114,10 @@ enum Action {
         /// Begin with certificates instead of jobs
         #[arg(long)]
         school: bool,
+
+        /// For whom it hires, and so whether it reads members' profiles [default: itself, or no for a school]
+        #[arg(long, value_name = "WHOM", value_parser = crate::hub::readers::hires_parser())]
+        hires: Option<knackmesh_protocol::hub::directory::Hires>,
     },
     /// List the workspaces
     List,
@@ -154,9 +158,12 @@ impl Hosted {
         let hub = client(home);
         let hosting = hub.hosting();
         let changed = match self.action {
-            Action::New { name, owner, school } => {
+            Action::New { name, owner, school, hires } => {
                 let (id, secret) = hosting
-                    .create(&Founding { organisation: name, owner, is_school: school, code: None })
+                    .create_hiring(
+                        &Founding { organisation: name, owner, is_school: school, code: None },
+                        hires,
+                    )
                     .await?;
                 Changed { invitation: Some(hosting.link(&id, &secret)?), id, closing: false }
             }

@@ -6,6 +6,7 @@ pub mod feeds;
 mod licences;
 mod mirror;
 pub mod partners;
+pub mod readers;
 mod referrals;
 pub mod roll;
 pub(crate) mod site;
@@ -16,7 +17,7 @@ use std::{net::IpAddr, time::Duration};
 use knackmesh_protocol::{
     hub::{
         cases::{Decision, Outcome},
-        directory::Kind,
+        directory::{Hires, Kind},
         moderation::{
             Entry, Measure, MemberRecord, Named, Objection, OrganisationRecord, Ruling, Status, Target,
         },
@@ -115,6 +116,20 @@ pub fn named(name: &str, is_school: bool) -> Result<Named, Error> {
         .contains(&name.len())
         .then_some(Named::new(name, kind))
         .ok_or(Objection::Illegal)?)
+}
+
+/// What a form offers an organisation as.
+pub const KINDS: [(&str, Kind, Hires); 4] = [
+    ("employer", Kind::Employer, Hires::Itself),
+    ("agency", Kind::Employer, Hires::Agency),
+    ("school", Kind::School, Hires::No),
+    ("hiring-school", Kind::School, Hires::Itself),
+];
+
+/// The same with one of [`KINDS`]. With any other, an employer hires as it did.
+pub fn named_as(name: &str, kind: &str) -> Result<Named, Error> {
+    let chosen = KINDS.into_iter().find(|(known, ..)| *known == kind);
+    Ok(named(name, chosen.is_some_and(|one| one.1 == Kind::School))?.hiring(chosen.map(|one| one.2)))
 }
 
 #[knackmesh_macros::boxed]
@@ -245,10 +260,11 @@ impl Console<'_> {
             "job_alert": crate::api::jobs::alerts::AlertReport::from(member.job_alert.clone()),
             "sealed_messages_waiting": member.messages,
             "decisions": member.decisions.iter().map(decision).collect::<Vec<_>>(),
+            "seen_by": member.seen_by.iter().map(|one| json!({ "organisation": one.name, "did": one.did, "confirmed_by": one.confirmed_by, "day": one.day.to_string() })).collect::<Vec<_>>(),
             "licence_confirmations": confirmations,
             "monitored_licences": reviewed,
             "roll": roll,
-            "note": "Messages and the phone app's data are encrypted to the member. She exports them herself, under Privacy.",
+            "note": "Messages and the phone app's data are encrypted to the member. She exports them herself, under Privacy, with the list of those whom she hides from.",
         }))
     }
 
@@ -490,6 +506,7 @@ impl Console<'_> {
         if case.closed.is_some() {
             return Err(Objection::Settled.into());
         }
+        let named = named.known_by(&case.text).known_by(&case.email);
         let InvitationLink { link, invitation, .. } =
             self.create_invitation((1, INVITATION_TIME, true), Some(named)).await?;
         if !case.email.is_empty() {

@@ -91,6 +91,7 @@ pub(crate) const DUTIES: &[Duty] = &[
     duty!("job feeds" [Node] seconds(5), [Store] => |pass, state| pass.client.console("").feeds_pass(pass, state)),
     duty!("hub directory" [Node] seconds(10), [Store, Served] => |pass| pass.client.console("").pass(pass)),
     duty!("hub partners" [Node] seconds(2), [Served] => |pass, state| pass.client.console("").partners_pass(pass, state)),
+    duty!("hub limits" [Node] seconds(60), [Served] => |pass| pass.client.console("").limits_pass()),
     duty!("hub mail" [Node] seconds(1), [Mail] => |pass, state| pass.client.hub().notifications_pass(pass, state)),
     duty!("job alerts" [Node] seconds(3600), [Served] => |pass| pass.client.hub().alerts_pass(pass)),
     duty!("partner jobs" [Node] seconds(5), [Served] => |pass| pass.client.hub().partner_jobs_pass(pass)),

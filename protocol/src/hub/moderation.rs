@@ -304,6 +304,8 @@ pub struct MemberRecord {
     #[serde(default)]
     pub job_alert: Option<super::alerts::Alert>,
     pub decisions: Vec<Decision>,
+    #[serde(default)]
+    pub seen_by: Vec<super::audience::Sighting>,
 }
 
 /// Another hub, as this one stands to it. The defaults are those of a row that an earlier release wrote.

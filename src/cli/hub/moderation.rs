@@ -110,6 +110,10 @@ pub struct Organisation {
     #[arg(long, requires = "confirm")]
     school: bool,
 
+    /// For whom it hires, and so whether it reads members' profiles [default: itself, or no for a school]
+    #[arg(long, value_name = "WHOM", requires = "confirm", value_parser = crate::hub::readers::hires_parser())]
+    hires: Option<knackmesh_protocol::hub::directory::Hires>,
+
     /// Name it as an issuer of this statutory licence; repeat it for each, since this replaces the earlier ones
     #[arg(long, value_name = "NAME", group = "action", value_parser = super::roll::parse_licence)]
     licence: Vec<SkillId>,
@@ -146,7 +150,8 @@ impl Organisation {
         if let Ok(number) = which.parse() {
             let named = self.name.as_ref().map(|name| named(name, self.school)).transpose()?;
             let decided = if self.confirm {
-                console.grant_request(number, named, reason).await
+                let named = named.or(console.case(number).await?.row.named);
+                console.grant_request(number, named.map(|named| named.hiring(self.hires)), reason).await
             } else if self.decline {
                 console.decline_request(number, reason).await
             } else {
@@ -166,13 +171,17 @@ impl Organisation {
         let measure = match (self.confirm, self.decline, self.warn) {
             _ if self.lift || (self.decline && is_barred) => Measure::Lift(did),
             (true, ..) => {
+                // An employer that becomes a school goes on hiring.
+                let hired =
+                    known.as_ref().filter(|one| one.status == Status::Confirmed).map(|one| one.hires());
                 let was_school = known.as_ref().is_some_and(|one| word(&one.kind) == "school");
                 Measure::Confirm(
                     did,
                     named(
                         &self.name.or(known.map(|one| one.name)).unwrap_or_default(),
                         self.school || was_school,
-                    )?,
+                    )?
+                    .hiring(self.hires.or(hired)),
                 )
             }
             (_, true, _) => Measure::Decline(did),
@@ -191,7 +200,7 @@ async fn list_organisations(home: &Home, screen: &Screen) -> Outcome {
         json!({
             "did": one.did, "name": one.name, "kind": one.kind, "status": one.status, "since": one.since.to_rfc3339_seconds(),
             "website": one.website, "domain": one.domain, "contact": one.contact, "licences": one.licences,
-            "held": one.is_held(),
+            "held": one.is_held(), "hires": one.hires(), "domains": one.listed_domains(),
         })
     });
     screen.show(&json!({ "organisations": known.collect::<Vec<_>>(), "requests": desk.cases }), || {

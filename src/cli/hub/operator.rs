@@ -63,6 +63,10 @@ pub struct Invite {
     #[arg(long, requires = "name")]
     school: bool,
 
+    /// For whom it hires, and so whether it reads members' profiles [default: itself, or no for a school]
+    #[arg(long, value_name = "WHOM", requires = "name", value_parser = crate::hub::readers::hires_parser())]
+    hires: Option<knackmesh_protocol::hub::directory::Hires>,
+
     /// List the valid invitations instead
     #[arg(long, conflicts_with_all = ["name", "employer", "uses", "end"])]
     list: bool,
@@ -87,6 +91,7 @@ impl Invite {
             return list_invitations(&knack.call(GetDesk {}).await?.invitations, screen);
         }
         let named = self.name.as_ref().map(|name| named(name, self.school)).transpose()?;
+        let named = named.map(|named| named.hiring(self.hires));
         let uses = self.uses.unwrap_or(if self.employer { 1 } else { 500 });
         let link = console.invite(uses, valid_for, self.employer, named).await?;
         screen.show(&link, || print_invitation(&link, self.qr, screen));

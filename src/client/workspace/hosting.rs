@@ -3,7 +3,10 @@
 use std::fs;
 
 use knackmesh_protocol::{
-    hub::{directory::Kind, moderation::Named},
+    hub::{
+        directory::{Hires, Kind},
+        moderation::Named,
+    },
     id::NodeId,
     text::shown,
     time::Timestamp,
@@ -126,8 +129,17 @@ impl Hosting<'_> {
 
     /// Creates a workspace. Returns its id, and the secret of its owner's invitation.
     pub async fn create(&self, founding: &Founding) -> Result<(String, String), Error> {
+        self.create_hiring(founding, None).await
+    }
+
+    /// The same for an operator who says for whom it hires.
+    pub async fn create_hiring(
+        &self,
+        founding: &Founding,
+        hires: Option<Hires>,
+    ) -> Result<(String, String), Error> {
         let kind = if founding.is_school { Kind::School } else { Kind::Employer };
-        self.create_as(founding, kind).await
+        self.create_as(founding, (kind, hires)).await
     }
 
     /// The id of the association's own workspace.
@@ -145,7 +157,7 @@ impl Hosting<'_> {
             return self.invite_owner(&id, &owner).await;
         }
         let founding = Founding { organisation: hub.name, owner, is_school: true, code: None };
-        let (id, secret) = self.create_as(&founding, Kind::Association).await?;
+        let (id, secret) = self.create_as(&founding, (Kind::Association, None)).await?;
         self.link(&id, &secret)
     }
 
@@ -171,7 +183,11 @@ impl Hosting<'_> {
         self.client.call(AddHosted { hosted, code: None, named }).await
     }
 
-    async fn create_as(&self, founding: &Founding, kind: Kind) -> Result<(String, String), Error> {
+    async fn create_as(
+        &self,
+        founding: &Founding,
+        kind: (Kind, Option<Hires>),
+    ) -> Result<(String, String), Error> {
         self.origin()?;
         let id = wire::hex(&random::<5>()?);
         let home = self.home_of(&id)?;
@@ -182,7 +198,14 @@ impl Hosting<'_> {
         Ok((id, created?))
     }
 
-    async fn fill(&self, home: &Home, id: &str, founding: &Founding, kind: Kind) -> Result<String, Error> {
+    async fn fill(
+        &self,
+        home: &Home,
+        id: &str,
+        founding: &Founding,
+        what: (Kind, Option<Hires>),
+    ) -> Result<String, Error> {
+        let (kind, hires) = what;
         home.init()?;
         let own = Client::lazy(home, |repair| warn!(repair));
         let invited = match &founding.code {
@@ -203,8 +226,10 @@ impl Hosting<'_> {
         own.release().await;
         let node = NodeId::of(&home.keys()?.node.public());
         // The operator has typed the name of one that needs no invitation.
-        let (named, is_association) =
-            (founding.code.is_none().then(|| Named::new(&name, kind)), kind == Kind::Association);
+        let (named, is_association) = (
+            founding.code.is_none().then(|| Named::new(&name, kind).hiring(hires)),
+            kind == Kind::Association,
+        );
         let hosted = Hosted {
             id: id.to_owned(),
             name,

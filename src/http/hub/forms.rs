@@ -27,7 +27,7 @@ use crate::{
     },
     batch::people::is_email,
     client::{
-        console::{Visit, decision_text, named},
+        console::{Visit, decision_text, named_as},
         partial::Partial,
     },
     page::sent::Sent,
@@ -144,8 +144,7 @@ async fn hire(
 ) -> Result<Response, Response> {
     let (sent, is_sent) = read(request).await?;
     let opening = async {
-        let named = named(sent.get("name"), sent.get("kind") == "school")
-            .map_err(|_| invalid("site-form-invalid"))?;
+        let named = named_as(sent.get("name"), sent.get("kind")).map_err(|_| invalid("site-form-invalid"))?;
         let (origin, email) = (
             origin_of(sent.get("website")).map_err(|_| invalid("site-hire-website"))?,
             sent.get("email").to_lowercase(),
@@ -168,8 +167,8 @@ async fn hire(
             (field(language, &sent, ("name", "text"), "site-hire-name", true))
             fieldset {
                 legend { (language.say("site-hire-kind")) }
-                @for kind in ["employer", "school"] {
-                    label.option { input type="radio" name="kind" value=(kind) checked[(sent.get("kind") == "school") == (kind == "school")]; (language.say(&format!("site-hire-{kind}"))) }
+                @for kind in ["employer", "agency", "school"] {
+                    label.option { input type="radio" name="kind" value=(kind) checked[sent.get("kind") == kind || (kind == "employer" && sent.get("kind").is_empty())]; (language.say(&format!("site-hire-{kind}"))) }
                 }
             }
             (field(language, &sent, ("website", "text"), "site-hire-site", true))

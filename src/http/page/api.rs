@@ -26,6 +26,7 @@ mod operation;
 mod pickups;
 mod privacy;
 mod publication;
+mod readers;
 mod roll;
 mod search;
 mod staff_map;
@@ -160,6 +161,9 @@ operations! {
     POST "/board/feeds/remove", Board, Owner [Ending] => feeds::remove, "Remove a job feed and its jobs, as `knack hub feed --remove`";
     POST "/board/jobs", Board, Owner => feeds::post, "Post a job for an employer, as `knack hub post`";
     POST "/board/jobs/close", Board, Owner [Ending] => feeds::close, "Close such a job, as `knack hub post --close`";
+    GET "/readers", Readers, Owner => readers::list, "Who reads the profiles of this hub's members, as `knack hub readers`";
+    POST "/readers/organisation", Readers, Owner => readers::organisation, "Say for whom an organisation hires, or raise its limits, as `knack hub readers NAME`";
+    POST "/readers/partner", Readers, Owner => readers::partner, "Stop a partner's employers, or raise their limit, as `knack hub readers --partner`";
     GET "/joined-hubs", Read, Local => joined_hubs::list, "The joined hubs that searches ask, as `knack hub join`";
     POST "/joined-hubs", Publish, Local => joined_hubs::join, "Join a hub as an employer, as `knack hub join LINK`";
     POST "/joined-hubs/mail", Publish, Local => joined_hubs::set_mail, "Have a joined hub e-mail about replies, as `knack hub join --mail`";

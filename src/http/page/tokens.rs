@@ -53,6 +53,7 @@ permissions! {
     Workforce "workforce" "Read and build workforce maps",
     Demand "demand" "Import job postings into the demand history",
     Board "board" "Manage a hub's job feeds, and post jobs for employers",
+    Readers "readers" "Decide who reads the profiles of a hub's members, and raise limits",
     Profiles "profiles" "List and create profiles, get a fresh pseudonym, and make a profile discreet or not",
     Export "export" "Export all data on the owner, in every profile, and on candidates",
     Erase "erase" "Erase a profile, or everything",

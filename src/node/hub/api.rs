@@ -15,6 +15,7 @@ pub mod moves;
 pub mod observed;
 pub mod operation;
 pub mod partners;
+pub mod readers;
 pub mod referrals;
 pub mod requests;
 pub mod search;
@@ -28,7 +29,7 @@ crate::api::method::operations! {
     hub::membership, hub::node::alerts, hub::node::audience, hub::node::bars, hub::node::client_mode,
     hub::node::console, hub::node::directory, hub::node::erasure, hub::node::exchange, hub::node::feeds,
     hub::node::hidden, hub::node::inbox, hub::node::mails, hub::node::maintenance, hub::node::mirror,
-    hub::node::operation, hub::node::partners, hub::node::passes, hub::node::postings, hub::node::reports,
+    hub::node::operation, hub::node::partners, hub::node::passes, hub::node::postings, hub::node::readers, hub::node::reports,
     hub::node::requests, hub::node::searching, hub::node::series, hub::node::server, hub::node::statistics,
     hub::node::syndication, hub::node::trends, hub::node::trial, hub::node::validity, hub::node::workspaces,
     hub::node::profiles, hub::nodes, hub::observed,

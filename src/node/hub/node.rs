@@ -23,6 +23,7 @@ pub(crate) mod partners;
 pub(crate) mod passes;
 pub(crate) mod postings;
 pub(crate) mod profiles;
+pub(crate) mod readers;
 pub(crate) mod reports;
 pub(crate) mod requests;
 pub(crate) mod searching;

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 
 use crate::harness::Knack;
 
-pub const PERMISSIONS: [&str; 16] = [
+pub const PERMISSIONS: [&str; 17] = [
     "read",
     "query",
     "publish",
@@ -25,6 +25,7 @@ pub const PERMISSIONS: [&str; 16] = [
     "workforce",
     "demand",
     "board",
+    "readers",
     "profiles",
     "export",
     "erase",
@@ -256,6 +257,7 @@ pub enum Story {
     Workforce,
     Demand,
     Board,
+    Readers,
     Privacy,
     Roll,
 }
@@ -272,6 +274,7 @@ impl Story {
             )
             | (["profile"], "post") => Story::Growth,
             (["board", ..], _) => Story::Board,
+            (["readers", ..], _) => Story::Readers,
             (["roll" | "statistics"], _) => Story::Roll,
             (["contracts", ..], _) => Story::Contracts,
             (["maps" | "workforce", ..], _) => Story::Workforce,

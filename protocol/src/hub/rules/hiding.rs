@@ -238,8 +238,11 @@ impl Hub {
         };
         self.hiding.lock().readers = Some((stamp, readers.clone()));
         let (list, mut all, mut own) = (list_of(storage, member)?, 0, 0);
+        let mut counted = BTreeSet::new();
         for reader in readers.iter() {
-            if !list.as_ref().map_or(Ok(false), |list| matcher.covers(list, &reader.identity))? {
+            if !list.as_ref().map_or(Ok(false), |list| matcher.covers(list, &reader.identity))?
+                && counted.insert(reader.account())
+            {
                 all += 1;
                 own += u32::from(reader.is_own());
             }

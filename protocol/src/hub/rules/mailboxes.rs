@@ -274,6 +274,7 @@ impl Hub {
                     is_findable: deposits::load(storage, &view)?.is_some(),
                     job_alert: self.job_alert(storage, &view)?.map(|one| one.alert),
                     decisions: super::cases::decisions_of(storage, &view)?,
+                    seen_by: self.seen_by(storage, Timestamp::EPOCH, &view)?,
                 });
             }
         }

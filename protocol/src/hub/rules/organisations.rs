@@ -207,6 +207,7 @@ impl Hub {
             && admission::has_joined(storage, &node)?;
         if (named.is_some() || is_invited) && (record.is_listed() || self.has_place_in_directory(storage)?) {
             (record.status, record.since) = (Status::Invited, now);
+            record.hires = record.hires.or(Some(record.kind.hires()));
             if let Some(named) = named {
                 record.status = Status::Confirmed;
                 record.take_named(named);

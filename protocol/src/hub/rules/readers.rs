@@ -47,6 +47,21 @@ impl Reader {
         &self.identity.did
     }
 
+    /// Its confirmed name.
+    pub fn name(&self) -> &str {
+        &self.name
+    }
+
+    /// The name of the hub that has confirmed it.
+    pub fn confirmed_by(&self) -> &str {
+        &self.confirmed_by
+    }
+
+    /// For whom it hires.
+    pub fn hires(&self) -> Hires {
+        if self.identity.is_agency { Hires::Agency } else { Hires::Itself }
+    }
+
     /// Whether the hub has confirmed it itself.
     pub fn is_own(&self) -> bool {
         self.partner.is_none()
@@ -140,12 +155,15 @@ impl<'a> Lookup<'a> {
             }
         }
         let domains = entries.iter().flat_map(|one| one.domains.iter().chain(&one.domain)).cloned();
+        // The hub's own confirmation overrides its partners' word.
+        let is_own = record.as_ref().is_some_and(|record| record.status == Status::Confirmed);
+        let deciding = if is_own { &entries[..1] } else { &entries[..] };
         let identity = Identity {
             did: did.clone(),
             earlier,
             names: entries.iter().map(|one| one.name.clone()).collect(),
             domains: Vec::from_iter(BTreeSet::from_iter(domains)),
-            is_agency: entries.iter().any(|one| one.hires == Hires::Agency),
+            is_agency: deciding.iter().any(|one| one.hires == Hires::Agency),
         };
         Ok((identity, record, confirmations))
     }
@@ -196,18 +214,14 @@ impl<'a> Lookup<'a> {
         Ok(None)
     }
 
-    /// Every reader, with one DID of each organisation.
+    /// Every reader. An organisation may have several DIDs.
     pub fn all_readers(&mut self) -> Result<Vec<Reader>> {
         let mut dids =
             BTreeSet::from_iter(self.hub.organisations(self.storage)?.into_iter().map(|one| one.did));
         for partner in self.hub.partners(self.storage)?.iter().filter_map(|one| one.key()) {
             dids.extend(self.lists(partner)?.confirmed.keys().cloned());
         }
-        let mut readers = BTreeMap::new();
-        for did in &dids {
-            readers.extend(self.reader(did)?.map(|reader| (reader.account(), reader)));
-        }
-        Ok(readers.into_values().collect())
+        dids.iter().filter_map(|did| self.reader(did).transpose()).collect()
     }
 }
 

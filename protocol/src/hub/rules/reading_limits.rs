@@ -10,7 +10,7 @@ use super::{
     Failure, Hub, Result, hiding,
     marks::{Allowance, DAY_MS},
     partners,
-    readers::{Reader, was_members_only},
+    readers::{Lookup, Reader, was_members_only},
     require, restoration,
     tables::{ALL, Table},
 };
@@ -105,11 +105,33 @@ impl Hub {
         Ok(1)
     }
 
-    /// By how much a reader's limits are multiplied, and how many new profiles it has received in their period.
+    /// Every reader, by how much its limits are multiplied, and how many new profiles it has received in their period.
     #[doc(hidden)]
-    pub fn reading_of(&self, storage: &dyn Storage, now: Timestamp, reader: &Reader) -> Result<(u64, u64)> {
-        let received = self.counts(storage, &reader.account().0, Day::in_utc(now))?.iter().sum();
-        Ok((self.factor_of(storage, reader)?, received))
+    pub fn readings(&self, storage: &dyn Storage, now: Timestamp) -> Result<Vec<(Reader, u32, u64)>> {
+        let mut all = Vec::new();
+        for reader in Lookup::new(self, storage, now)?.all_readers()? {
+            // Most employers of partners have never asked.
+            let has_read = storage.contains(&self.mark("has read", &[&reader.account().0]))?;
+            let counts = if has_read || reader.is_own() {
+                self.counts(storage, &reader.account().0, Day::in_utc(now))?
+            } else {
+                Vec::new()
+            };
+            let factor = u32::try_from(self.factor_of(storage, &reader)?).unwrap_or(READING_FACTOR_MAX);
+            all.push((reader, factor, counts.iter().sum()));
+        }
+        Ok(all)
+    }
+
+    /// How many new profiles the employers of a partner have received in that period.
+    #[doc(hidden)]
+    pub fn received_through(
+        &self,
+        storage: &dyn Storage,
+        now: Timestamp,
+        partner: &PublicKey,
+    ) -> Result<u64> {
+        Ok(self.counts(storage, partner.as_bytes(), Day::in_utc(now))?.iter().sum())
     }
 
     /// Multiplies the limits of an organisation that may read.
@@ -254,6 +276,7 @@ impl Hub {
             let (mark, until) = (self.count_mark(payer, today), start_of(today.plus_days(READING_DAYS)));
             let count = storage.read::<u64>(&mark)?.unwrap_or(0) + new;
             storage.write(&mark, &count, Some(until))?;
+            storage.remember(&self.mark("has read", &[payer]), until)?;
             restoration::record_routine(storage, &mark, count, until.since_ms(now))?;
         }
         budgets.iter_mut().for_each(|budget| budget.days[0] += new);

@@ -6,7 +6,7 @@ use maud::{Markup, html};
 use super::{Form, Outcome, Page, Shown, Translate, concluded, organisations, refuse};
 use crate::{
     api::hub::GetDesk,
-    client::console::{INVITATION_TIME, named},
+    client::console::{INVITATION_TIME, named_as},
     page::dates,
     qr,
 };
@@ -48,8 +48,6 @@ async fn draw(page: &Page, mut form: Form, made: Markup) -> Outcome {
     if form.sent.get("uses").is_empty() {
         form.sent.set("uses", "500");
     }
-    let kinds =
-        ["employer", "school"].map(|kind| (kind.to_owned(), page.say(&format!("console-kind-{kind}"))));
     let body = html! {
         (made)
         div.cols {
@@ -59,7 +57,7 @@ async fn draw(page: &Page, mut form: Form, made: Markup) -> Outcome {
                     h2 { (page.say("console-invite-organisation")) }
                     div.pad.flow {
                         (form.field("name", "console-name").hint("console-invite-organisation-hint").required())
-                        (form.field("kind", "console-kind").options(kinds))
+                        (organisations::kind_field(&form))
                         button.main-action name="for" value="organisation" { (page.say("console-invite-organisation-now")) }
                     }
                 }
@@ -84,7 +82,7 @@ pub(super) async fn invite(page: Page, mut form: Form) -> Outcome {
         if form.has_faults() {
             return list(page, form).await;
         }
-        let named = named(form.sent.get("name"), form.sent.get("kind") == "school");
+        let named = named_as(form.sent.get("name"), form.sent.get("kind"));
         async { console.invite(1, INVITATION_TIME, true, Some(named?)).await }.await
     } else {
         let Some(uses) = form.sent.get("uses").parse::<u32>().ok().filter(|uses| *uses > 0) else {

@@ -13,6 +13,7 @@ mod members;
 mod organisations;
 mod overview;
 mod partners;
+mod readers;
 mod roll;
 mod site;
 mod statistics;
@@ -69,6 +70,9 @@ screens! { v:
     post "/console/key" Owner [Recent, Ending] => page!(v, keys::decide),
     post "/console/licensing" Owner [Ending] => page!(v, licensing::save),
     post "/console/licensing/none" Owner => page!(v, licensing::none),
+    post "/console/hires" Owner => page!(v, readers::answer),
+    get "/console/readers" Owner => page!(v, readers::show),
+    post "/console/readers" Owner => page!(v, readers::save),
     get "/console/requests/{case}" Owner => page!(v, organisations::show_request, v.number(2)),
     post "/console/requests/{case}" Owner => page!(v, organisations::decide_request, v.number(2)),
     get "/console/jobs" Owner => page!(v, jobs::list),

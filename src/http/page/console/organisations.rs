@@ -2,7 +2,7 @@
 
 use knackmesh_protocol::{
     hub::{
-        directory::Kind,
+        directory::{Hires, Kind},
         moderation::{Entry, Measure, OrganisationRecord, Status, Target},
     },
     key::Did,
@@ -19,7 +19,7 @@ use crate::{
         hub::{GetDesk, GetLog},
         party::resembles,
     },
-    client::console::{CaseKind, Desk, named},
+    client::console::{CaseKind, Desk, KINDS, named_as},
     page::{dates, inquiry::names, parts},
 };
 
@@ -102,12 +102,17 @@ pub(super) fn shown_organisation(page: &Page, known: Option<&OrganisationRecord>
         Some(one) => format!("{}: {} ({reason})", name(page, one), status(page, one)),
         None => page.say("console-status-stranger"),
     };
-    Shown::new().fact("organisation", &known.map(|one| (&one.name, one.kind, one.status, one.held)), now)
+    Shown::new().fact(
+        "organisation",
+        &known.map(|one| (&one.name, one.kind, one.status, one.held, one.hires())),
+        now,
+    )
 }
 
 fn row(page: &Page, desk: &Desk, one: &OrganisationRecord) -> Markup {
     let detail = html! {
-        (kind(page, one.kind)) " · " (status(page, one)) @if let Some(domain) = &one.domain { " · " (domain) }
+        @if one.hires() == Hires::Agency && one.kind == Kind::Employer { (page.say("console-kind-agency")) } @else { (kind(page, one.kind)) }
+        " · " (status(page, one)) @if let Some(domain) = &one.domain { " · " (domain) }
         @if let Some(other) = namesake(desk, one) { br; (parts::tag("care", &page.language.with("console-lookalike", [("other", other.into())]))) }
     };
     page.row(&name(page, one), detail, Some(one.since), &address(&one.did))
@@ -141,7 +146,7 @@ pub(super) async fn school_requests(page: &Page) -> Result<Vec<Markup>, Error> {
                 p { b { bdi { (one.name) } } br; (page.say("console-school-request")) }
                 input type="hidden" name="did" value=(one.did);
                 input type="hidden" name="name" value=(one.name);
-                input type="hidden" name="kind" value="school";
+                input type="hidden" name="kind" value=(choice(Kind::School, one.hires()));
                 (shown_organisation(page, Some(one), ""))
                 p.actions {
                     button.slim name="do" value="confirm" { (page.say("console-school-confirm")) }
@@ -164,7 +169,9 @@ pub(super) async fn list(page: Page, form: Form) -> Outcome {
     let waiting = schools.into_iter().chain(waiting(&page, &desk)).take(super::AT_ONCE).collect();
     let body = html! {
         (page.list(("console-to-confirm", "console-none-to-confirm"), waiting))
+        (super::readers::question(&page, &desk))
         (licensing::question(&page, &desk))
+        p { a href=(super::readers::PLACE) { (page.say("console-readers")) } }
         (search(&page, &form, PLACE))
         (page.list(("console-directory", "console-no-organisations"), others.into_iter().map(|one| row(&page, &desk, one)).collect()))
         (more)
@@ -193,6 +200,7 @@ pub(super) async fn about(page: &Page, did: &Did, stated: Option<&str>) -> Resul
             (fact("console-status", &known.map_or_else(|| page.say("console-status-stranger"), |one| status(page, one))))
             @if let Some(one) = known {
                 (fact("console-bar-reason", &reason))
+                (fact("console-hires", &page.say(&format!("console-hires-{}", crate::client::console::readers::name_of_hires(one.hires())))))
                 (fact("console-since", &dates::day(language, one.since)))
                 (fact("console-contact", &one.contact))
                 (fact(if one.domain.is_some() { "console-website-proven" } else { "console-website-stated" }, &one.website))
@@ -204,16 +212,25 @@ pub(super) async fn about(page: &Page, did: &Did, stated: Option<&str>) -> Resul
     })
 }
 
-fn name_fields(form: &Form) -> Markup {
-    let kinds = ["employer", "school"]
-        .map(|kind| (kind.to_owned(), form.language.say(&format!("console-kind-{kind}"))));
-    html! { (form.field("name", "console-name").hint("console-name-hint")) (form.field("kind", "console-kind").options(kinds)) }
+pub(super) fn kind_field(form: &Form) -> Markup {
+    let kinds = KINDS.map(|(kind, ..)| (kind.to_owned(), form.language.say(&format!("console-kind-{kind}"))));
+    html! { (form.field("kind", "console-kind").options(kinds)) }
 }
 
-fn fill(form: &mut Form, name: &str, kind: Kind) {
+fn name_fields(form: &Form) -> Markup {
+    html! { (form.field("name", "console-name").hint("console-name-hint")) (kind_field(form)) }
+}
+
+/// The choice that stands for an organisation. One that fits none is offered as its kind.
+fn choice(kind: Kind, hires: Hires) -> &'static str {
+    let fitting = KINDS.into_iter().find(|one| (one.1, one.2) == (kind, hires));
+    fitting.map_or(if kind == Kind::School { "hiring-school" } else { "employer" }, |one| one.0)
+}
+
+fn fill(form: &mut Form, name: &str, kind: &str) {
     if form.sent.get("do").is_empty() {
         form.sent.set("name", name);
-        form.sent.set("kind", if kind == Kind::School { "school" } else { "employer" });
+        form.sent.set("kind", kind);
     }
 }
 
@@ -223,7 +240,11 @@ pub(super) async fn show(page: Page, mut form: Form) -> Outcome {
     let desk = page.hub.call(GetDesk {}).await?;
     // A confirmed name is given to a second party only by typing it.
     known.iter().for_each(|one| {
-        fill(&mut form, if namesake(&desk, one).is_some() { "" } else { &one.name }, one.kind)
+        fill(
+            &mut form,
+            if namesake(&desk, one).is_some() { "" } else { &one.name },
+            choice(one.kind, one.hires()),
+        )
     });
     let actions: &[&str] = match known.as_ref().map(|one| (one.status, one.keys.is_empty())) {
         None => &["confirm", "bar"],
@@ -261,7 +282,10 @@ pub(super) async fn decide(page: Page, mut form: Form) -> Outcome {
     let sent = &form.sent;
     let measure = match sent.get("do") {
         "confirm" => {
-            named(sent.get("name"), sent.get("kind") == "school").map(|named| Measure::Confirm(did, named))
+            // The choices do not cover every answer, so an unchanged one keeps it.
+            let kept = known.as_ref().filter(|one| choice(one.kind, one.hires()) == sent.get("kind"));
+            let named = named_as(sent.get("name"), sent.get("kind"));
+            named.map(|named| Measure::Confirm(did, named.hiring(kept.map(OrganisationRecord::hires))))
         }
         "keep" => {
             page.hub.hosting().dismiss_school_request(&did).await?;
@@ -285,7 +309,7 @@ pub(super) async fn show_request(page: Page, number: u64, mut form: Form) -> Out
     let Some(asked) = case.named.as_ref().filter(|_| case.closed.is_none()) else {
         return Ok(Answer::Go(PLACE.to_owned()));
     };
-    fill(&mut form, &case.title, asked.kind);
+    fill(&mut form, &case.title, choice(asked.kind, asked.hires.unwrap_or(asked.kind.hires())));
     let barred = barred_namesake(&page.hub.call(GetDesk {}).await?, &case.title);
     let fields = html! { (shown_case(&page, &case)) (name_fields(&form)) };
     let lookalike = page.hub.inquiry().directory().await?.vouching.resembled(&case.title);
@@ -318,7 +342,7 @@ pub(super) async fn decide_request(page: Page, number: u64, mut form: Form) -> O
                 console
                     .grant_request(
                         number,
-                        Some(named(sent.get("name"), sent.get("kind") == "school")?),
+                        Some(named_as(sent.get("name"), sent.get("kind"))?),
                         sent.get("reason"),
                     )
                     .await

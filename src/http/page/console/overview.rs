@@ -53,6 +53,7 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
         ("console-school-requests", "/console/organisations", organisations::school_requests(&page).await?),
         ("console-to-approve", "/console/jobs", held),
         ("console-to-check", "/console/licences", licences::rows(&page, &desk)),
+        ("console-limits-reached", super::readers::PLACE, super::readers::rows(&page).await?),
         ("console-partners", super::partners::PLACE, super::partners::rows(&page).await?),
     ];
     let mut months = page.console().statistics().await?;
@@ -109,6 +110,7 @@ pub(super) async fn show(page: Page, form: Form) -> Outcome {
                         ul.lines { @for row in rows.iter().take(SHOWN) { li { (row) } } }
                     }
                 }
+                (super::readers::question(&page, &desk))
                 (super::licensing::question(&page, &desk))
                 (checklist.unwrap_or_default())
             }

@@ -269,6 +269,38 @@ console-name-needed = Geben Sie einen Namen mit höchstens 200 Zeichen ein.
 console-kind = Sie ist
 console-kind-employer = Ein Arbeitgeber
 console-kind-school = Eine Schule, deren Nachweise als bestätigt gelten
+console-kind-agency = Eine Personalvermittlung
+console-kind-hiring-school = Eine Schule, die auch einstellt
+console-hires = Personalsuche
+console-hires-itself = Stellt selbst ein
+console-hires-agency = Vermittelt für Kunden
+console-hires-no = Stellt nicht ein
+console-hires-question = Wer stellt ein?
+console-hires-why = Nur bestätigte Organisationen, die einstellen, sehen die Profile Ihrer Mitglieder. Markieren Sie die Personalvermittlungen: Wer sich vor einem Arbeitgeber verbirgt, ist auch vor ihnen verborgen.
+console-hires-unconfirmed = Sieht keine Profile, bis Sie sie bestätigen
+console-hires-save = Antworten speichern
+console-readers = Wer Profile sieht
+console-readers-how = Ein Arbeitgeber erhält bis zu { $day } neue Profile am Tag und { $month } in 30 Tagen. Alle Arbeitgeber eines Partners erhalten zusammen bis zu { $partner } in 30 Tagen.
+console-readers-partners = Arbeitgeber von Partner-Hubs
+console-readers-through = Bestätigt von { $hub }
+console-readers-none = Sieht keine Profile
+console-readers-received = { $n ->
+    [one] 1 neues Profil in 30 Tagen
+   *[other] { $n } neue Profile in 30 Tagen
+}
+console-reads-yes = Dürfen Profile sehen
+console-reads-no = Dürfen keine Profile sehen
+console-limits = Obergrenzen
+console-limits-factor = { $n ->
+    [1] Übliche Obergrenzen
+   *[other] { $n }-fache Obergrenzen
+}
+console-limits-reached = Arbeitgeber an einer Obergrenze
+console-limit-until = Obergrenze erreicht bis { $day }
+console-did-hires = Angaben zur Personalsuche gespeichert
+console-did-set_limits = Obergrenzen geändert
+console-did-allow_reading = Arbeitgeber des Partners dürfen Profile sehen
+console-did-stop_reading = Arbeitgeber des Partners dürfen keine Profile sehen
 console-kind-association = Dieser Verband
 console-asks = Bittet um Bestätigung
 console-lookalike = Sie haben eine andere Organisation mit ähnlichem Namen bestätigt: { $other }.
@@ -528,7 +560,7 @@ console-partner-silent = Antwortet nicht
 console-partner-until = Seine Bestätigungen und Sperren gelten bis { $day }.
 console-partner-ended = Seine Bestätigungen und Sperren endeten am { $day }.
 console-partner-waiting = Die Zustimmung steht noch aus.
-console-partner-removal = Seine Bestätigungen, Sperren und Zulassungen gelten hier nicht mehr, und seine Stellen verlassen Ihre Stellenbörse. Veröffentlichte Profile bleiben von beiden Hubs aus auffindbar.
+console-partner-removal = Seine Bestätigungen, Sperren und Zulassungen gelten hier nicht mehr, und seine Stellen verlassen Ihre Stellenbörse. Seine Arbeitgeber sehen die Profile Ihrer Mitglieder nicht mehr.
 console-partner-stay = Partner behalten
 console-partner-other = Unter dieser Domain antwortet ein anderer Hub. Es wurde nichts geändert.
 console-partner-own = Das ist Ihr eigener Hub. Geben Sie die Domain des anderen ein.

@@ -269,6 +269,38 @@ console-name-needed = Enter a name of at most 200 characters.
 console-kind = It is
 console-kind-employer = An employer
 console-kind-school = A school, whose certificates count as verified
+console-kind-agency = A recruitment agency
+console-kind-hiring-school = A school that also hires
+console-hires = Hiring
+console-hires-itself = Hires for itself
+console-hires-agency = Recruits for clients
+console-hires-no = Does not hire
+console-hires-question = Who is hiring?
+console-hires-why = Only confirmed organisations that hire see your members’ profiles. Mark the agencies: members who hide from an employer are hidden from them too.
+console-hires-unconfirmed = Sees no profiles until you confirm it
+console-hires-save = Save the answers
+console-readers = Who sees profiles
+console-readers-how = An employer receives up to { $day } new profiles a day, and { $month } in 30 days. All employers of one partner receive up to { $partner } in 30 days.
+console-readers-partners = Employers of partner hubs
+console-readers-through = Confirmed by { $hub }
+console-readers-none = Sees no profiles
+console-readers-received = { $n ->
+    [one] 1 new profile in 30 days
+   *[other] { $n } new profiles in 30 days
+}
+console-reads-yes = May see profiles
+console-reads-no = May not see profiles
+console-limits = Limits
+console-limits-factor = { $n ->
+    [1] Usual limits
+   *[other] { $n } times the limits
+}
+console-limits-reached = Employers at a limit
+console-limit-until = At a limit until { $day }
+console-did-hires = Hiring settings saved
+console-did-set_limits = Limits changed
+console-did-allow_reading = Partner’s employers may see profiles
+console-did-stop_reading = Partner’s employers may not see profiles
 console-kind-association = This association
 console-asks = Asks to be confirmed
 console-lookalike = You have confirmed another organisation with a similar name: { $other }.
@@ -531,7 +563,7 @@ console-partner-silent = Does not answer
 console-partner-until = Its confirmations and bars count until { $day }.
 console-partner-ended = Its confirmations and bars ended on { $day }.
 console-partner-waiting = Its operator has not agreed yet.
-console-partner-removal = Its confirmations, bars and licences stop counting here, and its jobs leave your board. Published profiles can still be found from both hubs.
+console-partner-removal = Its confirmations, bars and licences stop counting here, and its jobs leave your board. Its employers no longer see your members’ profiles.
 console-partner-stay = Keep this partner
 console-partner-other = Another hub answers at that domain, so nothing was changed.
 console-partner-own = That is your own hub. Enter the other hub’s domain.

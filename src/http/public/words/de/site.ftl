@@ -36,6 +36,7 @@ site-hire-how = { $hub } bestätigt jede Organisation. Danach erhalten Sie einen
 site-hire-name = Name Ihrer Organisation
 site-hire-kind = Wir möchten
 site-hire-employer = Einstellen
+site-hire-agency = Für Kunden Personal vermitteln
 site-hire-school = Nachweise ausstellen
 site-hire-site = Ihre Website
 site-hire-email = Ihre E-Mail-Adresse bei dieser Domain

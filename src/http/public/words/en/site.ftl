@@ -36,6 +36,7 @@ site-hire-how = { $hub } confirms each organisation. You then get a link to post
 site-hire-name = Your organisation’s name
 site-hire-kind = We want to
 site-hire-employer = Hire
+site-hire-agency = Recruit for clients, as an agency
 site-hire-school = Issue certificates
 site-hire-site = Its website
 site-hire-email = Your e-mail address at that domain
