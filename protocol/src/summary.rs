@@ -99,6 +99,8 @@ pub struct Claim {
     skill: SkillId,
     #[serde(skip_serializing_if = "Option::is_none")]
     level: Option<Level>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    weight: Option<Level>,
     tier: Tier,
     #[serde(skip_serializing_if = "Option::is_none")]
     backing: Option<Backing>,
@@ -112,6 +114,8 @@ struct ClaimDraft {
     skill: SkillId,
     #[serde(default)]
     level: Option<Level>,
+    #[serde(default)]
+    weight: Option<Level>,
     tier: Tier,
     #[serde(default)]
     backing: Option<Backing>,
@@ -126,17 +130,15 @@ impl TryFrom<ClaimDraft> for Claim {
         if (d.tier > Tier::Claimed || d.proof.is_some()) && d.backing.is_none() {
             return Err(SummaryError::Unbacked);
         }
-        let ClaimDraft { skill, level, tier, backing, proof } = d;
-        Ok(Claim { skill, level, tier, backing, proof })
+        if d.weight.is_some_and(|weight| d.level.is_some() || !level::is_weight(&d.skill, weight)) {
+            return Err(SummaryError::Weight);
+        }
+        let ClaimDraft { skill, level, weight, tier, backing, proof } = d;
+        Ok(Claim { skill, level, weight, tier, backing, proof })
     }
 }
 
 impl Claim {
-    /// The holder's word and nothing else.
-    pub fn bare(skill: SkillId, level: impl Into<Option<Level>>) -> Self {
-        Claim { skill, level: level.into(), tier: Tier::Claimed, backing: None, proof: None }
-    }
-
     /// The skill.
     pub fn skill(&self) -> &SkillId {
         &self.skill
@@ -242,6 +244,9 @@ pub enum SummaryError {
         "a claim above the tier `claimed`, or with a proof, must name its issuer and commit to a credential"
     )]
     Unbacked,
+    /// A weight beside a level, above 2, or of something that is no occupation.
+    #[error("only an occupation without a level has a weight, of 1 or 2")]
+    Weight,
     /// Too many languages, or one twice.
     #[error("more than {LANGUAGES_MAX} languages, or one twice")]
     Languages,
@@ -349,8 +354,8 @@ impl Content {
         let mut claims = Vec::new();
         for claim in self.claims {
             let proof = of(&claim)?;
-            let Claim { skill, level, tier, backing, .. } = claim;
-            claims.push(ClaimDraft { skill, level, tier, backing, proof }.try_into()?);
+            let Claim { skill, level, weight, tier, backing, .. } = claim;
+            claims.push(ClaimDraft { skill, level, weight, tier, backing, proof }.try_into()?);
         }
         let proofs = proofs.into_iter().map(|(text, _)| text).collect();
         ContentDraft { claims, headline: self.headline, terms: self.terms, proofs, details: *self.details }

@@ -143,7 +143,7 @@ fn print(p: &PreviewReport, hubs: &[Membership], vocabulary: &Vocabulary, screen
         };
         let name = vocabulary.display_name(claim.skill());
         let level = match claim.level().filter(|_| !licence::is_exact(claim.skill())) {
-            Some(weight) if claim.skill().is_occupation() => format!("weight {weight}, "),
+            None if claim.weight().is_some() => "earlier or lesser work, ".to_owned(),
             Some(level) => format!("level {level}, "),
             None => String::new(),
         };

@@ -619,7 +619,7 @@ pub fn skills(result: &Candidate) -> String {
         let main = claims
             .iter()
             .filter(|c| c.skill.is_occupation())
-            .max_by_key(|c| knackmesh_protocol::skill::Level::counted(c.level))
+            .max_by_key(|c| c.counted_level())
             .map(|c| &c.skill);
         claims.sort_by_cached_key(|c| {
             let terms = result.score_lines.iter().filter(|line| line.skill.as_ref() == Some(&c.skill));

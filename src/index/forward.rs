@@ -22,8 +22,8 @@ use super::{
 /// Ages in months that a class tells apart. An older award counts as the oldest of these, which is never less.
 const AGES: usize = 64;
 const TIERS: usize = Tier::ALL.len();
-/// The five levels, and none.
-const LEVELS: usize = 6;
+/// The five levels, none, and two weights.
+const LEVELS: usize = 8;
 /// All classes are below this.
 pub(super) const CLASSES: usize = 1 << CLASS_BITS;
 const CLASS_BITS: u32 = 13;
@@ -233,7 +233,7 @@ impl Claims {
                 document,
                 concept: row.concept(),
                 // A claim without a level is found where the lowest is asked for.
-                level: row.class().facts(month).level.max(Level::MIN.get()),
+                level: Level::try_from(row.class().facts(month).level).unwrap_or(Level::MIN).get(),
                 strength: weights[row.class().0].strength(),
             })
         });

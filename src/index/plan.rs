@@ -157,8 +157,9 @@ fn skill(term: &SkillTerm, scope: &Scope<'_>, fields: &Fields) -> Box<dyn Search
     if scope.is_empty() && term.max == Level::MAX {
         return claimants;
     }
-    let least = if Level::is_within(None, term.min, term.max) { 0 } else { term.min.get() };
-    bound(Some(&term.any_of), least..=term.max.get(), scope, claimants, fields)
+    let is_any = Level::is_within(None, term.min, term.max);
+    let levels = if is_any { 0..=u8::MAX } else { term.min.get()..=term.max.get() };
+    bound(Some(&term.any_of), levels, scope, claimants, fields)
 }
 
 /// The search for a claim of whatever skill.
@@ -171,7 +172,7 @@ fn any_claim(scope: &Scope<'_>, fields: &Fields) -> Box<dyn Search> {
         (None, None) => Box::new(AllQuery),
         (Some(tier), None) => any_of(vec![fields.tier(tier)]),
         (None, Some(search)) => search,
-        (Some(_), Some(search)) => bound(None, 0..=Level::MAX.get(), scope, search, fields),
+        (Some(_), Some(search)) => bound(None, 0..=u8::MAX, scope, search, fields),
     }
 }
 

@@ -195,7 +195,8 @@ impl Signals {
         let skill = skill.map_err(|e| tantivy::TantivyError::InternalError(format!("{e}")))?;
         let issuer = PublicKey::from_bytes([0; 32]).did();
         let award = Some(Award { issuer, recognition: Recognition::Listed, awarded: now });
-        let standing = Standing { skill, level: None, tier: Tier::Claimed, award, named: false };
+        let standing =
+            Standing { skill, level: None, weight: None, tier: Tier::Claimed, award, named: false };
         let month = months_since_epoch(now);
         Ok(Signals { now, month, months: vec![None; month as usize + 1], standing })
     }
@@ -207,6 +208,7 @@ impl Signals {
             return 0;
         }
         self.standing.level = if skill.is_some_and(licence::is_exact) { Some(min) } else { level };
+        self.standing.weight = facts.weight();
         self.standing.tier = Tier::ALL.get(usize::from(facts.tier)).copied().unwrap_or(Tier::Claimed);
         // An award of the future is as fresh as one of today, and a claim without an award does not age.
         let awarded = facts.awarded.unwrap_or(self.month).min(self.month);

@@ -312,7 +312,7 @@ fn grade([a, b, c, d, e, f, g, h]: [u8; 8], level: u8) -> [u8; 9] {
 /// What a claim states besides skill and issuer, as numbers that compare as what they stand for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Facts {
-    /// 1 to 5, or 0 where none is stated.
+    /// 1 to 5, or 0 where none is stated, or 5 plus the weight of earlier or lesser work.
     pub level: u8,
     /// The place in [`Tier::ALL`].
     pub tier: u8,
@@ -323,7 +323,7 @@ pub(super) struct Facts {
 impl Facts {
     fn of(claim: &Claim) -> Self {
         Facts {
-            level: claim.level().map_or(0, Level::get),
+            level: claim.level().map_or(claim.weight().map_or(0, |weight| 5 + weight.get()), Level::get),
             tier: claim.tier() as u8,
             awarded: claim.backing().map(|b| months_since_epoch(b.awarded)),
         }
@@ -331,7 +331,12 @@ impl Facts {
 
     /// The level with which the claim counts in a score.
     pub fn counted_level(self) -> u8 {
-        Level::counted(Level::try_from(self.level).ok()).get()
+        Level::counted(Level::try_from(self.level).ok().or(self.weight())).get()
+    }
+
+    /// The weight of earlier or lesser work.
+    pub fn weight(self) -> Option<Level> {
+        Level::try_from(self.level.checked_sub(5)?).ok()
     }
 
     /// Three bits of level, three of tier, and above them the month plus one or zero.

@@ -237,7 +237,7 @@ impl JobScorer {
         held.dedup_by_key(|(standing, _)| &standing.skill);
         let relevances: Vec<Relevance> = held.iter().map(|(s, _)| relevance(&s.skill)).collect();
         let claims = relevances.iter().zip(&held).map(|(relevance, (s, strength))| {
-            let claim = relevance.claimed(Level::counted(s.level).get(), s.tier, *strength);
+            let claim = relevance.claimed(s.counted_level().get(), s.tier, *strength);
             if s.named { JobClaim { flat: NAMED, ..claim } } else { claim }
         });
         let claims: Vec<JobClaim<'_>> = claims.collect();

@@ -84,6 +84,9 @@ pub struct Standing {
     /// The level that its holder or its issuer stated. Without one it counts as [`Level::UNSTATED`].
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub level: Option<Level>,
+    /// The [weight](crate::summary::Claim::weight) of earlier or lesser work, which counts in place of a level.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub weight: Option<Level>,
     /// The tier that counts.
     pub tier: Tier,
     /// What stands behind it, when it is more than the holder's word.
@@ -92,6 +95,13 @@ pub struct Standing {
     /// Whether the holder names an issuer, and shows the proof to those whom the holder chooses: nobody has seen it yet.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub named: bool,
+}
+
+impl Standing {
+    /// The level with which it counts in a score. It is never shown.
+    pub fn counted_level(&self) -> Level {
+        Level::counted(self.level.or(self.weight))
+    }
 }
 
 /// Who awarded a skill and when.
@@ -130,6 +140,7 @@ fn as_stated(summary: &Summary, recognition: impl Fn(&Did, &SkillId) -> Recognit
         .map(|c| Standing {
             skill: c.skill().clone(),
             level: c.level(),
+            weight: c.weight(),
             tier: c.tier(),
             award: award(c),
             named: false,
@@ -156,6 +167,7 @@ pub fn standing(
         let presented = proven.and_then(|p| p.verified_claim(skill)).map(|proof| Standing {
             skill: skill.clone(),
             level: proven_level(claim.level(), has_level.then_some(proof.level)),
+            weight: claim.weight(),
             tier: claim.tier().min(proof.credential.tier()),
             award: Some(award(proof.issuer, Month::of_award(proof.credential))),
             named: false,
@@ -163,6 +175,7 @@ pub fn standing(
         let published = published.proven(skill).map(|proof| Standing {
             skill: skill.clone(),
             level: proof.level,
+            weight: claim.weight(),
             tier: proof.tier,
             award: Some(award(&proof.issuer, proof.awarded)),
             named: false,
@@ -178,7 +191,14 @@ pub fn standing(
             (Some(one), None) | (None, Some(one)) => one,
             (None, None) => {
                 let (skill, level) = (skill.clone(), claim.level());
-                Standing { skill, level, tier: Tier::Claimed, award: None, named: false }
+                Standing {
+                    skill,
+                    level,
+                    weight: claim.weight(),
+                    tier: Tier::Claimed,
+                    award: None,
+                    named: false,
+                }
             }
         }
     };
@@ -187,7 +207,14 @@ pub fn standing(
         let is_open = proven.is_some_and(|proven| proven.leaves_level_open(claim.skill()))
             && claim.level() > Some(Level::MIN);
         let (skill, level) = (claim.skill().clone(), claim.level());
-        is_open.then_some(Standing { skill, level, tier: Tier::Claimed, award: None, named: false })
+        is_open.then_some(Standing {
+            skill,
+            level,
+            weight: claim.weight(),
+            tier: Tier::Claimed,
+            award: None,
+            named: false,
+        })
     };
     summary
         .content()
@@ -219,7 +246,8 @@ pub fn add_presented(standing: &mut Vec<Standing>, presented: &[Standing]) {
     for proof in presented {
         let Some(at) = standing.iter().position(|claim| claim.skill == proof.skill) else { continue };
         let claim = &standing[at];
-        let proven = Standing { level: proven_level(claim.level, proof.level), ..proof.clone() };
+        let proven =
+            Standing { level: proven_level(claim.level, proof.level), weight: claim.weight, ..proof.clone() };
         if claim.award.is_none() && claim.level > proven.level {
             standing.insert(at, proven);
         } else if claim.award.is_none() {

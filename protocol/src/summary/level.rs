@@ -3,9 +3,21 @@
 //! Specification: `spec/summary.md`, "Levels".
 
 use super::Claim;
-use crate::skill::Level;
+use crate::skill::{Level, SkillId, Tier};
 
 impl Claim {
+    /// The holder's word and nothing else. Of an occupation, 1 and 2 are no level but its [weight](Claim::weight).
+    pub fn bare(skill: SkillId, level: impl Into<Option<Level>>) -> Self {
+        let mut level: Option<Level> = level.into();
+        let weight = level.take_if(|level| is_weight(&skill, *level));
+        Claim { skill, level, weight, tier: Tier::Claimed, backing: None, proof: None }
+    }
+
+    /// What puts earlier or lesser work behind the main occupation: 1 or 2. It says nothing of mastery, and is not shown.
+    pub fn weight(&self) -> Option<Level> {
+        self.weight
+    }
+
     /// The level that its holder or its issuer stated, if one did.
     pub fn level(&self) -> Option<Level> {
         self.level
@@ -13,8 +25,12 @@ impl Claim {
 
     /// The level with which it counts in a score. It is never shown.
     pub fn counted_level(&self) -> Level {
-        Level::counted(self.level)
+        Level::counted(self.level.or(self.weight))
     }
+}
+
+pub(super) fn is_weight(skill: &SkillId, number: Level) -> bool {
+    skill.is_occupation() && number < Level::UNSTATED
 }
 
 /// The level at which a claim of the level `claimed` is proven by a credential that has `stated`.

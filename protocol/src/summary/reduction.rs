@@ -73,7 +73,7 @@ impl Content {
             let level = own
                 .get(&claim.skill)
                 .filter(|_| claim.backing.is_some() && !licence::is_exact(&claim.skill))?;
-            Some(Claim::bare(claim.skill.clone(), claim.level.min(*level)))
+            Some(Claim::bare(claim.skill.clone(), claim.level.or(claim.weight).min(*level)))
         };
         let claims: Vec<Claim> = self.claims().iter().filter_map(remainder).collect();
         let headline = selection::headline(&claims, vocabulary);

@@ -71,8 +71,12 @@ impl Selection {
                         bare.iter().find(|(own, _)| *own == skill).and_then(|(_, level)| (*level).into())
                     }
                 };
-                let level = achieved.level.or(own);
-                selection.back(skill, level, verified, view);
+                let own = Claim::bare(skill, own);
+                let claim = match achieved.level {
+                    Some(level) => Claim { level: Some(level), weight: None, ..own },
+                    None => own,
+                };
+                selection.back(claim, verified, view);
             }
         }
         for (skill, level) in bare {
@@ -86,13 +90,15 @@ impl Selection {
     /// Adds the claim to hold a credential of this name, if it has a name to publish.
     pub fn add_name(&mut self, verified: &VerifiedCredential, view: &SecretKey) {
         if let Some(id) = verified.credential().name_claim() {
-            self.back(id, Some(Level::MIN), verified, view);
+            self.back(Claim::bare(id, Level::MIN), verified, view);
         }
     }
 
     /// Claims `skill` at the holder's own `level` and without backing, if its credential states a lower one.
     pub fn prefer_own(&mut self, skill: &SkillId, level: Level) {
-        if let Some(claim) = self.claims.iter_mut().find(|c| c.skill == *skill && c.level < Some(level)) {
+        if let Some(claim) =
+            self.claims.iter_mut().find(|c| c.skill == *skill && c.level.is_some_and(|own| own < level))
+        {
             *claim = Claim::bare(skill.clone(), level);
             self.openings.retain(|opening| opening.skill != *skill);
         }
@@ -186,8 +192,11 @@ impl Selection {
     ) -> Result<(Content, Vec<Opening>), SummaryError> {
         if self.is_discreet {
             // Before sorting, so that the order does not tell which claims a credential backs.
-            self.claims =
-                self.claims.into_iter().map(|claim| Claim::bare(claim.skill, claim.level)).collect();
+            self.claims = self
+                .claims
+                .into_iter()
+                .map(|claim| Claim::bare(claim.skill, claim.level.or(claim.weight)))
+                .collect();
             self.openings = self.openings.into_iter().map(Opening::uncommitted).collect();
         }
         self.sort();
@@ -213,6 +222,7 @@ impl Selection {
         verified: &VerifiedCredential,
         view: &SecretKey,
     ) {
+        let Claim { skill, level, weight, .. } = stated;
         let (credential, tier) = (verified.credential(), verified.tier());
         // A claim names its issuer by a DID, so that seekers can recognise it.
         let Some(issuer) = credential.issuer_did() else { return };
@@ -230,7 +240,7 @@ impl Selection {
             commitment: salt.commit(credential.id()),
         };
         self.openings.push(Opening { skill: skill.clone(), credential: credential.id(), salt });
-        self.claims.push(Claim { skill, level, tier, backing: Some(backing), proof: None });
+        self.claims.push(Claim { skill, level, weight, tier, backing: Some(backing), proof: None });
     }
 }
 

@@ -213,6 +213,7 @@ fn standing(uri: &str, at: u8, tier: &str, award: Option<(Recognition, &str)>) -
     Standing {
         skill: skill(uri),
         level: Some(level(at)),
+        weight: None,
         tier: tier.parse().unwrap(),
         award: award.map(|(recognition, month)| Award {
             issuer: Who::Issuer.key().did(),

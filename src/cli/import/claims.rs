@@ -189,7 +189,12 @@ fn print_claimed(claims: &Claims, known: &[&Claim]) {
             (_, Some(said)) => (None, format!(", without a level, since `{said}` is not understood as one")),
             _ => (None, String::new()),
         };
-        let level = level.filter(|_| !is_licence(claim)).map(|level| format!(" {level}")).unwrap_or_default();
+        let level = match (level.filter(|_| !is_licence(claim)), &claim.skill) {
+            (Some(weight), Some(id)) if id.is_occupation() && weight < Level::UNSTATED => {
+                ", as earlier or lesser work".to_owned()
+            }
+            (level, _) => level.map(|level| format!(" {level}")).unwrap_or_default(),
+        };
         data!("  {}{level}{WEAK}{why}  ({}){WEAK:#}", title_of(claim), source(claim));
     }
     if !left.is_empty() {

@@ -186,6 +186,9 @@ struct PublishedClaim {
     /// Absent unless the holder or an issuer stated one.
     #[serde(skip_serializing_if = "Option::is_none")]
     level: Option<Level>,
+    /// 1 or 2 for an occupation that is earlier or lesser work.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    weight: Option<Level>,
     tier: Tier,
     #[serde(skip_serializing_if = "Option::is_none")]
     backing: Option<Backing>,

@@ -275,7 +275,7 @@ pub fn holdings(summary: &Summary) -> Vec<Holding> {
 pub fn result_holdings(row: &Candidate) -> Vec<Holding> {
     let holding = |claim: &ClaimRow| Holding {
         skill: claim.skill.clone(),
-        level: knackmesh_protocol::skill::Level::counted(claim.level),
+        level: claim.counted_level(),
         tier: claim.stated_tier,
     };
     row.claims.iter().map(holding).collect()

@@ -183,7 +183,7 @@ impl OpenHome {
                 recognition => recognition,
             };
             let award = Some(Award { issuer: issuer.clone(), recognition, awarded });
-            Standing { skill, level, tier: credential.tier(), award, named: false }
+            Standing { skill, level, weight: None, tier: credential.tier(), award, named: false }
         };
         skills
             .chain(credential.name_ids().into_iter().map(|id| (id, Some(Level::MIN))))

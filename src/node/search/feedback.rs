@@ -66,11 +66,8 @@ impl OpenHome {
 
     fn resorted(&self, results: Vec<Candidate>, thumbs: &BTreeMap<usize, Thumb>) -> FeedbackReport {
         let resemblance = |result: &Candidate| {
-            let claims: Vec<_> = result
-                .claims
-                .iter()
-                .map(|claim| (claim.skill.clone(), knackmesh_protocol::skill::Level::counted(claim.level)))
-                .collect();
+            let claims: Vec<_> =
+                result.claims.iter().map(|claim| (claim.skill.clone(), claim.counted_level())).collect();
             (Resemblance::of(&claims, &result.own_words, &self.vocabulary), thumbs.get(&result.rank).copied())
         };
         let people: Vec<(Resemblance, Option<Thumb>)> = results.iter().map(resemblance).collect();

@@ -157,11 +157,7 @@ impl OpenHome {
             let holding = |standing: &Standing| {
                 let tier =
                     summary.content().claim(&standing.skill).map_or(Tier::Claimed, |claim| claim.tier());
-                Holding {
-                    skill: standing.skill.clone(),
-                    level: knackmesh_protocol::skill::Level::counted(standing.level),
-                    tier,
-                }
+                Holding { skill: standing.skill.clone(), level: standing.counted_level(), tier }
             };
             let proofs = self.result_proofs(&one.standing, &one.published, &one.proof);
             let holdings = in_force(one.standing.iter().map(holding).collect(), &proofs);

@@ -1,7 +1,7 @@
 //! Level: each level above the one asked for adds a tenth. A licence has no levels, and a claim without one counts as level 3.
 
 use super::{Context, Reason, Signal};
-use crate::{skill::Level, vocabulary::licence};
+use crate::vocabulary::licence;
 
 pub(super) static SIGNAL: Signal = Signal {
     name: "level",
@@ -9,7 +9,7 @@ pub(super) static SIGNAL: Signal = Signal {
         if licence::is_exact(&c.standing.skill) {
             1000
         } else {
-            1000 + 100 * u64::from(Level::counted(c.standing.level).get().saturating_sub(c.asked.get()))
+            1000 + 100 * u64::from(c.standing.counted_level().get().saturating_sub(c.asked.get()))
         }
     },
     reason: |c| reason(c).to_string(),

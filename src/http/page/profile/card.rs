@@ -197,7 +197,12 @@ impl Card {
                 (None, Some(_)) => Backing::OnRequest,
                 (None, None) => Backing::SelfDeclared,
             };
-            (claim.skill().clone(), content.label(claim.skill(), site.vocabulary()), claim.level(), backing)
+            (
+                claim.skill().clone(),
+                content.label(claim.skill(), site.vocabulary()),
+                claim.level().or(claim.weight()),
+                backing,
+            )
         });
         Card::new(site, language, label, content.terms().clone(), claims)
             .at(AreaAndHours::of(content))

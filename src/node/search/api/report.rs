@@ -27,6 +27,10 @@ pub struct ClaimRow {
     /// The level; null unless the holder or an issuer stated one.
     #[schemars(with = "Option<schemas::Level>")]
     pub level: Option<Level>,
+    /// 1 or 2 for an occupation that is earlier or lesser work.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<schemas::Level>")]
+    pub weight: Option<Level>,
     /// Whether the level is the holder's word, though the skill is proven: the badge states none.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub own_level: bool,
@@ -166,6 +170,7 @@ pub(super) fn claims(found: &Found, summary: &Summary, vocabulary: &Vocabulary) 
             .claim(&s.skill)
             .filter(|_| own_level(&s.skill))
             .map_or(s.level, |claim| claim.level()),
+        weight: s.weight,
         own_level: own_level(&s.skill),
         tier: s.tier,
         proven: s.award.is_some(),
@@ -177,6 +182,14 @@ pub(super) fn claims(found: &Found, summary: &Summary, vocabulary: &Vocabulary) 
     // The holder's word beside a proof of the same skill is said in its row.
     let is_told = |s: &&knackmesh_protocol::ranking::Standing| s.award.is_some() || !own_level(&s.skill);
     found.standing.iter().filter(is_told).map(row).collect()
+}
+
+impl ClaimRow {
+    /// The level with which it counts in a score. It is never shown.
+    #[doc(hidden)]
+    pub fn counted_level(&self) -> Level {
+        Level::counted(self.level.or(self.weight))
+    }
 }
 
 impl CoverageRow {
