@@ -402,11 +402,13 @@ fn every_wire_type_is_as_the_schema_says() {
             leases,
             tombstones: tombstones.clone(),
             standby_for: Some(address.clone()),
-            standby: None,
-            partners: false,
+            standby: Some(address.clone()),
+            partners: true,
             hidden: None,
             card: None,
         },
+        Action::Scores(super::rules_reading::search()),
+        Action::Profiles { search: super::rules_reading::search(), skip: 1, take: 2 },
         Action::Withdraw(tombstones.clone()),
         Action::Notify { address: "ada@example.org".to_owned(), language: "en".to_owned() },
         Action::Confirm { code: "12345678".to_owned() },
@@ -422,6 +424,13 @@ fn every_wire_type_is_as_the_schema_says() {
         }
     }
     responses.push(bench.order(&key(4), greeting()));
+    let scores = knackmesh_protocol::hub::request::Scores {
+        matched: 2,
+        held: 3,
+        best: vec![9, 8],
+        limit_until: Some(start()),
+    };
+    responses.push(Response::Scores(scores));
     bench
         .hub
         .choose_partner(&mut bench.storage, bench.now, address.clone(), "", Default::default())
