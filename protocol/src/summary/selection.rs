@@ -215,13 +215,7 @@ impl Selection {
     }
 
     /// Adds a claim that a credential backs, unless an equal or better one is there.
-    fn back(
-        &mut self,
-        skill: SkillId,
-        level: Option<Level>,
-        verified: &VerifiedCredential,
-        view: &SecretKey,
-    ) {
+    fn back(&mut self, stated: Claim, verified: &VerifiedCredential, view: &SecretKey) {
         let Claim { skill, level, weight, .. } = stated;
         let (credential, tier) = (verified.credential(), verified.tier());
         // A claim names its issuer by a DID, so that seekers can recognise it.
