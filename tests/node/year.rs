@@ -55,6 +55,7 @@ mod revocation;
 mod roles;
 mod roll;
 mod schools;
+mod screening;
 mod secrets;
 mod sending;
 mod set_up;

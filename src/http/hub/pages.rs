@@ -141,6 +141,8 @@ pub(super) async fn privacy(
         @if state.app.is_some() { (about_app(language)) }
         h2 { (language.say("policy-audience")) }
         p { (audience(settings, language)) }
+        p { (language.say("policy-audience-employers")) }
+        @if !settings.members_only { p { (language.say("policy-audience-public")) } }
         h2 { (language.say("policy-choices")) }
         p { (language.say("policy-choices-leave")) }
         p { (language.say("policy-choices-rights")) }
@@ -155,6 +157,7 @@ fn stored(settings: &HubSettings, language: Language) -> Markup {
         ul {
             li { (language.with("policy-stored-mailbox", [("days", idle.into()), ("kept", (VAULT_IDLE_MS / DAY_MS).into())])) }
             li { (language.with("policy-stored-profile", [("days", profile.into())])) }
+            li { (language.with("policy-stored-readers", [("days", knackmesh_protocol::limits::SIGHTING_DAYS.into())])) }
             li { (language.with("policy-stored-messages", [("days", message.into()), ("erasure", erasure.into())])) }
             li { (language.say("policy-stored-postings")) }
             li { (language.say("policy-stored-links")) }

@@ -2,6 +2,7 @@
 
 mod certificates;
 mod console;
+mod cvs;
 mod evidence;
 mod hub;
 mod issuer;

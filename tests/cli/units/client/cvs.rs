@@ -1,0 +1,183 @@
+//! What CVs suggest, and what they must not. All people and employers are samples.
+
+use knackmesh_client::wallet::{claims, draft::ProfileDraft};
+use knackmesh_node::files;
+use knackmesh_protocol::{
+    career::{Education, Experience, Fluency},
+    credential::import::Form,
+    extraction::is_about_person,
+    vocabulary::Vocabulary,
+};
+use serde_json::{Value, json};
+
+fn draft(file: &str) -> ProfileDraft {
+    let (vocabulary, mut found) = (Vocabulary::standard(), files::open(file.as_bytes()).expect("a file"));
+    let opened = found.parts.remove(0).opened.expect("a part");
+    let Form::Curriculum(format) = opened.form else { panic!("no CV") };
+    let claims = claims::read_in(Some(2027), "cv", format, &opened.text, &vocabulary).expect("a CV");
+    ProfileDraft::of_cv(&claims, &vocabulary)
+}
+
+/// The labels of all that is offered, and the own words.
+fn offered(draft: &ProfileDraft) -> Vec<String> {
+    let vocabulary = Vocabulary::standard();
+    let jobs = draft.jobs.iter().flat_map(|job| &job.occupations).map(|(id, _)| id);
+    let labels =
+        jobs.chain(draft.skills.iter().map(|one| &one.skill)).map(|id| vocabulary.label(id).to_owned());
+    let offers = draft.offers.clone();
+    labels
+        .chain(offers.titles)
+        .chain(offers.keywords)
+        .chain(offers.further)
+        .map(|text| text.to_lowercase())
+        .collect()
+}
+
+fn has(draft: &ProfileDraft, words: &str) -> bool {
+    offered(draft).iter().any(|text| text.contains(words))
+}
+
+fn builder(sections: Value) -> Value {
+    let mut document = json!({"basics": {"name": "Dana Sample"}, "sections": sections});
+    document["sections"]["skills"] = json!({"items": [{"name": "Microsoft Excel", "level": 4}]});
+    document
+}
+
+#[test]
+fn a_cv_suggests_a_band_a_role_and_an_education_and_names_no_employer() {
+    let draft = draft(
+        "Dana Sample\nLeeds, UK\n\nExperience\nStaff Nurse, Colne Valley Hospitals Trust, March 2022 - present\n\
+         - Triage and wound care\n\nNurse\nLarchfield Care Homes\n2016 - 2019\n- Gave medication\n\n\
+         Waiter, Sample Cafe, 2008 - 2016\n- Served guests\n\nEducation\nMSc Nursing, Sample University, expected 2028\n\
+         BSc Nursing, Sample University, 2016\n\nLanguages\nPolish (native)\nFrench (B2)\n",
+    );
+    let experience = draft.experience.as_ref().expect("a band");
+    assert_eq!((experience.value, experience.line.contains("March 2022")), (Experience::From6, true));
+    assert_eq!(draft.latest_role.as_ref().expect("a role").value, "Staff Nurse");
+    assert_eq!(draft.education.as_ref().expect("an education").value, Education::Bachelor);
+    assert_eq!(draft.employers, ["Colne Valley Hospitals Trust", "Larchfield Care Homes", "Sample Cafe"]);
+    assert_eq!(
+        Vec::from_iter(draft.fluency.iter().map(|(_, one)| *one)),
+        [Fluency::Fluent, Fluency::Working]
+    );
+    assert!(
+        !["colne", "larchfield", "sample", "20"].iter().any(|words| has(&draft, words)),
+        "{:?}",
+        offered(&draft)
+    );
+}
+
+#[test]
+fn one_line_of_work_gives_its_years_and_no_level() {
+    let draft = draft("Sample CV\nSoftware Developer, 2009 - present\nSkills: C#, SQL, Docker, Git\n");
+    assert_eq!(draft.experience.as_ref().map(|one| one.value), Some(Experience::From10));
+    assert!(draft.claims().len() > 4 && draft.claims().iter().all(|(_, level)| level.is_none()));
+}
+
+#[test]
+fn nothing_that_she_hid_in_her_cv_builder_is_read() {
+    for (key, value) in [("hidden", true), ("visible", false)] {
+        let mut document = builder(json!({
+            "experience": {"items": [
+                {key: value, "company": "Sample Bar", "position": "Bartender", "period": "2024 - Present", "description": "Served cocktails."},
+                {"company": "Sample Works", "position": "Accountant", "period": "2019 - Present", "description": "<p>Payroll.</p>"},
+            ]},
+            "certifications": {key: value, "items": [{"title": "Forklift licence"}]},
+        }));
+        document["sections"]["skills"]["items"] =
+            json!([{"name": "SQL"}, {key: value, "name": "COBOL", "level": 4}]);
+        let draft = draft(&document.to_string());
+        assert_eq!(
+            (draft.own_title.as_str(), &draft.employers[..]),
+            ("Accountant", &["Sample Works".to_owned()][..])
+        );
+        assert!(has(&draft, "sql") && has(&draft, "payroll"));
+        assert!(
+            !["bar", "cocktail", "cobol", "forklift"].iter().any(|words| has(&draft, words)),
+            "{:?}",
+            offered(&draft)
+        );
+    }
+}
+
+#[test]
+fn roles_own_sections_languages_and_projects_of_a_cv_builder_are_read() {
+    let mut document = builder(json!({
+        "experience": {"items": [
+            {"company": "Sample Works", "position": "", "period": "2018 - Present", "roles": [
+                {"position": "Accountant", "period": "2022 - Present"},
+                {"position": "Bookkeeper", "period": "2018 - 2022"},
+            ]},
+            {"company": "Sample Cafe", "position": "Waiter", "period": "2015 - 2018"},
+        ]},
+        "projects": {"items": [{"description": "<p>Built dashboards in Tableau.</p>"}]},
+        "languages": {"items": [{"language": "Polish", "fluency": "Native"}, {"language": "German", "fluency": "C1"}]},
+        "education": {"items": [{"school": "Sample University", "degree": "Master", "period": "2013 - 2015"}]},
+    }));
+    document["customSections"] = json!([{"type": "skills", "items": [{"name": "SQL", "level": 4}]}]);
+    let draft = draft(&document.to_string());
+    assert_eq!((draft.own_title.as_str(), draft.languages.len()), ("Accountant", 2));
+    assert!(["bookkeeper", "sql", "tableau"].iter().all(|words| has(&draft, words)), "{:?}", offered(&draft));
+    assert_eq!(draft.education.map(|one| one.value), Some(Education::Master));
+}
+
+#[test]
+fn letters_settings_and_links_are_no_skills() {
+    let letters = draft(
+        "Experience\nPharmacy Technician, C. R. Sample & Sons, 2019 - present\n- Advised on vitamin C and hepatitis C\n\
+         - Worked with the R & D department on stock control\n- Covered Ward C and Block R on night shifts\n",
+    );
+    assert!(
+        !offered(&letters)
+            .iter()
+            .any(|text| ["r", "c"].contains(&text.split(' ').next().unwrap_or_default()))
+    );
+    let programs =
+        draft("Experience\nSoftware Developer, 2019 - present\n- Wrote drivers in C and models in R\n");
+    assert!(
+        ["r", "c"]
+            .iter()
+            .all(|name| offered(&programs).iter().any(|text| text.split(' ').next() == Some(name)))
+    );
+
+    let yaml = draft(
+        "cv:\n  name: Dana Sample\n  social_networks:\n    - network: GitHub\n  sections:\n    experience:\n      \
+         - company: Sample Works\n        position: Accountant\n        start_date: 2021-03\n        end_date: present\n    \
+         skills:\n      - label: Tools\n        details: Microsoft Excel, SQL\ndesign:\n  typography:\n    font_family: Sans\n",
+    );
+    assert!(
+        has(&yaml, "accountant") && has(&yaml, "sql") && !has(&yaml, "typography") && !has(&yaml, "github")
+    );
+}
+
+#[test]
+fn json_of_another_builder_is_refused_for_what_it_is() {
+    let refusal = files::open(br#"{"resume": {"workExperiences": [{"jobTitle": "Accountant"}]}}"#)
+        .err()
+        .expect("refused");
+    assert!(
+        files::pieces::reason(&refusal).contains("nor a CV")
+            && files::pieces::advice(&refusal).contains("PDF")
+    );
+}
+
+#[test]
+fn applicants_are_asked_about_the_work_and_not_about_their_person() {
+    for line in [
+        "Must be over 25",
+        "Are you under 40 years of age?",
+        "In good health",
+        "Do you have children?",
+        "A practising Christian",
+        "Native English speaker",
+        "UK nationality",
+        "Is your current salary below 30,000?",
+    ] {
+        assert!(is_about_person(line), "{line}");
+    }
+    for line in
+        ["Three years in critical care", "Can you work nights?", "A degree in law", "Can you lift 25 kg?"]
+    {
+        assert!(!is_about_person(line), "{line}");
+    }
+}

@@ -1,0 +1,35 @@
+//! Screening questions, from an advert's line to the applicant's row.
+
+use super::{licensing::settle, *};
+
+const ADVERT: &str = "Canteen Cook\nLocation: Leeds, United Kingdom\n\nRequirements:\n- use cooking techniques\n\
+    - Willing to start at dawn on weekdays\n";
+const QUESTION: &str = "Can you start at <six>?";
+
+#[test]
+#[virtual_time]
+fn a_no_shows_on_the_row_and_turns_nobody_down() {
+    let _app = phone::install_app();
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.open_workspace(&mut console, "Sample Canteen", RECRUITER, false);
+    desk.go(&format!("{WORK}/hire/new")).fill("Job advert", ADVERT).press("Read the advert");
+    desk.press("Save and find matches").follow("Post this job").proceed().follow("Review requirements");
+    desk.fill_id("question-0", "Do you have children?").expect_refusal().press("Ask applicants");
+    desk.sees("not asked about").fill_id("question-0", QUESTION).press("Ask applicants").sees(QUESTION);
+    settle();
+
+    let link = Browser::open("https://localhost:8443/jobs").follow("Canteen Cook").target("Apply");
+    for (visitor, answer) in [(1, "No"), (2, "Skip")] {
+        let mut phone = Browser::open(&link);
+        phone.skip_sign_in();
+        phone.sees(QUESTION).fill("Your name", &name(visitor)).fill("E-mail or phone", &address(visitor));
+        phone.tick(answer).proceed().sees("Your application is sent");
+    }
+    settle();
+
+    let (applicants, said) = (format!("{WORK}/hire/1?tab=interested"), format!("No: {QUESTION}"));
+    desk.go(&applicants).sees(&name(1)).sees(&name(2)).sees(&said);
+    let text = desk.go(&format!("{applicants}&answers=yes")).sees(&name(2)).text();
+    assert!(!text.contains(&name(1)) && !text.contains(&said), "{text}");
+    desk.go(&applicants).sees(&name(1));
+}
