@@ -73,6 +73,9 @@ pub enum Expr {
     Region(Region),
     /// Has published this area.
     Area(Area),
+    /// Has published no area.
+    #[serde(rename = "no_area")]
+    NoArea,
     /// Is near a town: by this radius, or by the person's own travel distance or wish to move.
     Within(Within),
     /// Does not want only the other kind of hours.
@@ -439,6 +442,7 @@ impl fmt::Display for Expr {
             // Names of towns are not unique.
             Expr::Within(Within { town, km }) => write!(f, "within:\"#{} + {km} km\"", town.id()),
             Expr::Area(area) => write!(f, "area:{area}"),
+            Expr::NoArea => f.write_str("area:none"),
             Expr::Hours(hours) => write!(f, "hours:{hours}"),
             Expr::Text(words) => write!(f, "text:\"{words}\""),
             Expr::Region(region) => write!(f, "region:{region}"),

@@ -11,7 +11,7 @@ use super::{Outcome, Screen, announced::input, client, duration_ms, screen};
 use crate::{
     api::{Error, Exit, place},
     client::{
-        hub::HubOutcome,
+        hub::{HubOutcome, HubSearch},
         readers::advert::query::JobQuery,
         search::{Query, SearchReport},
     },
@@ -24,7 +24,8 @@ const _: () = assert!(Query::DEADLINE_MS == 5_000 && Within::KM_DEFAULT == 30);
 
 /// Search for people by job title, advert or skill
 ///
-/// Results come from your own index and from connected nodes, or from your hub, which then sees the query. The best
+/// Results come from your own index and from connected nodes, or from your hub, which then sees the query. A confirmed
+/// employer also gets the members of its hubs and their partners, which see its name; anybody else gets their cards. The best
 /// candidates are asked for presentations if
 /// their consent allows it, and only verified claims count as proven. Status lists and did:web documents are taken
 /// from what candidates staple and from the cache; no server is contacted for them without --fetch. Exits with 6 if
@@ -147,7 +148,7 @@ impl Args {
             }
             None => Vec::new(),
         };
-        let is_reached = report.coverage.answered > 0;
+        let is_reached = report.coverage.answered > 0 || HubSearch::searched(&report.hubs).0 > 0;
         let is_poor = is_reached && (report.results.is_empty() || report.has_only_weak_matches());
         // How the query was read explains a poor answer. An advert's reading fills a screen.
         if screen.verbose || (is_poor && self.role.is_none()) {
@@ -157,13 +158,24 @@ impl Args {
         } else if is_poor {
             screen.say("--explain shows how the advert was read");
         }
-        screen.show(&report, || screen::print_compared(&report, &profiles, screen));
+        screen.show(&report, || {
+            screen::print_compared(&report, &profiles, screen);
+            print_cards(&report);
+        });
+        if report.first_reading {
+            screen.say("your hubs and their partners see your organisation's name and your searches");
+        }
+        if report.unconfirmed {
+            screen.say(UNCONFIRMED);
+        }
         advert.iter().for_each(|job| super::job::hiring::say_uncompared(job, screen));
         let is_connected = !is_reached
             && screen
                 .part("the node's state", client(home).admin().status().await)
                 .is_some_and(|status| status.peers > 0);
-        if let Some(why) = limit(&report, home, is_connected)? {
+        if let Some(missing) = missing_hubs(&report.hubs).filter(|_| is_reached) {
+            screen.say(&missing);
+        } else if let Some(why) = limit(&report, home, is_connected)? {
             screen.say(&format!("people may be missing: {why}"));
         }
         Ok(if is_reached { ExitCode::SUCCESS } else { ExitCode::from(Exit::Network as u8) })
@@ -182,6 +194,53 @@ impl Args {
     }
 }
 
+pub(super) const UNCONFIRMED: &str = "members show their profiles only to confirmed employers, and no hub has confirmed you: \
+    ask a hub's operator for an invitation for employers, or to confirm the name that `knack inquiry organisation` states";
+
+/// What a hub did with a search, as the end of a sentence about it.
+pub(super) fn hub_outcome(hub: &HubSearch) -> String {
+    if let Some(until) = hub.limit_until {
+        return format!("sends you no new profiles until {}", until.to_rfc3339_seconds());
+    }
+    match hub.outcome {
+        HubOutcome::Complete if hub.members_only => "searched its members for you",
+        HubOutcome::Complete => "searched the network for you",
+        HubOutcome::Partial | HubOutcome::Truncated | HubOutcome::Limited if hub.lacks_profiles() => {
+            "sent only some of its profiles"
+        }
+        HubOutcome::Partial => "searched for you, but did not reach all of the network",
+        HubOutcome::Truncated => "returned only its best matches; narrow the query",
+        HubOutcome::Outdated => "runs another version of knack; the older of the two must be upgraded",
+        HubOutcome::Busy => "is busy, or your searches for today are used up; try again later",
+        HubOutcome::Refused if hub.lacks_profiles() => "does not show you its members",
+        HubOutcome::Refused => "does not admit you; ask its operator for an invitation",
+        _ => "did not answer",
+    }
+    .to_owned()
+}
+
+/// "Searched 11 of 12 hubs. Sample Guild did not answer." `None` if no hub's profiles are missing.
+pub(super) fn missing_hubs(hubs: &[HubSearch]) -> Option<String> {
+    let (searched, all) = HubSearch::searched(hubs);
+    let each = hubs
+        .iter()
+        .filter(|hub| hub.lacks_profiles())
+        .map(|hub| format!("{} {}.", shown(&hub.label), hub_outcome(hub)));
+    (searched < all).then(|| {
+        format!("Searched {searched} of {}. {}", screen::counted(all, "hub"), Vec::from_iter(each).join(" "))
+    })
+}
+
+fn print_cards(report: &SearchReport) {
+    for hub in &report.cards {
+        data!("{} at {} ({})", screen::counted(hub.cards.len(), "card"), hub.label, hub.node);
+        for card in &hub.cards {
+            let region = card.region.as_ref().map(|region| format!("; {region}")).unwrap_or_default();
+            data!("  {}  {}{region}", card.card, shown(&card.labels.join(", ")));
+        }
+    }
+}
+
 /// The main reason why an answer may lack people; `None` when it is whole.
 fn limit(report: &SearchReport, home: &Home, is_connected: bool) -> Result<Option<String>, Error> {
     let is_alone = report.coverage.answered == 0;
@@ -189,7 +248,7 @@ fn limit(report: &SearchReport, home: &Home, is_connected: bool) -> Result<Optio
     Ok(Some(match (&report.clock, hub) {
         (Some(clock), _) => format!("{clock}; correct the wrong clock, and keep it synchronised (NTP)"),
         (_, Some(hub)) if !is_alone || hub.outcome != HubOutcome::Unreachable => {
-            format!("hub {} {}", shown(&hub.label), screen::hub_outcome(hub))
+            format!("hub {} {}", shown(&hub.label), hub_outcome(hub))
         }
         _ if is_alone && is_connected => {
             "no connected node answered; try again, or allow more time with --deadline".to_owned()

@@ -20,10 +20,7 @@ use super::terminal::{Terminal, append};
 use crate::client::hiring::{ClaimProof, Verification};
 use crate::{
     api::{ChecksRow, CoverageRow, Error, FetchedRow, LogFound, PlacementRow, grouped},
-    client::{
-        hub::{HubOutcome, HubSearch},
-        search::{Candidate, SearchReport},
-    },
+    client::search::{Candidate, SearchReport},
 };
 
 /// Good.
@@ -407,7 +404,7 @@ pub fn print_compared(
     if screen.verbose {
         print_coverage(&report.coverage, report.elapsed_ms);
         for hub in &report.hubs {
-            data!("  hub {}, which sees your queries, {}", shown(&hub.label), hub_outcome(hub));
+            data!("  hub {}, which sees your queries, {}", shown(&hub.label), super::query::hub_outcome(hub));
         }
     }
 }
@@ -420,20 +417,6 @@ pub fn closeness(result: &Candidate) -> String {
         }
         Some(one) => one.band.to_string(),
         None => String::new(),
-    }
-}
-
-/// What a hub did with a search, as the end of a sentence about it.
-pub fn hub_outcome(hub: &HubSearch) -> &'static str {
-    match hub.outcome {
-        HubOutcome::Complete if hub.members_only => "searched its members for you",
-        HubOutcome::Complete => "searched the network for you",
-        HubOutcome::Partial => "searched for you, but did not reach all of the network",
-        HubOutcome::Truncated => "returned only its best matches; narrow the query",
-        HubOutcome::Outdated => "runs another version of knack; the older of the two must be upgraded",
-        HubOutcome::Busy => "is busy, or your searches for today are used up; try again later",
-        HubOutcome::Refused => "does not admit you; ask its operator for an invitation",
-        _ => "did not answer in time",
     }
 }
 

@@ -159,7 +159,13 @@ impl Hiring<'_> {
     /// # Errors
     /// When there is no such job, or its position is filled.
     pub async fn search(&self, number: u64) -> Result<SavedJob, Error> {
-        let hubs = self.client.hub().search(crate::api::hub::search::Subject::SavedJob(number)).await?;
+        self.search_hubs(number, true).await
+    }
+
+    /// The partners of the employer's hubs are asked `at_once`, or else hourly.
+    async fn search_hubs(&self, number: u64, at_once: bool) -> Result<SavedJob, Error> {
+        let hubs =
+            self.client.hub().search(crate::api::hub::search::Subject::SavedJob { number, at_once }).await?;
         self.update_matches(SearchJob { number, is_local: false, hubs, only_news: None }).await
     }
 

@@ -22,6 +22,7 @@ mod outside;
 pub(super) mod pacing;
 mod phone;
 mod postings;
+pub(crate) mod reading;
 mod recovery;
 pub(crate) mod relocation;
 pub(crate) mod requests;

@@ -8,6 +8,7 @@ mod shortlist;
 pub use knackmesh_protocol::ranking::{Reason, ScoreLine};
 use knackmesh_protocol::{
     inquiry::{OrText, Purpose},
+    limits::SEARCH_PROFILES,
     place::{Hours, Within},
 };
 
@@ -15,6 +16,7 @@ pub use self::place::{AreaAndHours, Place};
 use super::Client;
 pub use crate::api::search::{
     candidate::{Candidate, Distance, SearchReport},
+    cards::{CardRow, HubCards},
     explanation::{Explanation, ScoreReport, WhyReport},
     feedback::{Feedback, FeedbackReport, Resorted, Thumb},
 };
@@ -141,7 +143,9 @@ impl Search<'_> {
     /// Runs a query with every setting given.
     #[doc(hidden)]
     pub async fn run(&self, order: QueryOrder) -> Result<SearchReport, Error> {
-        let hubs = self.client.hub().search(Subject::Query(order.clone())).await?;
+        let subject =
+            Subject::Query { order: order.clone(), profiles: order.top.max(SEARCH_PROFILES), first: None };
+        let hubs = self.client.hub().search(subject).await?;
         self.client.call(RunSearch { order, hubs }).await
     }
 

@@ -131,8 +131,8 @@ pub mod publication {
 /// Searching for people, and the shortlist.
 pub mod search {
     pub use knackmesh_client::search::{
-        AreaAndHours, Candidate, Distance, Explanation, Feedback, FeedbackReport, Place, Query, Reason,
-        Resorted, ScoreLine, ScoreReport, Search, SearchReport, Thumb, WhyReport,
+        AreaAndHours, Candidate, CardRow, Distance, Explanation, Feedback, FeedbackReport, HubCards, Place,
+        Query, Reason, Resorted, ScoreLine, ScoreReport, Search, SearchReport, Thumb, WhyReport,
     };
 }
 

@@ -87,6 +87,9 @@ fn translate<'q>(expr: &'q Expr, scope: &Scope<'q>, fields: &Fields) -> Box<dyn 
         Expr::Not(part) => all_but(translate(part, &Scope::default(), fields), fields),
         Expr::Skill(term) => skill(term, scope, fields),
         Expr::Job(term) => skill(term.claims(), scope, fields),
+        Expr::NoArea => {
+            all_but(Box::new(RangeQuery::new(Bound::Included(fields.least_area()), Bound::Unbounded)), fields)
+        }
         Expr::Area(area) => any_of(vec![fields.area(*area)]),
         Expr::Within(within) => any_of(fields.near(*within)),
         Expr::Condition(Condition::Pay(most)) => {

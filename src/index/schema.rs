@@ -243,6 +243,11 @@ impl Fields {
         Term::from_field_text(self.language, code)
     }
 
+    /// A term that sorts before those of all areas.
+    pub fn least_area(&self) -> Term {
+        Term::from_field_text(self.area, "")
+    }
+
     /// The term of everyone who has published the area.
     pub fn area(&self, area: Area) -> Term {
         Term::from_field_text(self.area, &area.to_string())

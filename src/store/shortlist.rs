@@ -35,6 +35,9 @@ pub struct Listed {
     /// The credentials behind that, encoded, unless a conversation keeps them.
     #[serde(default, with = "wire::bytes", skip_serializing_if = "Vec::is_empty")]
     pub grounds: Vec<u8>,
+    /// The hub that keeps their profile, if that is for employers only.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub hub: Option<knackmesh_protocol::id::NodeId>,
 }
 
 impl Shortlist {

@@ -5,6 +5,20 @@ limits! {
     SAVED_JOBS_MAX: usize = 200;
     /// Matches that one saved job keeps: the best.
     SAVED_JOB_MATCHES_MAX: usize = 1000;
+    /// Profiles for employers that a search fetches from all hubs together, and that Show more adds.
+    SEARCH_PROFILES: usize = 50;
+    /// The same for a saved job.
+    SAVED_JOB_PROFILES: usize = 100;
+    /// How often a saved job asks the partners of the employer's hubs by itself.
+    SAVED_JOB_PARTNERS_EVERY_MS: u64 = 3_600_000;
+    /// Cards of one hub that a search lists.
+    SEARCH_CARDS_PER_HUB_MAX: usize = 50;
+    /// Hubs that one search asks for profiles at the same time.
+    HUBS_ASKED_AT_ONCE: usize = 64;
+    /// For how long after it has failed a hub is not waited for.
+    HUB_SILENCE_MS: u64 = 60_000;
+    /// The time that such a hub has to answer all the same.
+    HUB_SILENT_WAIT_MS: u64 = 500;
     /// A saved job with the text of its advert, as JSON.
     SAVED_JOB_BYTES_MAX: usize = 262_144;
     /// A recruiter's note on one candidate.

@@ -19,6 +19,10 @@ limits! {
     HUB_GATEWAY_BURST: u64 = 120;
     /// The time until they may ask for one more.
     HUB_GATEWAY_EVERY_MS: u64 = 500;
+    /// Requests for profiles that a hub passes on to its partners for one employer at once: two searches of the most partners.
+    HUB_PARTNER_READS_BURST: u64 = 1200;
+    /// How soon it passes on one more.
+    HUB_PARTNER_READS_EVERY_MS: u64 = 50;
     /// Messages that a hub passes on to other hubs for them in a day.
     HUB_PROXIED_MESSAGES_PER_DAY: u64 = 100;
     /// The longest `Retry-After` of a hub that a client honours.

@@ -14,23 +14,15 @@ use crate::{
 
 #[derive(Default)]
 pub(super) struct Audience {
-    /// The hubs that this node has joined as an employer, and whether each answered the last search.
-    joined: BTreeMap<NodeId, bool>,
+    /// The hubs that this node has joined as an employer.
+    joined: BTreeSet<NodeId>,
     /// The sequences of restricted leads that are newer than a tombstone held here.
     republished: BTreeMap<PublicKey, u64>,
 }
 
 impl Audience {
-    /// The joined hubs, none of which has answered from now on.
-    pub fn begin_asking(&mut self) -> BTreeSet<NodeId> {
-        self.joined.values_mut().for_each(|has_answered| *has_answered = false);
-        self.joined.keys().cloned().collect()
-    }
-
-    pub fn note_answer(&mut self, from: &NodeId) {
-        if let Some(has_answered) = self.joined.get_mut(from) {
-            *has_answered = true;
-        }
+    pub fn joined(&self) -> &BTreeSet<NodeId> {
+        &self.joined
     }
 
     /// Whether an unkept summary of the view above this ceiling was seen.
@@ -42,17 +34,12 @@ impl Audience {
 impl Peer {
     /// Names the hubs that this node has joined as an employer. Every search asks them, and waits for them.
     pub fn set_joined_hubs(&mut self, hubs: impl IntoIterator<Item = NodeId>) {
-        self.audience.joined = hubs.into_iter().map(|hub| (hub, false)).collect();
+        self.audience.joined = hubs.into_iter().collect();
     }
 
     /// Whether a node is one of the joined hubs.
     pub fn has_joined(&self, node: &NodeId) -> bool {
-        self.audience.joined.contains_key(node)
-    }
-
-    /// Whether a summary is restricted to a joined hub that did not answer the last search, so that its absence there says nothing.
-    pub fn awaits_hub_of(&self, summary: &Signed<Summary>) -> bool {
-        summary.is_restricted() && self.audience.joined.get(summary.body().reach().node()) == Some(&false)
+        self.audience.joined.contains(node)
     }
 
     /// Judges a lead that does not enter the catalogue. A restricted one counts only from the hub that it names.

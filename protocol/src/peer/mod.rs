@@ -81,8 +81,8 @@ pub use rate_limit::RateLimit;
 pub(crate) use reconciliation::storage_of;
 pub use replication::ReplicaBudget;
 pub use search::{
-    AskedReplica, Found, KnownLeads, Outcome, Proof, Ranked, ReplicaOutcome, Scoring, SearchError,
-    SearchTrace, Specification, Withheld,
+    AskedReplica, Found, KnownLeads, Outcome, Proof, Ranked, ReplicaOutcome, Rounds, Scoring, SearchError,
+    SearchTrace, Share, Specification, Withheld, delivered_by,
 };
 pub use withdrawing::Withdrawn;
 

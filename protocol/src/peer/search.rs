@@ -15,6 +15,7 @@ mod delegation;
 mod gathering;
 mod judging;
 mod replicas;
+mod rounds;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -26,6 +27,7 @@ pub use self::{
     conclusion::{Ranked, Scoring},
     delegation::{KnownLeads, SearchTrace},
     replicas::{AskedReplica, ReplicaOutcome},
+    rounds::{Rounds, Share, delivered_by},
 };
 use self::{
     delegation::Repetition,
@@ -470,6 +472,7 @@ impl Peer {
         search.coverage.unreachable += search.waiting + search.routing.silent();
         search.phase = Phase::Proving;
         self.drop_hidden(&mut search);
+        self.set_cards_aside(now, id, &mut search, lent);
         search.waiting = 0;
         if search.specification.is_leads_only() {
             self.searches.insert(id, search);

@@ -196,6 +196,9 @@ pub(super) fn read(
             let mode: WorkMode = value.parse().map_err(|e| refuse(format!("{e}"), "mode:remote"))?;
             Ok((Expr::Mode(mode), format!("works {mode}")))
         }
+        "area" if value.eq_ignore_ascii_case("none") => {
+            Ok((Expr::NoArea, "has published no area".to_owned()))
+        }
         "area" => {
             let area: Area =
                 value.parse().map_err(|e| refuse(format!("{e}"), "within:\"Bremen + 30 km\""))?;

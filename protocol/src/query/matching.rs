@@ -97,6 +97,7 @@ fn holds(expr: &Expr, profile: &Profile<'_>, scope: &Scope<'_>) -> bool {
         Expr::Not(part) => !holds(part, profile, &Scope::default()),
         Expr::Skill(term) => is_claimed(term),
         Expr::Job(term) => is_claimed(term.claims()),
+        Expr::NoArea => profile.area.is_none(),
         Expr::Area(area) => profile.area == Some(*area),
         Expr::Within(within) => match profile.particulars {
             Some(stated) => stated.is_near(profile.area, profile.region, *within),

@@ -11,8 +11,8 @@ use knackmesh_protocol::{
     limits::LEASE_MAX_MS,
     message::{Envelope, Item, Leads, Replica, Response},
     peer::{
-        ChannelId, Command, CommandId, Contact, Failure, GossipId, Group, Identity, Input, Keeping, Lent,
-        Memory, Output, Peer, Reply, RequestId, Specification, Verdict,
+        ChannelId, Command, CommandId, Contact, GossipId, Group, Identity, Input, Keeping, Lent, Memory,
+        Output, Peer, Reply, RequestId, Specification, Verdict,
     },
     query::{self, Query},
     request::Request,
@@ -223,10 +223,5 @@ fn an_employer_asks_a_joined_hub_whatever_it_keeps_and_keeps_nothing_of_the_answ
         }
         assert_eq!(employer.finish(request), [restricted()]);
         assert!(employer.holds_nothing() && !employer.peer.has_withdrawn(&key(MEMBER).public()));
-        assert!(!employer.peer.awaits_hub_of(&restricted()));
-
-        let request = employer.search()[&node(HUB)];
-        employer.handle(Input::Response { request, result: Err(Failure::Unreachable) });
-        assert!(employer.peer.awaits_hub_of(&restricted()));
     }
 }

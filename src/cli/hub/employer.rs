@@ -70,7 +70,7 @@ impl Args {
             let joined = joined?;
             screen.show(&joined, || {
                 data!("joined: {}", label(&joined, screen));
-                screen.say("the hub sees your searches and saved jobs; do not pass its members' profiles on");
+                screen.say("the hub and its partners see your name, searches and saved jobs; do not pass their members' profiles on");
                 screen.say("you recognise the schools that it has confirmed: `knack hub directory`");
                 screen.say("next: `knack up`, unless your node runs, then `knack query`");
             });

@@ -415,7 +415,11 @@ impl Candidates {
             ));
         }
         say_uncompared(&client.hiring().draft(number).await?.advert, screen);
-        if page.job.partial {
+        if crate::client::hub::HubSearch::are_refusing(&page.job.hubs) {
+            screen.say(crate::query::UNCONFIRMED);
+        } else if let Some(missing) = crate::query::missing_hubs(&page.job.hubs) {
+            screen.say(&missing);
+        } else if page.job.partial {
             screen.say("people may be missing: the last search did not reach all of the network");
         }
         if page.job.has_more {

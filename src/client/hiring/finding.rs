@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 use knackmesh_node::hiring::fit::{Criteria, result_holdings};
 use knackmesh_protocol::{
     growth::Need,
-    limits::{PAGE_RESULT_UNCHECKED_MS, SAVED_JOB_MATCHES_MAX},
+    key::PublicKey,
+    limits::{PAGE_RESULT_UNCHECKED_MS, SAVED_JOB_MATCHES_MAX, SEARCH_PROFILES},
     place::Within,
     query::Condition,
     skill::{Level, Tier},
@@ -20,7 +21,7 @@ use crate::{
     api::{
         ClaimRow, Error, QueryOrder,
         hiring::CountLeads,
-        hub::search::Subject,
+        hub::search::{Held, Subject},
         jobs::Advert,
         search::{
             ExplainResults, ListLeads, ListResults, RefreshResults, RememberAdvert,
@@ -45,6 +46,8 @@ pub struct Find {
     pub region: Option<Region>,
     pub languages: Vec<Language>,
     pub conditions: Vec<Condition>,
+    /// How often more of the hubs' profiles were asked for.
+    pub more: usize,
 }
 
 /// A part of a search that can be left out.
@@ -60,14 +63,16 @@ pub enum Filter {
 pub struct Findings {
     pub listing: Listing,
     pub has_more: bool,
-    /// If nobody matches: how many people the local index has without each filter that matters.
-    pub without: Vec<(Filter, usize)>,
+    /// If nobody matches: the filters that matter, and how many people there are without each, where that is known.
+    pub without: Vec<(Filter, Option<usize>)>,
     /// How many people [`Hiring::still_found`] has left out.
     pub gone: usize,
     /// How many more it has left out, since hubs or peers that may hold them did not answer.
     pub unchecked: usize,
     /// When the search ended, and whose profiles the node or its host held then.
     held: (Timestamp, BTreeSet<String>),
+    /// The profiles that were read at hubs.
+    read: Held,
     order: QueryOrder,
 }
 
@@ -163,11 +168,16 @@ impl Hiring<'_> {
     #[doc(hidden)]
     pub async fn find(&self, find: &Find, vocabulary: &Vocabulary) -> Result<Findings, Error> {
         // A self-declared licence earns few points, so its holders can be far down.
-        let is_licensed = find.job().and_then(|job| Criteria::new(job, vocabulary).holders_query()).is_some();
-        let top = if is_licensed { SAVED_JOB_MATCHES_MAX } else { TOP };
+        let holders = find.job().and_then(|job| Criteria::new(job, vocabulary).holders_query());
+        let profiles = find.more.saturating_add(1).saturating_mul(SEARCH_PROFILES).min(SAVED_JOB_MATCHES_MAX);
+        let top = if holders.is_some() { SAVED_JOB_MATCHES_MAX } else { TOP.max(profiles) };
         let query = Query { top, ..Query::new(find.text(vocabulary)) };
         let (order, _) = query.into_order();
-        let hubs = self.client.hub().search(Subject::Query(order.clone())).await?;
+        let filters = Find { advert: Advert::default(), ..find.clone() }.text(vocabulary);
+        let first = holders.map(|holders| format!("{holders} {filters}"));
+        let hubs = self.client.hub().search(Subject::Query { order: order.clone(), profiles, first }).await?;
+        let read = hubs.iter().flat_map(|answers| &answers.profiles).map(|profile| profile.0.body());
+        let read: Held = read.map(|profile| (profile.view(), profile.reach().node().clone())).collect();
         let asked = ListResults { order, hubs, advert: find.job().cloned() };
         let listing = self.client.call(asked.clone()).await?;
         let mut held = self.presence(&listing).await?;
@@ -177,7 +187,12 @@ impl Hiring<'_> {
         for filter in [Filter::Distance, Filter::Country, Filter::Languages, Filter::Level] {
             let Some(wider) = find.without(filter).filter(|_| is_empty) else { continue };
             let count = CountLeads { query: wider.text(vocabulary), advert: wider.job().cloned() };
-            without.extend(Some((filter, self.client.call(count).await?)).filter(|(_, people)| *people > 0));
+            let order = QueryOrder { query: count.query.clone(), ..asked.order.clone() };
+            let (here, at_hubs) =
+                (self.client.call(count).await?, self.client.hub().count_profiles(order).await?);
+            // A hub also counts people who only come near a job.
+            let is_exact = at_hubs == 0 || wider.job().is_none();
+            without.extend((here + at_hubs > 0).then_some((filter, is_exact.then_some(here + at_hubs))));
         }
         Ok(Findings {
             has_more: (listing.ranked == top || (listing.ranked >= TOP && listing.report.partial))
@@ -187,6 +202,7 @@ impl Hiring<'_> {
             gone: 0,
             unchecked: 0,
             held: (now(), held.into_iter().map(|(view, _)| view).collect()),
+            read,
             order: asked.order,
         })
     }
@@ -198,23 +214,35 @@ impl Hiring<'_> {
     pub async fn still_found(&self, findings: &Findings) -> Result<Findings, Error> {
         let (at, held) = &findings.held;
         let (mut gone, mut elsewhere) = (BTreeSet::new(), BTreeSet::new());
+        let (is_due, mut read) = (crate::clock::age_ms(*at) >= PAGE_RESULT_UNCHECKED_MS, Held::new());
         for (view, presence) in self.presence(&findings.listing).await? {
+            let kept = view
+                .parse::<PublicKey>()
+                .ok()
+                .and_then(|view| Some((view, findings.read.get(&view)?.clone())));
+            if let Some((view, hub)) = kept.filter(|_| presence != Presence::Ended) {
+                read.extend((is_due || self.client.hub().is_host(&hub)).then_some((view, hub)));
+                continue;
+            }
             match presence {
                 Presence::Held => {}
                 Presence::Unknown if !held.contains(&view) => _ = elsewhere.insert(view),
                 Presence::Unknown | Presence::Ended => _ = gone.insert(view),
             }
         }
-        let mut unchecked = BTreeSet::new();
-        if !elsewhere.is_empty() && crate::clock::age_ms(*at) >= PAGE_RESULT_UNCHECKED_MS {
+        let checked = self.client.hub().check_profiles(read).await?;
+        gone.extend(checked.gone.iter().map(ToString::to_string));
+        let mut unchecked = BTreeSet::from_iter(checked.unchecked.iter().map(ToString::to_string));
+        if !elsewhere.is_empty() && is_due {
             let order = findings.order.clone();
-            let hubs = self.client.hub().search(Subject::Query(order.clone())).await?;
+            let subject = Subject::Query { order: order.clone(), profiles: 0, first: None };
+            let hubs = self.client.hub().search(subject).await?;
             let (found, is_partial) = self.client.call(ListLeads { order, hubs }).await?;
             for view in found {
                 elsewhere.remove(&view);
             }
             match is_partial {
-                true => unchecked = elsewhere,
+                true => unchecked.append(&mut elsewhere),
                 false => gone.append(&mut elsewhere),
             }
         }

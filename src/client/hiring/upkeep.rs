@@ -2,7 +2,9 @@
 
 use std::time::Duration;
 
-use knackmesh_protocol::limits::HUB_GATEWAY_EVERY_MS;
+use knackmesh_protocol::limits::{
+    HUB_GATEWAY_EVERY_MS, HUB_PARTNER_READS_EVERY_MS, SAVED_JOB_PARTNERS_EVERY_MS,
+};
 use tokio::time::Instant;
 
 use super::Hiring;
@@ -10,7 +12,7 @@ use crate::{
     api::{
         Error,
         hiring::{SavedJob, SearchJob, TendJobs, methods::Activity},
-        hub::search::Subject,
+        hub::{GetReadable, search::Subject},
         search::RefreshProofs,
     },
     duties::Pass,
@@ -27,6 +29,8 @@ const DEBOUNCE_MAX: Duration = Duration::from_secs(30);
 const NETWORK_INTERVAL: Duration = Duration::from_secs(15 * 60);
 /// The same in a workspace whose hub has nothing new.
 const QUIET_INTERVAL: Duration = Duration::from_secs(24 * 3600);
+/// What each of an employer's jobs adds to the interval at least, so that they leave most of a day's searches to recruiters.
+const INTERVAL_PER_JOB: Duration = Duration::from_secs(90);
 
 #[derive(Debug, PartialEq, Eq)]
 pub enum Scope {
@@ -44,11 +48,20 @@ pub struct Schedule {
     /// In a workspace, the count of its hub's news and the open jobs at that time, and whether they are still the same.
     covered: (u64, Vec<u64>),
     is_covered: bool,
+    /// At how many hubs the home reads profiles, and for how many jobs.
+    reading: (u32, u32),
 }
 
 impl Schedule {
     fn network_at(&self) -> Option<Instant> {
-        self.asked_network.map(|at| at + if self.is_covered { QUIET_INTERVAL } else { NETWORK_INTERVAL })
+        let (hubs, jobs) = self.reading;
+        let interval = match self.is_covered {
+            // Only the host says when it has news.
+            true if hubs > 1 => Duration::from_millis(SAVED_JOB_PARTNERS_EVERY_MS),
+            true => QUIET_INTERVAL,
+            false => NETWORK_INTERVAL,
+        };
+        self.asked_network.map(|at| at + interval.max(INTERVAL_PER_JOB * jobs))
     }
 
     pub fn due(&mut self, activity: &Activity, now: Instant) -> Option<Scope> {
@@ -73,6 +86,12 @@ impl Hiring<'_> {
         let activity = self.client.call(TendJobs {}).await?;
         let present = (pass.events.borrow().host, activity.open_jobs.clone());
         schedule.is_covered = self.client.tenancy.is_some() && schedule.covered == present;
+        let readable =
+            if activity.open_jobs.is_empty() { None } else { self.client.call(GetReadable {}).await? };
+        let count = |count: usize| u32::try_from(count).unwrap_or(u32::MAX);
+        schedule.reading = readable.map_or((0, 0), |readable| {
+            (count(readable.hubs.joined.len() + readable.partners.len()), count(activity.open_jobs.len()))
+        });
         let scope = schedule.due(&activity, Instant::now());
         pass.again_at(activity.next_expiry);
         if activity.open_jobs.is_empty() {
@@ -101,7 +120,7 @@ impl Hiring<'_> {
                     })
                     .await
                 }
-                (Scope::Network, None) => self.search(number).await,
+                (Scope::Network, None) => self.search_hubs(number, false).await,
             };
             if let Err(error) = searched {
                 tracing::warn!(%error, number, "a saved job was not searched");
@@ -109,7 +128,13 @@ impl Hiring<'_> {
             }
             // Leaves the node free for its owner and its peers at least half of the time.
             let least = if self.client.tenancy.is_some() { HOSTED_BREAK } else { Duration::ZERO };
-            tokio::time::sleep(started.elapsed().clamp(least, BREAK_MAX)).await;
+            // Each further hub takes two of the requests that the employer's hub passes on.
+            let further = if scope == Scope::Network { schedule.reading.0.saturating_sub(1) } else { 0 };
+            tokio::time::sleep(
+                started.elapsed().clamp(least, BREAK_MAX)
+                    + Duration::from_millis(HUB_PARTNER_READS_EVERY_MS) * 2 * further,
+            )
+            .await;
         }
         // The next pass learns when the new matches expire.
         pass.again();
@@ -121,7 +146,7 @@ impl Hiring<'_> {
         // First, so that a status list that is fetched unchanged changes no score.
         let refresh = RefreshProofs { job: Some(number) };
         self.client.call(refresh.clone()).await?;
-        let hubs = self.client.hub().search(Subject::SavedJob(number)).await?;
+        let hubs = self.client.hub().search(Subject::SavedJob { number, at_once: false }).await?;
         let search = SearchJob { number, is_local: false, hubs, only_news: None };
         let job = tenancy.in_turn(self.client.call(search)).await?;
         match self.client.call(refresh).await? {

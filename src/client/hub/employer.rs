@@ -2,6 +2,7 @@
 
 use knackmesh_protocol::hub::{
     HubAddress,
+    directory::Introduction,
     request::{Action, Response},
     rules::EMPLOYER_CODE_PREFIX,
 };
@@ -11,7 +12,7 @@ use crate::{
     api::{
         Code, Error, Exit,
         hub::{
-            AddJoinedHub, HearAnybody, ListAllJoinedHubs, RemoveJoinedHub,
+            AddJoinedHub, GetReadable, HearAnybody, ListAllJoinedHubs, RemoveJoinedHub,
             employer::{Admission, JoinedHub},
         },
     },
@@ -37,6 +38,11 @@ impl Hubs<'_> {
             let error = Error::new(Exit::Usage, "this is not an invitation for employers", hint);
             return Err(error.with_code(Code::HUB_CODE));
         }
+        if self.client.tenancy.is_some() && hub.url.is_none() {
+            let hint = "ask the hub's operator for a link that begins with https://";
+            return Err(Error::new(Exit::Usage, "a workspace reaches a further hub only at its site", hint)
+                .with_code(Code::HUB_ADDRESS));
+        }
         let temporary = self.node_for_a_while().await?;
         let joined = self.become_admitted(hub, code).await;
         if let Some(node) = temporary {
@@ -46,28 +52,42 @@ impl Hubs<'_> {
     }
 
     async fn become_admitted(&self, hub: HubAddress, code: String) -> Result<JoinedHub, Error> {
-        let info = self.info(&hub).await?;
+        let mut admission = Admission {
+            hub: hub.clone(),
+            name: String::new(),
+            joined: now(),
+            is_guest: false,
+            mail: Default::default(),
+            offers_mail: false,
+        };
+        // It is asked by the routes of a joined hub.
+        let mut own = self.stored_hubs().await?;
+        own.joined.retain(|known| known.hub.node != hub.node);
+        own.joined.push(admission.clone());
+        let client = self.client.on_errand(own);
+        let joining = client.hub();
+        let info = joining.info(&hub).await?;
         let key = self.client.home()?.keys()?.node;
-        match self.order(&hub, &key, Action::Join { code: code.clone() }).await {
+        match joining.order(&hub, &key, Action::Join { code: code.clone() }).await {
             Ok(Response::Done) => {}
             Ok(_) => return Err(unexpected()),
             Err(error) if error.code == Code::INVITATION_ADDRESS => {
-                self.order(&hub, &key, Action::MailInvitation { code }).await?;
+                joining.order(&hub, &key, Action::MailInvitation { code }).await?;
                 let hint =
                     "the hub has sent a new link there, which works only in this home: join with that one";
                 return Err(Error::new(Exit::Refused, error.message, hint).with_code(Code::INVITATION_MAILED));
             }
             Err(error) => return Err(error),
         }
-        let admission = Admission {
-            hub,
-            name: info.name,
-            joined: now(),
-            is_guest: false,
-            mail: Default::default(),
-            offers_mail: info.mail,
-        };
+        (admission.name, admission.offers_mail) = (info.name, info.mail);
         self.client.call(AddJoinedHub { admission: admission.clone() }).await?;
+        self.save_notes(joining.take_notes()).await;
+        // An invitation may name the organisation, which then needs to state nothing.
+        if self.client.inquiry().organisation().await?.is_none() {
+            let root = self.client.home()?.keys()?.root;
+            let signed = Introduction::sign(&root, key.public(), hub.node.clone(), ["", "", ""]);
+            self.order(&hub, &key, Action::Introduce(signed)).await?;
+        }
         self.client.associations().introduce_everywhere().await;
         self.client.jobs().follow_hubs().await?;
         Ok(admission.into())
@@ -81,6 +101,19 @@ impl Hubs<'_> {
         Ok(self.client.call(ListAllJoinedHubs {}).await?.into_iter().map(JoinedHub::from).collect())
     }
 
+    /// The names of the hubs that those follow. Searches ask them too.
+    #[doc(hidden)]
+    pub async fn partner_names(&self) -> Result<Vec<String>, Error> {
+        let partners = self.client.call(GetReadable {}).await?.map(|readable| readable.partners);
+        Ok(partners.into_iter().flatten().map(|partner| partner.label).collect())
+    }
+
+    /// False for the hub that hosts this workspace.
+    #[doc(hidden)]
+    pub fn may_leave(&self, hub: &JoinedHub) -> bool {
+        !hub.node.parse().is_ok_and(|node| self.is_host(&node))
+    }
+
     /// Forgets a joined hub, by its peer id, name or domain. The hub is asked to delete the e-mail address, and told nothing
     /// else. A connection to it lasts until the node stops.
     ///
@@ -88,6 +121,10 @@ impl Hubs<'_> {
     /// When no joined hub has this id or name.
     pub async fn leave_joined(&self, hub: &str) -> Result<JoinedHub, Error> {
         let admission = self.admission(hub).await?;
+        if self.is_host(&admission.hub.node) {
+            let hint = "download a backup to run this organisation's own node";
+            return Err(Error::new(Exit::Refused, "a workspace cannot leave the hub that hosts it", hint));
+        }
         if !JoinedHub::from(admission.clone()).mail.is_empty()
             && let Err(error) = self.set_joined_mail(hub, "", "en").await
         {

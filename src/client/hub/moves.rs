@@ -3,11 +3,12 @@
 use knackmesh_protocol::{
     hub::{
         moves::Moved,
-        request::{Action, Response},
+        request::{Action, Found, Response},
         sealed::{Body, Sealed},
     },
     id::{Id, NodeId},
     limits::HUB_SUMMARIES_MAX,
+    message::Envelope,
     request::TypedRequest,
 };
 
@@ -59,14 +60,28 @@ impl Hubs<'_> {
         Ok(())
     }
 
-    /// Asks this home's hubs where its correspondents at a silent hub are now. A node in the DHT looks them up itself.
+    /// Asks this home's hubs where its correspondents at a silent hub are now, and an employer their partners too. A node in the DHT
+    /// looks public profiles up itself.
     pub(super) async fn look_for_members_of(&self, silent: &NodeId) -> Result<(), Error> {
+        let views = self.client.call(ListViewsAtHub { hub: silent.clone() }).await?;
+        if views.is_empty() {
+            return Ok(());
+        }
+        if let Some(reader) = self.as_reader().await? {
+            let held = views.iter().map(|view| (*view, silent.clone())).collect();
+            let moved = self.look_elsewhere(&reader, &held).await;
+            for some in moved.chunks(HUB_SUMMARIES_MAX) {
+                let summaries = some.iter().map(|one| Envelope(one.encode())).collect();
+                self.client
+                    .call(FollowSummaries { found: Cbor(Found { summaries, ..Found::default() }) })
+                    .await?;
+            }
+        }
         let mut gateways = self.gateways().await?;
         gateways.retain(|own| own.hub.node != *silent);
         if gateways.is_empty() || (!self.is_member().await? && !self.connected().await.is_empty()) {
             return Ok(());
         }
-        let views = self.client.call(ListViewsAtHub { hub: silent.clone() }).await?;
         for own in gateways {
             let key = own.key(self.client.home()?.keys()?);
             for some in views.chunks(HUB_SUMMARIES_MAX) {

@@ -65,6 +65,8 @@ struct Target {
     hub: HubAddress,
     /// The owner's hubs that may pass the request on.
     gateways: Vec<Gateway>,
+    /// The route to begin with, if not the usual one. A workspace tries no other.
+    route: Option<Route>,
 }
 
 impl Target {
@@ -88,7 +90,9 @@ impl Target {
         let needs_gateway =
             if is_browser() || is_confined { same.is_none() } else { stored.is_none() && hub.url.is_none() };
         own.retain(|own| may_proxy && needs_gateway && own.hub.url.is_some());
-        Target { hub, gateways: own }
+        // A workspace asks a further hub that it has joined at its site.
+        let route = (is_confined && same.is_some_and(|own| own.is_admitted)).then_some(Route::Https);
+        Target { hub, gateways: own, route }
     }
 }
 
@@ -126,7 +130,7 @@ impl Hubs<'_> {
 
     /// A denial is an answer too.
     async fn answers(&self, hub: &HubAddress) -> bool {
-        let target = |hub| Target { hub, gateways: Vec::new() };
+        let target = |hub| Target { hub, gateways: Vec::new(), route: None };
         let (usual, mut without_site) = (target(hub.clone()), target(hub.clone()));
         let has_site = without_site.hub.url.take().is_some();
         let hedge = async {
@@ -179,9 +183,32 @@ impl Hubs<'_> {
         }
     }
 
+    /// Has a partner of one of the owner's hubs carry out an action. That hub passes it on, unless the node `is_connected` itself.
+    pub(super) async fn order_via(
+        &self,
+        via: &Gateway,
+        hub: &HubAddress,
+        is_connected: bool,
+        key: &SecretKey,
+        action: Action,
+    ) -> Result<Response, Error> {
+        let route =
+            Some(if is_connected && self.client.tenancy.is_none() { Route::Libp2p } else { Route::Gateway });
+        let target = Target { hub: hub.clone(), gateways: vec![via.clone()], route };
+        let cached = self.client.contacts.recent().sessions.get(&hub.node).copied();
+        let mut response = self.send_order(&target, cached, key, action.clone()).await?;
+        if response == Response::Denied(Denial::Stale) {
+            response = self.send_order(&target, None, key, action).await?;
+        }
+        match response {
+            Response::Denied(denial) => Err(denial.into()),
+            response => Ok(response),
+        }
+    }
+
     /// Whether another profile has a mailbox. It signs a challenge of its own, and this one does not countersign.
     pub(crate) async fn has_mailbox(&self, hub: &HubAddress, view: &SecretKey) -> Result<bool, Error> {
-        let target = Target { hub: hub.clone(), gateways: Vec::new() };
+        let target = Target { hub: hub.clone(), gateways: Vec::new(), route: None };
         let response = self.send_order(&target, None, view, Action::Fetch { member: view.public() }).await;
         self.client.contacts.recent().sessions.remove(&hub.node);
         match response? {
@@ -285,10 +312,10 @@ impl Hubs<'_> {
     async fn greet(&self, target: &Target) -> Result<(Info, Session), Error> {
         let node = &target.hub.node;
         // Behind a firewall, a dial would only wait for its timeout.
-        let is_cut_off = !target.gateways.is_empty() && self.connected().await.is_empty();
-        let answer = self
-            .ask_hub(target, if is_cut_off { Route::Gateway } else { Route::Https }, &Request::Info)
-            .await;
+        let is_cut_off =
+            target.route.is_none() && !target.gateways.is_empty() && self.connected().await.is_empty();
+        let first = target.route.unwrap_or(if is_cut_off { Route::Gateway } else { Route::Https });
+        let answer = self.ask_hub(target, first, &Request::Info).await;
         let version = answer.as_ref().err().and_then(Error::other_version);
         let hubs = if answer.is_ok() || version.is_some() { Some(self.stored_hubs().await?) } else { None };
         let own = hubs.as_ref().and_then(|hubs| self.membership_at(hubs, node));
@@ -333,7 +360,7 @@ impl Hubs<'_> {
         let host = if tenancy.is_some() || is_browser() { None } else { self.host_at(&hub.node) };
         let mut routes = match tenancy {
             Some(tenancy) if tenancy.is_host(&hub.node) => vec![Route::Local],
-            Some(_) => vec![Route::Gateway],
+            Some(_) => vec![target.route.unwrap_or(Route::Gateway)],
             None if host.is_some() => vec![Route::Local],
             None => vec![Route::Https, Route::Libp2p, Route::Gateway],
         };
@@ -447,7 +474,9 @@ impl Hubs<'_> {
     /// A fetcher with the home's settings for the hubs that the owner chose. It keeps nothing.
     pub(crate) fn web(&self) -> Result<Fetcher, Error> {
         let config = FetchConfig::from(&self.client.home()?.config()?.fetch);
-        Fetcher::for_chosen_servers(&config, None)
+        // A workspace's owner does not own the server.
+        let fetcher = if self.client.tenancy.is_some() { Fetcher::new } else { Fetcher::for_chosen_servers };
+        fetcher(&config, None)
             .map_err(|e| Error::new(Exit::Failed, e.to_string(), "check `ca` under [fetch] in config.toml"))
     }
 }

@@ -3,6 +3,7 @@
 use super::Search;
 use crate::api::{
     Error, ListedRow,
+    hub::ListHeldProfiles,
     search::{ListShortlist, RefreshShortlist, RemoveFromShortlist, ShortlistAccepted},
 };
 
@@ -13,6 +14,7 @@ impl Search<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn shortlist(&self) -> Result<Vec<ListedRow>, Error> {
+        self.client.hub().check_profiles(self.client.call(ListHeldProfiles {}).await?).await?;
         self.client.call(RefreshShortlist {}).await?;
         self.client.call(ListShortlist {}).await
     }

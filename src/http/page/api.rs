@@ -164,8 +164,8 @@ operations! {
     GET "/readers", Readers, Owner => readers::list, "Who reads the profiles of this hub's members, as `knack hub readers`";
     POST "/readers/organisation", Readers, Owner => readers::organisation, "Say for whom an organisation hires, or raise its limits, as `knack hub readers NAME`";
     POST "/readers/partner", Readers, Owner => readers::partner, "Stop a partner's employers, or raise their limit, as `knack hub readers --partner`";
-    GET "/joined-hubs", Read, Local => joined_hubs::list, "The joined hubs that searches ask, as `knack hub join`";
-    POST "/joined-hubs", Publish, Local => joined_hubs::join, "Join a hub as an employer, as `knack hub join LINK`";
+    GET "/joined-hubs", Read, Recruiter => joined_hubs::list, "The joined hubs that searches ask, as `knack hub join`";
+    POST "/joined-hubs", Publish, Owner => joined_hubs::join, "Join a hub as an employer, as `knack hub join LINK`";
     POST "/joined-hubs/mail", Publish, Local => joined_hubs::set_mail, "Have a joined hub e-mail about replies, as `knack hub join --mail`";
     POST "/joined-hubs/confirm", Publish, Local => joined_hubs::confirm, "Confirm that address, as `knack hub confirm`";
     POST "/query", Query, Recruiter [Independent] => search::query, "Search the network for candidates, as `knack query`";

@@ -121,6 +121,9 @@ pub struct SavedJob {
     /// Whether people who match may be missing, because its last search of the network did not reach all of it.
     #[serde(default)]
     pub partial: bool,
+    /// The hubs that were asked for their members' profiles, each as it last answered.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub hubs: Vec<crate::api::hub::search::HubSearch>,
     /// Whether more people match than a job keeps.
     pub has_more: bool,
     /// How many people in the local index fit, but live farther away.

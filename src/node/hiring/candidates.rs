@@ -166,11 +166,13 @@ impl<'a> Comparison<'a> {
             (None, Some(inquiry)) => self.home.thread(inquiry)?.summary.map(|summary| summary.body().clone()),
             (None, None) => None,
         };
+        // A tombstone is of what she published for everybody before.
+        let is_restricted = kept.as_ref().is_some_and(|kept| kept.summary.is_restricted());
         // With a yes or an application, the profile may be kept for the retention period.
         let may_show = |summary: &Summary| {
             entry.was_accepted
                 || one.state == CandidateState::Applied
-                || (summary.is_current(now()) && !(self.has_withdrawn)(&summary.view()))
+                || (summary.is_current(now()) && (is_restricted || !(self.has_withdrawn)(&summary.view())))
         };
         Ok(summary.filter(may_show).map(|summary| (summary, kept)))
     }

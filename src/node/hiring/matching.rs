@@ -238,6 +238,9 @@ impl<'a> Scorer<'a> {
 
     fn score(&self, summary: Signed<Summary>, reader: &mut ProofReader<'_>) -> Result<Match, Verdict> {
         let ranker = self.ranker.get_or_init(|| Ranker::new(self.query, &self.home.vocabulary, now()));
+        if summary.body().is_card() {
+            return Err(Verdict::Unfit);
+        }
         let (held, within) = (holdings(summary.body()), self.draft.within());
         let band = ranker.closeness(summary.body()).map(|closeness| closeness.band);
         let (area, region) = (summary.body().content().area(), &summary.body().content().terms().region);
@@ -265,7 +268,8 @@ impl<'a> Scorer<'a> {
         }
         let lines = ranker.lines(summary.body(), &standing);
         let ranking::Score { points, terms } = lines.as_slice().into();
-        let is_nearby = within.is_none() || area.is_some();
+        // Whoever does the same work loses no places by keeping her town to herself.
+        let is_nearby = within.is_none() || area.is_some() || band == Some(ranking::Band::Close);
         let relevant = self.criteria.relevant(&held);
         let is =
             |skill: &SkillId, state| proofs.iter().any(|proof| proof.skill == *skill && proof.state == state);

@@ -10,6 +10,7 @@ pub(crate) mod matching;
 pub(crate) mod node;
 mod order;
 pub(crate) mod pipeline;
+mod reading;
 mod rescoring;
 
 use std::collections::BTreeMap;
@@ -52,6 +53,8 @@ struct Record {
     is_partial: bool,
     has_more: bool,
     farther_away: usize,
+    #[serde(default)]
+    reading: reading::LastReading,
 }
 
 #[knackmesh_macros::operations]
@@ -93,6 +96,7 @@ impl OpenHome {
                     is_partial: false,
                     has_more: false,
                     farther_away: 0,
+                    reading: Default::default(),
                 };
                 self.store.saved_jobs().add(&encoded(&record)?)?
             }
@@ -245,8 +249,9 @@ impl OpenHome {
             searched: record.searched,
             filled: record.filled,
             counts,
-            partial: record.is_partial && record.filled.is_none(),
-            has_more: record.has_more,
+            partial: (record.is_partial || record.reading.is_partial()) && record.filled.is_none(),
+            hubs: record.reading.hubs.clone(),
+            has_more: record.has_more || record.reading.has_more,
             farther_away: record.farther_away,
         }
     }

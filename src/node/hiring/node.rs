@@ -6,21 +6,25 @@ use knackmesh_protocol::{
     id::Id,
     message::Item,
     peer::{Change, Index, KnownLeads, Outcome, ReplicaOutcome, Reply, SearchTrace, Specification},
+    place::Within,
+    query::Query,
     ranking,
     retrieval::Tag,
     signed::Signed,
     summary::Summary,
+    wire,
 };
 use tracing::{debug, warn};
 
 use crate::{
     api::{
         Error, Exit,
+        carried::Cbor,
         hiring::{
             CandidatePage, SavedJob,
             methods::{Activity, ListCandidates},
         },
-        hub::search::HubSearch,
+        hub::search::HubAnswers,
         jobs::Advert,
         method::{Sender, encode},
     },
@@ -28,6 +32,7 @@ use crate::{
     hiring::{
         fit::{Criteria, holdings},
         matching::{JobQueries, LEADS, Recorded},
+        reading::outlasts,
     },
     runtime::{Node, NodeError, read_query, requests::Wait},
     shared_index::SharedIndex,
@@ -43,7 +48,7 @@ impl Node {
         &mut self,
         number: u64,
         is_local: bool,
-        hubs: Option<crate::api::hub::search::HubAnswers>,
+        hubs: Option<HubAnswers>,
         only_news: Option<bool>,
         sender: Sender<SavedJob>,
     ) -> Result<(), NodeError> {
@@ -53,15 +58,15 @@ impl Node {
             return Ok(());
         }
         let index = self.index_of_host().await;
-        if is_local || ((self.network.is_none() || self.host.is_some()) && hubs.is_none()) {
-            respond(sender, self.update_matches(number, None, &[], index));
+        let has_delegates = hubs.iter().flat_map(|answers| &answers.hubs).any(|hub| !hub.members_only);
+        if is_local || ((self.network.is_none() || self.host.is_some()) && !has_delegates) {
+            respond(sender, self.update_matches(number, None, hubs, index));
             return Ok(());
         }
         match self.job_specification(number) {
             Ok(specification) => {
-                let answers = hubs.unwrap_or_default();
-                let wait = Wait::Matches { number, hubs: answers.hubs.clone(), index, sender };
-                self.search_after_hubs(specification, &answers, wait);
+                let wait = |hubs| Wait::Matches { number, hubs, index, sender };
+                self.search_after_hubs(specification, hubs.unwrap_or_default(), wait);
             }
             Err(error) => respond(sender, Err(error)),
         }
@@ -77,7 +82,7 @@ impl Node {
     pub(crate) async fn match_again(&mut self, number: u64) -> Result<(), Error> {
         let index = self.index_of_host().await;
         self.own.store.saved_jobs().clear_scores(Some(number))?;
-        self.update_matches(number, None, &[], index).map(drop)
+        self.update_matches(number, None, None, index).map(drop)
     }
 
     pub(crate) fn job_specification(&self, number: u64) -> Result<Specification, Error> {
@@ -88,14 +93,16 @@ impl Node {
     pub(crate) fn finish_job_search(
         &mut self,
         number: u64,
-        hubs: &[HubSearch],
+        hubs: HubAnswers,
         index: Option<SharedIndex>,
         sender: Sender<SavedJob>,
         reply: Reply,
         trace: SearchTrace,
     ) {
         let result = match reply {
-            Reply::Found(Ok(outcome)) => self.update_matches(number, Some((*outcome, trace)), hubs, index),
+            Reply::Found(Ok(outcome)) => {
+                self.update_matches(number, Some((*outcome, trace)), Some(hubs), index)
+            }
             Reply::Found(Err(error)) => {
                 Err(Error::new(Exit::Refused, error.to_string(), "try again in a moment"))
             }
@@ -120,7 +127,8 @@ impl Node {
         let (vocabulary, queries) = (&self.own.vocabulary, self.job_queries(number)?);
         let fits = |summary: Signed<Summary>| {
             let stated = ranking::stated_for_anyone(summary.body());
-            queries.all().any(|query| ranking::matches(query, summary.body(), &stated, vocabulary))
+            !summary.body().is_card()
+                && queries.all().any(|query| ranking::matches(query, summary.body(), &stated, vocabulary))
         };
         for view in arrivals {
             let was_match = self.own.store.saved_jobs().matched(number, &view.to_string())?.is_some();
@@ -131,11 +139,22 @@ impl Node {
         Ok(false)
     }
 
+    /// What hubs are asked for profiles: the job, and the holders of its licence. They send nobody who lives too far away.
+    pub(crate) fn reading_queries(&self, number: u64) -> Result<(Query, Option<Query>), Error> {
+        let place = |within: Within| format!("AND ({} OR area:none)", within.term());
+        let JobQueries { anywhere, nearby, holders } = self.job_queries_near(number, place)?;
+        Ok((nearby.unwrap_or(anywhere), holders))
+    }
+
     fn job_queries(&self, number: u64) -> Result<JobQueries, Error> {
+        self.job_queries_near(number, Within::term)
+    }
+
+    fn job_queries_near(&self, number: u64, place: impl Fn(Within) -> String) -> Result<JobQueries, Error> {
         let draft = self.own.open_job(number)?;
         let text = draft.advert.query(&self.own.vocabulary).map(|job| job.to_string()).unwrap_or_default();
         let read = |text: &str| read_query(text, &self.own.vocabulary).map(|parsed| parsed.query);
-        let near = |text: &str| draft.within().map(|within| read(&format!("{text} {}", within.term())));
+        let near = |text: &str| draft.within().map(|within| read(&format!("{text} {}", place(within))));
         let holders = Criteria::new(&draft.advert, &self.own.vocabulary).holders_query();
         Ok(JobQueries {
             anywhere: read(&text)?,
@@ -148,11 +167,22 @@ impl Node {
         &mut self,
         number: u64,
         searched: Option<(Outcome, SearchTrace)>,
-        hubs: &[HubSearch],
-        index: Option<SharedIndex>,
+        hubs: Option<HubAnswers>,
+        mut index: Option<SharedIndex>,
     ) -> Result<SavedJob, Error> {
         let revision = self.own.store.revision();
-        let recorded = self.record_search(number, searched, hubs, index.as_ref());
+        let mut answers = hubs.map_or_else(|| self.own.no_answers(number), Ok)?;
+        let profiles = answers.profiles.drain(..).map(|Cbor(profile)| profile).collect();
+        let profiles = self.peer.believed_profiles(now(), profiles);
+        // The matches depend on what hubs have delivered, too.
+        if let Some(version) = index.as_mut().and_then(|index| index.version.as_mut()) {
+            let mut ids = Vec::from_iter(profiles.iter().map(Signed::id));
+            ids.sort_unstable();
+            *version = Id::of(&wire::encode(&(*version, ids)));
+        }
+        let noted = self.own.note_reading(number, &answers);
+        let recorded =
+            noted.and_then(|()| self.record_search(number, searched, (&answers, profiles), index.as_ref()));
         self.own.store.mute_since(revision);
         if let Some((named, Recorded { has_new, matches, .. })) = self.own.commit(recorded)? {
             self.job_news.note_search(number, self.draft_digest(number)?, named, matches);
@@ -168,7 +198,7 @@ impl Node {
         &self,
         number: u64,
         searched: Option<(Outcome, SearchTrace)>,
-        hubs: &[HubSearch],
+        (answers, profiles): (&HubAnswers, Vec<Signed<Summary>>),
         index: Option<&SharedIndex>,
     ) -> Result<Option<(KnownLeads, Recorded)>, Error> {
         if let Some(index) = index
@@ -186,18 +216,20 @@ impl Node {
         // A node that indexes only a part of the network keeps the other matches until the network stops naming them.
         let was_answered = outcome.as_ref().is_some_and(|outcome| outcome.coverage.answered > 0);
         let has_everybody = index.is_some_and(|index| index.version.is_some());
-        let earlier = if has_everybody { Vec::new() } else { self.own.matched_summaries(number)? };
-        for former in earlier {
+        for former in self.own.matched_summaries(number)? {
             let is_named = named.values().any(|tags| tags.contains(&Tag::of(&former.id())));
-            let is_kept = is_named || !was_answered || self.peer.awaits_hub_of(&former);
-            leads.extend(self.shelf.summary(&former.body().view()).or(is_kept.then_some(former)));
+            let is_kept = outlasts(&former, answers) || (!has_everybody && (is_named || !was_answered));
+            leads.extend(self.shelf.summary(&former.body().view()));
+            leads.extend(is_kept.then_some(former));
         }
         // Like a hub, a complete replica names only its best.
         let mut complete = replicas.iter().filter(|replica| replica.outcome == ReplicaOutcome::Complete);
         let is_cut = complete.any(|replica| replica.named < replica.matched);
-        let is_partial = outcome.as_ref().map(|outcome| is_cut || self.is_partial(hubs, &outcome.coverage));
+        let is_partial =
+            outcome.as_ref().map(|outcome| is_cut || self.is_partial(&answers.hubs, &outcome.coverage));
         leads.extend(ranked.into_iter().flat_map(|(_, results)| results).map(|result| result.summary));
-        leads.retain(|lead| !self.peer.has_withdrawn(&lead.body().view()));
+        leads.retain(|lead| lead.is_restricted() || !self.peer.has_withdrawn(&lead.body().view()));
+        leads.extend(profiles);
         let recorded = match index {
             Some(index) => self.own.match_at_hub(number, queries, index, leads, is_partial)?,
             None if self.host.is_some() => self.own.record_matches(number, anywhere, leads, Some(true))?,
@@ -213,7 +245,10 @@ impl Node {
         let criteria = advert.as_ref().map(|advert| Criteria::new(advert, &self.own.vocabulary));
         let mut leads = self.shelf.nominate(&query, LEADS, now()).summaries;
         leads.retain(|lead| {
-            criteria.as_ref().is_none_or(|criteria| criteria.place(&holdings(lead.body()), None).is_match)
+            !lead.body().is_card()
+                && criteria
+                    .as_ref()
+                    .is_none_or(|criteria| criteria.place(&holdings(lead.body()), None).is_match)
         });
         Ok(leads.len())
     }

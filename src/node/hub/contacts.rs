@@ -35,6 +35,8 @@ pub enum HubNote {
     OffersMail(bool),
     /// Whether it answers over HTTPS.
     Https(bool),
+    /// It did not answer an employer in time.
+    Silent,
 }
 
 #[knackmesh_macros::operations]
@@ -50,6 +52,7 @@ impl OpenHome {
             match note {
                 HubNote::Membership(change) => self.change_membership(&hub, change)?,
                 HubNote::OffersMail(offers_mail) => self.note_offer_of_mail(&hub, offers_mail)?,
+                HubNote::Silent => self.note_silence(hub)?,
                 HubNote::Https(is_reached) => {
                     self.over_https.retain(|other, at| *other != hub && at.elapsed() < HTTPS_CONTACT);
                     self.over_https.extend(is_reached.then(|| (hub, Instant::now())));

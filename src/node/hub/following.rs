@@ -4,6 +4,7 @@ use std::{collections::BTreeSet, sync::Arc};
 
 use knackmesh_protocol::{
     hub::{
+        HubAddress,
         directory::Directory,
         federation::Update,
         following::{self, Excerpt, Federation, ListedHub},
@@ -12,6 +13,7 @@ use knackmesh_protocol::{
     key::{Did, PublicKey},
     limits::{CLOCK_SKEW_MAX_MS, DIRECTORY_PARTNERS_MAX, DIRECTORY_TTL_MS, ENDED_DIRECTORY_TTL_MS},
     signed::Signed,
+    text::shown,
     time::Timestamp,
     wire,
 };
@@ -21,7 +23,11 @@ use crate::{
     api::{
         Error,
         carried::Cbor,
-        hub::directory::{Choice, Missing, TakeExcerpts},
+        hub::{
+            directory::{Choice, Missing, TakeExcerpts},
+            membership::label_of,
+            search::PartnerHub,
+        },
         party::precedence::{Merged, Role, Source},
     },
     clock::now,
@@ -56,6 +62,9 @@ struct Held {
     is_whole: bool,
     confirmed: usize,
     hash: Id,
+    /// `None` in rows of earlier releases.
+    #[serde(default)]
+    name: Option<String>,
 }
 
 impl Following {
@@ -170,6 +179,7 @@ impl OpenHome {
             manifest,
             is_whole,
             confirmed,
+            name: Some(lists.directory.name.clone()),
             hash: Id::of(&wire::encode(lists)),
         });
         Ok(self.store.put(&LISTS.at(row(&hub.to_string(), key)), lists)?)
@@ -343,6 +353,30 @@ impl OpenHome {
     fn followed_hubs(&self) -> Result<Vec<(NodeId, Following)>, Error> {
         let hubs = self.associations()?.0.into_iter().filter(|(_, known)| known.choice == Choice::Follows);
         hubs.map(|(hub, _)| self.following(&hub).map(|state| (hub, state))).collect()
+    }
+
+    /// The hubs that the followed hubs follow, as far as they have not ended.
+    pub(super) fn partner_hubs(&self) -> Result<Vec<PartnerHub>, Error> {
+        let mut partners = Vec::new();
+        for (via, state) in self.followed_hubs()? {
+            for one in state.hubs.iter().filter(|one| one.outside.is_none() && Some(one.key) != via.key()) {
+                let held = state.held(one.key);
+                if !is_current(held.map_or(one.directory, |held| held.issued.max(one.directory))) {
+                    continue;
+                }
+                let name = match held.and_then(|held| held.name.clone()) {
+                    Some(name) => name,
+                    None => self
+                        .stored_lists(&via, one.key)?
+                        .map(|lists| lists.directory.name)
+                        .unwrap_or_default(),
+                };
+                let node = NodeId::of(&one.key);
+                let label = shown(&label_of(&HubAddress::of(node.clone()), &name));
+                partners.push(PartnerHub { node, label, via: via.clone() });
+            }
+        }
+        Ok(partners)
     }
 
     /// Partners count only while the directory of the hub that brought them does. A hub follows itself.

@@ -11,4 +11,5 @@ pub mod membership;
 pub(crate) mod node;
 pub(crate) mod nodes;
 pub(crate) mod observed;
+pub(crate) mod reading;
 mod series;

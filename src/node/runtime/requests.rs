@@ -13,7 +13,7 @@ use super::{Node, NodeError};
 use crate::{
     api::{
         Error, Exit, FetchedRow,
-        hub::search::HubSearch,
+        hub::search::{HubAnswers, HubSearch},
         jobs::Advert,
         method::Sender,
         publication::report::{PublishReport, WithdrawReport},
@@ -33,12 +33,12 @@ pub(crate) enum Wait {
     /// The search of a saved job.
     Matches {
         number: u64,
-        hubs: Vec<HubSearch>,
+        hubs: HubAnswers,
         index: Option<crate::shared_index::SharedIndex>,
         sender: Sender<crate::api::hiring::SavedJob>,
     },
     /// A search that only tells who is still found.
-    Leads(Sender<(Vec<String>, bool)>, Vec<HubSearch>),
+    Leads(Sender<(Vec<String>, bool)>, HubAnswers),
     Query {
         searcher: Searcher,
         text: String,
@@ -51,8 +51,8 @@ pub(crate) enum Wait {
         retention_days: u32,
         /// What was obtained, or could not be.
         fetched: Vec<FetchedRow>,
-        /// The hubs that were asked first, and how long that took.
-        hubs: (Vec<HubSearch>, u64),
+        /// The hubs that were asked first.
+        hubs: HubAnswers,
     },
 }
 
@@ -114,7 +114,7 @@ impl Node {
     ) -> Result<(), NodeError> {
         match (wait, reply) {
             (Wait::Matches { number, hubs, index, sender }, reply) => {
-                self.finish_job_search(number, &hubs, index, sender, reply, trace);
+                self.finish_job_search(number, hubs, index, sender, reply, trace);
             }
             (Wait::Leads(sender, hubs), PeerReply::Found(result)) => {
                 let ranked = trace.ranked.into_iter().flat_map(|(_, results)| results);
@@ -122,7 +122,7 @@ impl Node {
                 let answer = match result {
                     Ok(outcome) => {
                         views.extend(outcome.withheld.iter().map(|one| one.view.to_string()));
-                        Ok((views, self.is_partial(&hubs, &outcome.coverage)))
+                        Ok((views, self.is_partial(&hubs.hubs, &outcome.coverage)))
                     }
                     Err(e) => Err(Error::new(Exit::Refused, e.to_string(), "try again in a moment")),
                 };
@@ -189,7 +189,7 @@ impl Node {
                     understood,
                     fetched,
                     retention_days,
-                    hubs: (hubs, waited_ms),
+                    hubs: HubAnswers { hubs, waited_ms, has_more, unread, .. },
                     ..
                 },
                 PeerReply::Found(result),
@@ -197,6 +197,7 @@ impl Node {
                 let answer = match result {
                     Ok(mut outcome) => {
                         outcome.elapsed_ms = outcome.elapsed_ms.saturating_add(waited_ms);
+                        outcome.coverage.matched += unread;
                         // A member asks its hubs and no shards.
                         outcome.coverage.cells.take_if(|_| self.is_hub_member());
                         let report = SearchReport {
@@ -207,6 +208,14 @@ impl Node {
                         };
                         let mut report = self.own.search_report(report, &outcome);
                         (report.partial, report.hubs) = (self.is_partial(&hubs, &outcome.coverage), hubs);
+                        (report.cards, report.more_profiles) =
+                            (self.own.cards_by_hub(&trace.cards, &report.hubs), has_more);
+                        let is_employer = HubSearch::searched(&report.hubs).1 > 0;
+                        report.unconfirmed = match is_employer {
+                            true => HubSearch::are_refusing(&report.hubs),
+                            false => !report.cards.is_empty(),
+                        };
+                        report.first_reading = is_employer && self.own.tells_of_reading();
                         report.hubs.extend(self.index_hubs_asked(&trace));
                         report.status_as_of = self.own.status_date(&outcome);
                         if let Searcher::Listing(sender, advert) = searcher {

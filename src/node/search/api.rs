@@ -1,6 +1,7 @@
 //! Searching the network.
 
 pub mod candidate;
+pub mod cards;
 pub mod confirmation;
 pub mod explanation;
 pub mod feedback;

@@ -52,7 +52,8 @@ impl Node {
         let row = |(number, listed): (u64, Listed)| {
             let asked = threads.iter().filter(|(_, thread)| thread.inquiry.body().view() == listed.view);
             let found = self.own.reverified(&listed, asked, self.shelf.summary(&listed.view).as_ref())?;
-            let stands = listed.published_until > now() && !self.peer.has_withdrawn(&listed.view);
+            let has_withdrawn = listed.hub.is_none() && self.peer.has_withdrawn(&listed.view);
+            let stands = listed.published_until > now() && !has_withdrawn;
             Ok(row_of(number, listed, found, stands))
         };
         self.own.store.shortlist.all(now())?.into_iter().map(row).collect()
@@ -135,10 +136,11 @@ impl Node {
                 // Presentations can lift somebody into the results whose stated claims rank below them.
                 let top = top.saturating_mul(2).min(SEARCH_LEADS_MAX);
                 let specification = Specification::leads_only(query, top, deadline_ms);
-                let answers = hubs.unwrap_or_default();
-                self.search_after_hubs(specification, &answers, Wait::Leads(sender, answers.hubs.clone()));
+                self.search_after_hubs(specification, hubs.unwrap_or_default(), |hubs| {
+                    Wait::Leads(sender, hubs)
+                });
             }
-            Err(refusal) => Wait::Leads(sender, Vec::new()).refuse(refusal),
+            Err(refusal) => Wait::Leads(sender, HubAnswers::default()).refuse(refusal),
         }
         Ok(())
     }
@@ -150,11 +152,11 @@ impl Node {
         searcher: Searcher,
     ) -> Result<(), NodeError> {
         self.own.enforce_retention();
-        self.begin_search(order, &hubs.unwrap_or_default(), searcher);
+        self.begin_search(order, hubs.unwrap_or_default(), searcher);
         Ok(())
     }
 
-    fn begin_search(&mut self, order: QueryOrder, answers: &HubAnswers, searcher: Searcher) {
+    fn begin_search(&mut self, order: QueryOrder, answers: HubAnswers, searcher: Searcher) {
         let (specification, understood) = match self.specification(&order) {
             Ok(read) => read,
             Err(refusal) => return searcher.answer(Err(refusal)),
@@ -163,8 +165,8 @@ impl Node {
         self.searches += 1;
         let QueryOrder { query: text, fetch, retention_days, deadline_ms, .. } = order;
         let (until, fetched) = (now().plus_ms(deadline_ms), Vec::new());
-        let hubs = (answers.hubs.clone(), answers.waited_ms);
-        let wait = Wait::Query { searcher, text, understood, fetch, until, retention_days, fetched, hubs };
+        let wait =
+            |hubs| Wait::Query { searcher, text, understood, fetch, until, retention_days, fetched, hubs };
         self.search_after_hubs(specification, answers, wait);
     }
 

@@ -188,8 +188,20 @@ impl OpenHome {
         let (view, published_until) =
             (summary.body().view(), if is_application { until } else { summary.body().expires() });
         let (keeps_note, note) = (note.is_none(), note.unwrap_or_default());
-        let mut listed =
-            Listed { holder, view, published_until, at: now(), until, sought, contact, note, found, grounds };
+        let hub = crate::hub::reading::keeper_of(summary).filter(|_| !is_application);
+        let mut listed = Listed {
+            hub,
+            holder,
+            view,
+            published_until,
+            at: now(),
+            until,
+            sought,
+            contact,
+            note,
+            found,
+            grounds,
+        };
         let mut all = self.store.shortlist.all(now())?.into_iter();
         if let Some((_, earlier)) = all.find(|(_, earlier)| earlier.holder == listed.holder) {
             if keeps_note {

@@ -143,6 +143,10 @@ records! {
         // The hubs that a home uses.
         HUBS: Key = "hubs", WithHome, Owner(Section::Hubs), Keep;
         JOINED_HUBS: Key = "joined_hubs", WithHome, Owner(Section::JoinedHubs), Keep;
+        /// The hubs that have failed to answer a search in the last minute.
+        SILENT_HUBS: Key<Vec<(NodeId, Timestamp)>> = "silent_hubs", WithHome, Internal, Keep;
+        /// Set once the employer was told that hubs see its name and searches.
+        READING_TOLD: Key<bool> = "reading_told", WithHome, Internal, Keep;
         /// Oldest first.
         NODE_HUBS: Key<Vec<(NodeId, Vec<HubAddress>)>> = "node_hubs", WithHome, Internal, Keep;
         /// The tokens by which a member tells its own check-ins at a hub from another computer's.

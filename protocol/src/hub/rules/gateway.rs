@@ -16,7 +16,8 @@ use crate::{
     key::PublicKey,
     limits::{
         BUDGETS_MAX, FETCH_URL_BYTES_MAX, HUB_GATEWAY_BURST, HUB_GATEWAY_EVERY_MS, HUB_OPENINGS_PER_PARTY,
-        HUB_PROXIED_MESSAGES_PER_DAY, HUB_SUMMARIES_MAX, MAILBOX_MESSAGE_TTL_MS, MESSAGE_BYTES_MAX,
+        HUB_PARTNER_READS_BURST, HUB_PARTNER_READS_EVERY_MS, HUB_PROXIED_MESSAGES_PER_DAY, HUB_SUMMARIES_MAX,
+        MAILBOX_MESSAGE_TTL_MS, MESSAGE_BYTES_MAX,
     },
     peer::{
         Contact,
@@ -65,6 +66,7 @@ pub enum Errand {
 pub(super) struct Gateway {
     searches: Turns,
     proxied: Turns,
+    partner_reads: Turns,
 }
 
 /// Who has signed such a request.
@@ -163,7 +165,28 @@ impl Hub {
         if !self.settings.board {
             admission::payer(storage, &client.contact.node)?.ok_or(Denial::NotMember)?;
         }
-        client.take_turn(&mut self.gateway.proxied, now)?;
+        // One search asks all partners.
+        let is_reading = match &request {
+            Request::Order(order) => {
+                matches!(
+                    order.body().action,
+                    Action::Scores(_) | Action::Profiles { .. } | Action::Summaries(_)
+                )
+            }
+            _ => true,
+        };
+        if is_reading
+            && admission::has_joined(storage, &client.contact.node)?
+            && self.followed_partner(storage, &hub)?.is_some()
+        {
+            let rate = Rate { burst: HUB_PARTNER_READS_BURST, every_ms: HUB_PARTNER_READS_EVERY_MS };
+            require(
+                self.gateway.partner_reads.take(client.party, 1, rate, now, BUDGETS_MAX) == Some(true),
+                Denial::Busy,
+            )?;
+        } else {
+            client.take_turn(&mut self.gateway.proxied, now)?;
+        }
         if let Request::Order(order) = &request {
             require(order.body().hub == hub && order.body().action.may_be_proxied(), Denial::Illegal)?;
             let is_message = matches!(

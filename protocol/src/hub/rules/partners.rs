@@ -211,6 +211,12 @@ impl Hub {
         Ok(all)
     }
 
+    /// One of those hubs.
+    #[doc(hidden)]
+    pub fn followed_partner(&self, storage: &dyn Storage, hub: &NodeId) -> Result<Option<Partner>> {
+        hub.key().map_or(Ok(None), |key| followed(storage, &key))
+    }
+
     /// Whether a partner has confirmed a DID, and none has barred it.
     pub(super) fn is_partnered(&self, storage: &dyn Storage, did: &Did) -> Result<bool> {
         Ok(!confirming(storage, did)?.is_empty() && barring(storage, did)?.is_empty())

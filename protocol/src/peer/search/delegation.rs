@@ -25,7 +25,7 @@ use crate::{
     },
     ranking::{self, Ranker},
     retrieval::Tag,
-    signed::{self, Kept},
+    signed::{self, Kept, Signed},
     summary::Summary,
     time::Timestamp,
     wire,
@@ -43,6 +43,8 @@ pub struct SearchTrace {
     pub named: KnownLeads,
     /// After [`Peer::defer_explanations`], the results, best first. `None` if the search had no leads.
     pub ranked: Option<(Scoring, Vec<Ranked>)>,
+    /// The cards that match, best first. They are never results.
+    pub cards: Vec<Signed<Summary>>,
     is_deferred: bool,
 }
 
@@ -85,6 +87,8 @@ impl Repetition {
 pub(in crate::peer) struct Delegation {
     /// What hubs found for searches that have not begun.
     found: BTreeMap<CommandId, Vec<(NodeId, Found)>>,
+    /// The profiles for employers that hubs have delivered for them.
+    profiles: BTreeMap<CommandId, Vec<Signed<Summary>>>,
     /// The searches for clients, each with its response once it has ended.
     for_clients: BTreeMap<CommandId, Option<Response>>,
     /// Of searches that have not begun.
@@ -100,12 +104,13 @@ impl Delegation {
     /// A search was not begun.
     pub fn refuse(&mut self, id: CommandId) {
         self.found.remove(&id);
+        self.profiles.remove(&id);
         self.repetitions.remove(&id);
         self.for_clients.entry(id).and_modify(|response| *response = Some(Response::Denied(Denial::Busy)));
     }
 
     pub fn has_found(&self, id: CommandId) -> bool {
-        self.found.contains_key(&id)
+        self.found.contains_key(&id) || self.profiles.contains_key(&id)
     }
 
     pub(super) fn take_repetition(&mut self, id: CommandId) -> Repetition {
@@ -137,6 +142,75 @@ impl Peer {
     pub fn offer_found(&mut self, search: CommandId, found: Vec<(NodeId, Found)>) {
         if !found.is_empty() {
             self.delegation.found.insert(search, found);
+        }
+    }
+
+    /// Gives a search the profiles that [`delivered_by`](super::delivered_by) has accepted. They enter no catalogue. Call it before
+    /// the search's command.
+    pub fn offer_profiles(&mut self, search: CommandId, profiles: Vec<Signed<Summary>>) {
+        if !profiles.is_empty() {
+            self.delegation.profiles.insert(search, profiles);
+        }
+    }
+
+    /// Those of such profiles that no tombstone or later summary here has ended.
+    pub fn believed_profiles(
+        &mut self,
+        now: Timestamp,
+        mut profiles: Vec<Signed<Summary>>,
+    ) -> Vec<Signed<Summary>> {
+        profiles.retain(|one| self.catalogue.is_believed(one, now));
+        profiles.iter().for_each(|one| self.note_republished(one.body()));
+        profiles
+    }
+
+    /// Moves the cards of the owner's search into its trace. A hub passes them on to its clients.
+    pub(super) fn set_cards_aside(
+        &mut self,
+        now: Timestamp,
+        id: CommandId,
+        search: &mut Search,
+        lent: &Lent<'_>,
+    ) {
+        let mut cards = Vec::from_iter(search.leads().filter(|one| one.body().is_card()).cloned());
+        if cards.is_empty() || self.delegation.is_for_client(id) {
+            return;
+        }
+        search.leads.retain(|_, lead| !lead.summary.body().is_card());
+        search.coverage.matched = search.coverage.matched.saturating_sub(cards.len());
+        let ranker = Ranker::new(&search.specification.query, lent.vocabulary, now);
+        cards.sort_by_cached_key(|one| {
+            Reverse(ranker.points(one.body(), &ranking::stated_for_anyone(one.body())))
+        });
+        if let Some(trace) = self.delegation.traces.get_mut(&id) {
+            trace.cards = cards;
+        }
+    }
+
+    /// A node without connections hears of no withdrawal. So it lets go of a hub's members whom that hub would have named.
+    fn let_go_of_unnamed(&mut self, hub: &NodeId, found: &Found, search: &mut Search) {
+        if !found.complete || !self.connected.is_empty() {
+            return;
+        }
+        let tag =
+            |one: &Envelope| Tag::referenced_by(one).or_else(|| Some(Tag::of(&signed::peek_id(&one.0)?)));
+        let named: BTreeSet<Tag> = found.summaries.iter().filter_map(tag).collect();
+        let is_whole = found.summaries.len() >= found.matched as usize;
+        let is_unnamed =
+            |one: &Signed<Summary>| one.body().reach().node() == hub && !named.contains(&Tag::of(&one.id()));
+        let own =
+            search.leads.iter().filter(|(_, lead)| lead.own_place.is_some() && is_unnamed(&lead.summary));
+        let unnamed = Vec::from_iter(own.map(|(view, _)| *view).filter(|view| *view != self.view()));
+        // Beyond the hub's best, somebody may be missing for that reason alone, and is then no result either.
+        if is_whole || found.summaries.len() >= search.specification.top {
+            for view in &unnamed {
+                search.leads.remove(view);
+            }
+            search.known.retain(|_, view| search.leads.contains_key(view));
+        }
+        if is_whole {
+            search.coverage.matched = search.coverage.matched.saturating_sub(unnamed.len());
+            unnamed.iter().for_each(|view| self.let_go(view));
         }
     }
 
@@ -203,6 +277,7 @@ impl Peer {
     /// withdrawal.
     pub(super) fn take_found(&mut self, now: Timestamp, id: CommandId, search: &mut Search, lent: &Lent<'_>) {
         for (hub, mut found) in self.delegation.found.remove(&id).unwrap_or_default() {
+            self.let_go_of_unnamed(&hub, &found, search);
             search.repetition.take_references(&hub, &mut found.summaries);
             let coverage = &mut search.coverage;
             (coverage.asked, coverage.answered) = (coverage.asked + 1, coverage.answered + 1);
@@ -224,6 +299,13 @@ impl Peer {
                 }
             }
             search.delegates.insert(hub);
+        }
+        let profiles = self.delegation.profiles.remove(&id).unwrap_or_default();
+        for summary in self.believed_profiles(now, profiles) {
+            let stated = ranking::stated(summary.body(), lent.trust);
+            if ranking::matches(&search.specification.query, summary.body(), &stated, lent.vocabulary) {
+                search.offer(summary);
+            }
         }
     }
 

@@ -33,8 +33,7 @@ impl Search {
 impl Peer {
     /// Asks every joined hub that has not searched already, connected or not.
     pub(super) fn ask_joined_hubs(&mut self, id: CommandId, search: &mut Search, lent: &Lent<'_>) {
-        search.hubs_awaited = &self.audience.begin_asking() - &search.delegates;
-        search.delegates.iter().for_each(|hub| self.audience.note_answer(hub));
+        search.hubs_awaited = self.audience.joined() - &search.delegates;
         let hubs = search.hubs_awaited.iter().cloned().collect();
         self.ask_for_leads(id, search, hubs, lent);
     }
@@ -175,7 +174,6 @@ impl Peer {
                     Replica::Cells => search.largest.1 = search.largest.1.max(leads.held),
                     Replica::None => {}
                 }
-                self.audience.note_answer(from);
                 self.take_leads(now, &mut search, from, &leads, lent);
             }
             Ok(_) => search.coverage.refused += 1,

@@ -9,7 +9,7 @@ use std::{
 };
 
 use knackmesh_protocol::{
-    limits::{PAGE_SEARCHES_MAX, TITLE_BYTES_MAX},
+    limits::{PAGE_SEARCHES_MAX, SEARCH_PROFILES, TITLE_BYTES_MAX},
     place::Within,
     query::Condition,
     skill::Level,
@@ -218,7 +218,8 @@ pub(super) async fn begin(site: &Site, mut form: Form) -> Outcome {
         form.sent.set("advert", joined);
     }
 
-    let mut find = Find::default();
+    let more = usize::from(form.sent.get("more").parse::<u8>().unwrap_or(0));
+    let mut find = Find { more, ..Find::default() };
     match form.sent.get("advert").to_owned() {
         advert if advert.is_empty() && typed.is_empty() => {
             form.fault("skill", form.language.say("find-what-missing"))
@@ -274,7 +275,15 @@ pub(super) async fn begin(site: &Site, mut form: Form) -> Outcome {
         done.send_replace(Some(run(&site, number, &find, later).await.map(Arc::new)));
     });
     let _ = tokio::time::timeout(PATIENCE, outcome.changed()).await;
-    Ok(Answer::Go(format!("/find/{number}")))
+    // Show more goes on at the page where the earlier profiles ended.
+    let total =
+        outcome.borrow().iter().flatten().map(|findings| findings.listing.entries.len()).sum::<usize>();
+    let page = (more * SEARCH_PROFILES).min(total.saturating_sub(1)) / super::cards::PAGE;
+    Ok(Answer::Go(if page > 0 {
+        format!("/find/{number}?page={}", page + 1)
+    } else {
+        format!("/find/{number}")
+    }))
 }
 
 /// Searches, and takes the first of the `later` readings that has a match if `find` has none.

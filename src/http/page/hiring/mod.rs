@@ -9,6 +9,7 @@ mod contacting;
 mod details;
 mod editing;
 pub(super) mod finding;
+mod hubs;
 pub(super) mod marks;
 mod matrix;
 mod notes;
@@ -68,6 +69,9 @@ screens! { v:
     get "/find/{search}" Recruiter => results::show(&v.site, v.language, v.number(1), &v.sent).await,
     get "/find/{search}/compare" Recruiter => results::compare(&v.site, v.language, v.number(1), &v.sent).await,
     post "/find/{search}/save" Recruiter [Independent] => finding::save(&v.site, v.language, v.number(1)).await,
+    get "/employer-hubs" Recruiter => hubs::show(&v.site, &form::Form::new(v.language)).await,
+    post "/employer-hubs" Owner [Independent] => hubs::join(&v.site, form::Form::of(v.language, v.sent)).await,
+    post "/employer-hubs/leave" Owner [Independent] => hubs::leave(&v.site, form::Form::of(v.language, v.sent)).await,
 
     get "/shortlist" Recruiter => shortlist::show(&v.site, v.language).await,
     post "/shortlist" Recruiter [Ending] => shortlist::change(&v.site, v.language, v.sent).await,

@@ -1,9 +1,6 @@
 //! A saved job's screen: its candidates, stage by stage.
 
-use knackmesh_protocol::{
-    limits::SAVED_JOB_MATCHES_MAX,
-    place::{self, Within},
-};
+use knackmesh_protocol::place::{self, Within};
 use maud::{Markup, html};
 
 use super::{
@@ -12,7 +9,7 @@ use super::{
     closing, dates,
     details::{self, Details},
     form::Form,
-    hosting, marks,
+    hosting, hubs, marks,
     matrix::Matrix,
     parts::{Names, tag},
     places, saved,
@@ -27,6 +24,7 @@ use crate::{
     api::{Code, Error, hiring::MarkSeen, jobs::hosting::BoardNeed},
     client::{
         hiring::{Candidate, CandidatePage, JobDraft, SavedJob, Selection, Stage},
+        hub::HubSearch,
         jobs::OwnPosting,
         workspace::Topic,
     },
@@ -289,8 +287,10 @@ fn nobody(site: &Site, language: Language, job: &SavedJob, stage: Stage, is_conn
     html! {
         h3 { (language.say(if has_had_any { "hire-empty-rest" } else { "hire-empty-matches" })) }
         @if !is_connected { (cards::not_connected(site, language)) }
-        @if job.farther_away > 0 && recruits {
-            p { (language.with("hire-farther", [("people", job.farther_away.into())])) }
+        @if HubSearch::are_refusing(&job.hubs) { (hubs::unconfirmed(language)) }
+        // Hubs send distant matches only on request.
+        @if (job.farther_away > 0 || (job.distance_km.is_some() && HubSearch::searched(&job.hubs).0 > 0)) && recruits {
+            @if job.farther_away > 0 { p { (language.with("hire-farther", [("people", job.farther_away.into())])) } }
             form.actions method="post" action={ "/hire/" (job.number) "/widen" } {
                 (search_area(language, job))
                 @if let Some(km) = [50, 100, Within::KM_MAX].into_iter().find(|km| Some(*km) > job.distance_km) {
@@ -313,8 +313,8 @@ fn search_state(language: Language, job: &SavedJob) -> Markup {
                     Some(at) => { (language.with("hire-searched", [("when", dates::moment(language, at).into())])) }
                     None => { (language.say("hire-not-searched")) }
                 }
-                @if job.partial { " " (language.say("found-partial")) }
-                @if job.has_more { " " (language.with("hire-has-more", [("people", SAVED_JOB_MATCHES_MAX.into())])) }
+                @if job.partial { " " (hubs::missing(language, &job.hubs).unwrap_or_else(|| language.say("found-partial"))) }
+                @if job.has_more { " " (language.with("hire-has-more", [("people", job.counts.matches.into())])) }
                 @if job.distance_km.is_some() { " " (language.say("desk-no-area")) }
                 @if job.counts.matches > 0 && job.farther_away > 0 {
                     " " (language.with("hire-farther", [("people", job.farther_away.into())]))

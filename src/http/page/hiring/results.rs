@@ -6,6 +6,7 @@ use maud::{Markup, html};
 use super::{
     cards::{self, Bar, Cards, Compared},
     finding::{self, Search},
+    hubs,
     labels::Labels,
     parts::{self, Names, person, tag},
     points, recognising,
@@ -106,7 +107,7 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, sent: &Se
             @if !as_text.is_empty() && (total > 0 || search.unknown.is_empty()) {
                 p.note { (language.with("find-as-text", [("words", as_text.join(", ").into())])) }
             }
-            @if report.partial { p.note { (language.say("found-partial")) " " a href="#complete" { (language.say("complete")) } } }
+            (hubs::notes(language, report))
             @if skip == 0 && matches > 0 && search.find.job().is_some() && matching.iter().all(|(row, _)| row.weak_match) { p.note { (language.say("found-weak")) } }
             @if *has_more { p.note { (language.with("find-has-more", [("most", listing.ranked.into())])) } }
             @if *gone > 0 { p.note { (language.with("found-gone", [("people", (*gone).into())])) } }
@@ -139,8 +140,12 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, sent: &Se
                 }
             }
             (cards::pager(language, &format!("/find/{number}?"), (skip, cards::PAGE), total))
+            @if report.more_profiles && skip + cards::PAGE >= total {
+                (again(&search, "more", &(search.find.more + 1).to_string(), &language.say("find-show-more")))
+            }
             @if !selectable.is_empty() { (cards::bar(language, &bar)) }
         }
+        (hubs::cards(site, language, &report.cards))
         (coverage(language, report))
     };
     finding::show(site, &form, Some((body, !selectable.is_empty())))
@@ -195,7 +200,7 @@ fn nobody(site: &Site, language: Language, search: &Search, findings: &Findings)
         }
         @if !search.unknown.is_empty() {
             p { (language.with("find-unknown", [("words", search.find.words.join(", ").into())])) }
-        } @else if findings.without.is_empty() && !is_alone && !findings.listing.report.partial {
+        } @else if findings.without.is_empty() && !is_alone && !findings.listing.report.partial && !findings.listing.report.unconfirmed {
             p { (language.say("found-none-why")) }
         }
         @for (filter, people) in &findings.without {
@@ -205,8 +210,8 @@ fn nobody(site: &Site, language: Language, search: &Search, findings: &Findings)
                 Filter::Languages => ("language", "", "find-without-languages"),
                 Filter::Level => ("level", "0", "find-without-level"),
             };
-            @let found = language.with("found", [("people", (*people).into())]);
-            (again(search, field, value, &format!("{} ({found})", language.say(message))))
+            @let found = people.map(|people| format!(" ({})", language.with("found", [("people", people.into())])));
+            (again(search, field, value, &format!("{}{}", language.say(message), found.unwrap_or_default())))
         }
     }
 }
@@ -286,8 +291,10 @@ fn coverage(language: Language, report: &SearchReport) -> Markup {
                 @if let Some(missing) = missing { " " (language.with("complete-missing", [("people", missing.into())])) }
             }
             @for hub in &report.hubs {
-                @let say = |message: &str| language.with(message, [("hub", hub.label.as_str().into())]);
-                p { (say(&format!("complete-hub-{}", hub.outcome.as_str()))) " " (language.say("complete-hub-sees")) }
+                p { (hubs::outcome(language, hub)) }
+            }
+            @if !report.hubs.is_empty() {
+                p.soft { (language.say("complete-hub-sees")) " " a href="/employer-hubs" { (language.say("employer-hubs-title")) } }
             }
             @if !report.withheld.is_empty() { p { (language.with("complete-withheld", [("people", report.withheld.len().into())])) } }
             p.soft { (language.say("complete-fair")) }

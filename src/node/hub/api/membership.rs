@@ -182,7 +182,7 @@ impl Membership {
 }
 
 /// What people call a hub.
-pub(super) fn label_of(hub: &HubAddress, name: &str) -> String {
+pub(crate) fn label_of(hub: &HubAddress, name: &str) -> String {
     let id = hub.node.to_string();
     match Some(name).filter(|name| !name.trim().is_empty()).or(domain_of(hub)) {
         Some(label) => label.to_owned(),

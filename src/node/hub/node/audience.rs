@@ -21,7 +21,7 @@ impl Node {
     }
 
     /// Forgets a joined hub.
-    #[operation(Computer)]
+    #[operation(Computer, role = Owner)]
     pub(crate) async fn remove_joined_hub(&mut self, node: NodeId) -> Result<(), Error> {
         let removed = self.own.remove_joined_hub(&node);
         self.own.commit(removed)?;

@@ -106,14 +106,15 @@ impl Node {
             return self.respond_as_hub(requester, Response::Denied(Denial::NotMember)).await;
         }
         let Some(server) = &self.hub_server else { return };
+        let addresses = self.partner_addresses(&to);
         let (is_silent, may_probe) = (server.outgoing.silent.contains(&to), server.outgoing.may_probe(&to));
         if !is_silent || self.peer.peers().contains(&to) {
             let purpose = Purpose::Proxy(to.clone(), Instant::now(), requester);
-            return self.send_as_hub(to, Vec::new(), request, purpose).await;
+            return self.send_as_hub(to, addresses, request, purpose).await;
         }
         if may_probe {
             let probe = Request::Info.to_request();
-            self.send_as_hub(to.clone(), Vec::new(), probe, Purpose::Probe(to)).await;
+            self.send_as_hub(to.clone(), addresses, probe, Purpose::Probe(to)).await;
         }
         self.respond_as_hub(requester, Response::Denied(Denial::Unreachable)).await;
     }

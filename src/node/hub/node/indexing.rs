@@ -136,7 +136,7 @@ impl Node {
                 ReplicaOutcome::Busy => HubOutcome::Busy,
                 _ => HubOutcome::Unreachable,
             };
-            Some(HubSearch { node, label, members_only: false, outcome, matched: replica.matched })
+            Some(HubSearch::of_network(node, label, outcome, replica.matched))
         });
         asked.collect()
     }

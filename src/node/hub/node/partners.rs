@@ -5,6 +5,7 @@ use knackmesh_protocol::{
         federation::{Greeting, Update},
         moderation::{Partner, Relation},
     },
+    id::NodeId,
     key::PublicKey,
     limits::{PARTNER_ADDRESSES_MAX, PEERS_LOW},
     version::OtherVersion,
@@ -26,6 +27,19 @@ impl Node {
             partner.address.addresses = server.dialable(partner.address.addresses);
         }
         partner
+    }
+
+    /// Where to dial a hub if it is a partner. The network keeps connections to only a few.
+    pub(super) fn partner_addresses(&self, hub: &NodeId) -> Vec<String> {
+        let known = self
+            .hub_server
+            .as_ref()
+            .map(|server| server.hub.followed_partner(&self.own.store.mailboxes(), hub));
+        known
+            .and_then(Result::ok)
+            .flatten()
+            .map(|one| self.guarded(one).address.addresses)
+            .unwrap_or_default()
     }
 
     /// Partners, requests and exceptions, with the addresses that the hub may dial.

@@ -2,7 +2,9 @@
 
 use knackmesh_protocol::{
     hub::request::{Denial, Response, Search},
+    limits::SAVED_JOB_PROFILES,
     peer::{Command, CommandId, Coverage, Input, Specification},
+    query::Query,
 };
 
 use super::server::Requester;
@@ -12,11 +14,12 @@ use crate::{
         carried::Cbor,
         hub::{
             membership::Membership,
-            search::{HubAnswers, HubOutcome, HubSearch, PreparedSearch, Subject},
+            search::{Held, HubAnswers, HubOutcome, HubSearch, PreparedReading, PreparedSearch, Subject},
         },
     },
+    hub::reading::held_among,
     runtime::{
-        Node,
+        Node, read_query,
         requests::{Searcher, Wait},
     },
 };
@@ -51,28 +54,53 @@ impl Node {
             return Ok(None);
         }
         let (Specification { query, top, deadline_ms, .. }, known) = match &subject {
-            Subject::Query(order) => (self.specification(order)?.0, Vec::new()),
-            Subject::SavedJob(number) => {
+            Subject::Query { order, .. } => (self.specification(order)?.0, Vec::new()),
+            Subject::SavedJob { number, .. } => {
                 (self.job_specification(*number)?, Vec::from_iter(self.known_leads(*number)?))
             }
         };
+        let search = |query: Query| Cbor(Search::new(query, top, deadline_ms - deadline_ms / 4));
+        let mut reading = None;
+        if let Some(mut readable) = self.own.readable()? {
+            let (mut held, mut skipped) = (Held::new(), Vec::new());
+            let (wanted, queries) = match &subject {
+                Subject::Query { profiles, first, .. } => {
+                    let first = first.as_ref().and_then(|text| read_query(text, &self.own.vocabulary).ok());
+                    (*profiles, (query.clone(), first.map(|parsed| parsed.query)))
+                }
+                Subject::SavedJob { number, at_once } => {
+                    if !at_once && !self.own.are_partners_due(*number)? {
+                        skipped.extend(readable.partners.drain(..).map(|partner| partner.node.to_string()));
+                    }
+                    held = held_among(&self.own.matched_summaries(*number)?);
+                    (SAVED_JOB_PROFILES, self.reading_queries(*number)?)
+                }
+            };
+            let (search, first) = (search(queries.0), queries.1.map(search));
+            reading = Some(PreparedReading { readable, search, first, wanted, deadline_ms, held, skipped });
+        }
         let peers = if hubs.joined.is_empty() { Vec::new() } else { self.peers().await? };
         let connected = peers.into_iter().map(|peer| peer.peer_id).collect();
-        let search = Cbor(Search::new(query, top, deadline_ms - deadline_ms / 4));
-        Ok(Some(PreparedSearch { hubs, connected, search, known }))
+        Ok(Some(PreparedSearch { hubs, connected, search: search(query), known, reading }))
     }
 
     /// Begins a search with what the hubs found, in the time that they have left.
     pub(crate) fn search_after_hubs(
         &mut self,
         mut specification: Specification,
-        answers: &HubAnswers,
-        wait: Wait,
+        mut answers: HubAnswers,
+        wait: impl FnOnce(HubAnswers) -> Wait,
     ) {
         let whole = specification.deadline_ms;
         specification.deadline_ms = whole.saturating_sub(answers.waited_ms).max(whole.div_ceil(4));
-        let found = answers.found.iter().map(|(hub, Cbor(found))| (hub.clone(), found.clone()));
+        let found = answers.found.drain(..).map(|(hub, Cbor(found))| (hub, found));
         self.peer.offer_found(CommandId(self.next_command), found.collect());
+        let mut wait = wait(answers);
+        // A saved job judges them itself.
+        if let Wait::Query { hubs, .. } | Wait::Leads(_, hubs) = &mut wait {
+            let profiles = hubs.profiles.drain(..).map(|Cbor(profile)| profile);
+            self.peer.offer_profiles(CommandId(self.next_command), profiles.collect());
+        }
         let known = match &wait {
             Wait::Matches { number, .. } => self.known_leads(*number).ok(),
             _ => None,
@@ -87,13 +115,11 @@ impl Node {
         self.command(Command::Search(specification), wait);
     }
 
-    /// Whether people may be missing from a search. Nobody else knows the members of a members-only hub.
+    /// Whether people may be missing from a search. Nobody else has the profiles that a hub keeps for employers.
     pub(crate) fn is_partial(&self, hubs: &[HubSearch], coverage: &Coverage) -> bool {
-        let is_complete = |hub: &HubSearch| hub.outcome == HubOutcome::Complete;
-        let is_private = !hubs.is_empty() && hubs.iter().all(|hub| hub.members_only);
-        let is_covered = is_private || hubs.iter().any(|hub| !hub.members_only && is_complete(hub));
+        let is_covered = hubs.iter().any(|hub| !hub.members_only && hub.outcome == HubOutcome::Complete);
         let has_peers = !self.is_hub_member() && !self.peer.peers().is_empty();
         let is_covered_by_peers = has_peers && coverage.answered > 0 && self.peer.has_covered(coverage);
-        !(is_covered || is_covered_by_peers) || hubs.iter().any(|hub| hub.members_only && !is_complete(hub))
+        !(is_covered || is_covered_by_peers) || hubs.iter().any(HubSearch::lacks_profiles)
     }
 }

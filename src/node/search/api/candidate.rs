@@ -51,6 +51,18 @@ pub struct SearchReport {
     /// The hubs that were asked to search. They see the query.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub hubs: Vec<HubSearch>,
+    /// The cards of members whose hubs did not let the searcher read their profiles. They are no results.
+    #[serde(default)]
+    pub cards: Vec<super::cards::HubCards>,
+    /// Whether members' profiles are missing because no hub has confirmed the searcher as an employer.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub unconfirmed: bool,
+    /// Whether hubs have more profiles that match than were fetched. A larger `top` fetches them.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub more_profiles: bool,
+    /// Whether this is the first search in which hubs have seen the employer's name.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub first_reading: bool,
     /// From command to end, in milliseconds.
     pub elapsed_ms: u64,
     /// For how many days the searcher keeps what was presented.
@@ -202,6 +214,10 @@ impl SearchReport {
             coverage: CoverageRow::new(&outcome.coverage),
             partial: false,
             hubs: Vec::new(),
+            cards: Vec::new(),
+            unconfirmed: false,
+            more_profiles: false,
+            first_reading: false,
             elapsed_ms: outcome.elapsed_ms,
             retention_days: None,
             fetched: Vec::new(),

@@ -1,6 +1,6 @@
 //! Taking people out of the last query. The others keep their ranks.
 
-use knackmesh_protocol::{key::PublicKey, wire};
+use knackmesh_protocol::{key::PublicKey, signed::Signed, summary::Summary, wire};
 
 use super::{Row, named, row_name};
 use crate::{open_home::OpenHome, store::StoreError};
@@ -8,6 +8,10 @@ use crate::{open_home::OpenHome, store::StoreError};
 impl OpenHome {
     pub(crate) fn queried_views(&self) -> Result<Vec<PublicKey>, StoreError> {
         Ok(self.query_rows()?.into_iter().filter_map(|(_, row)| row.view).collect())
+    }
+
+    pub(crate) fn queried_summaries(&self) -> Result<Vec<Signed<Summary>>, StoreError> {
+        Ok(self.query_rows()?.into_iter().filter_map(|(_, row)| row.summary()).collect())
     }
 
     /// Deletes a pseudonym's result up to a sequence, and says whether there was one. A presentation has a consent of its

@@ -337,8 +337,31 @@ complete-hub-truncated = { $hub } hat nur die besten Treffer geliefert. Grenzen 
 complete-hub-outdated = { $hub } nutzt eine Version von Knack, die das Netzwerk nicht für Sie durchsuchen kann.
 complete-hub-busy = { $hub } ist ausgelastet, oder Ihre Suchen für heute sind aufgebraucht. Versuchen Sie es später erneut.
 complete-hub-refused = { $hub } lässt Sie nicht zu. Bitten Sie den Betreiber um eine Einladung.
-complete-hub-unreachable = { $hub } hat nicht rechtzeitig geantwortet.
-complete-hub-sees = Dieser Hub sieht, wonach Sie suchen.
+complete-hub-unreachable = { $hub } hat nicht geantwortet.
+complete-hub-sees = Diese Hubs sehen, wonach Sie suchen.
+complete-hub-limited = Ihr Kontingent an neuen Profilen bei { $hub } ist erschöpft. Die Sperre endet { $when }.
+complete-hub-no-profiles = { $hub } zeigt Ihnen seine Mitglieder nicht.
+complete-hub-some-profiles = { $hub } hat nur einen Teil seiner Profile gesendet.
+found-hubs = { $searched } von { $hubs ->
+    [one] 1 Hub
+   *[other] { $hubs } Hubs
+} durchsucht.
+found-hubs-see = Ihre Hubs und deren Partner sehen den Namen Ihrer Organisation und wonach Sie suchen. Mitglieder sehen, dass Sie ihr Profil erhalten haben.
+found-unconfirmed = Mitglieder zeigen ihr Profil nur bestätigten Arbeitgebern, und kein Hub hat Sie bestätigt. Bitten Sie den Betreiber eines Hubs, Ihre Organisation als Arbeitgeber zu bestätigen oder Ihnen eine Einladung für Arbeitgeber zu senden.
+found-cards = Mitglieder anderer Hubs
+found-cards-why = Nur bestätigte Arbeitgeber sehen ihre Profile. Eine Karte zeigt den Beruf eines Mitglieds und einige selbst angegebene Kenntnisse.
+found-cards-at = { $hub }: { $cards ->
+    [one] 1 Karte
+   *[other] { $cards } Karten
+}
+find-show-more = Mehr anzeigen
+employer-hubs-title = Hubs, die Sie durchsuchen
+employer-hubs-partners = Suchen fragen auch deren Partner: { $hubs }.
+employer-hubs-link = Einladung für Arbeitgeber
+employer-hubs-hint = Fügen Sie den Link ein, den Ihnen der Betreiber des Hubs gesendet hat.
+employer-hubs-not-one = Das ist keine Einladung für Arbeitgeber. Bitten Sie den Betreiber des Hubs um eine.
+employer-hubs-join = Dem Hub beitreten
+employer-hubs-leave = Verlassen
 complete-fair = Die Reihenfolge hängt nur von Beruf, Kenntnissen und Nachweisen ab. Nach Alter, Geschlecht oder Herkunft kann niemand suchen.
 why-occupation = angegebener Beruf, passt zu { $percent } % zur Stelle
 why-skills = Die Kenntnisse passen zu { $percent } % zur Stelle
@@ -442,7 +465,7 @@ desk-dismissed = { $n ->
    *[other] { $n } Personen sind als nicht passend ausgeblendet und erfahren es nicht.
 }
 desk-undo = Rückgängig
-desk-no-area = Wer keine Gegend veröffentlicht, steht am Ende.
+desk-no-area = Wer keine Gegend veröffentlicht, steht am Ende, außer das Profil passt sehr gut.
 desk-back = Zurück zur Liste
 desk-contact = Kontaktieren
 desk-own-words = In eigenen Worten

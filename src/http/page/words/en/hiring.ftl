@@ -337,8 +337,31 @@ complete-hub-truncated = { $hub } returned only its best matches. Narrow your se
 complete-hub-outdated = { $hub } runs a version of Knack that cannot search the network for you.
 complete-hub-busy = { $hub } is busy, or your searches for today are used up. Try again later.
 complete-hub-refused = { $hub } does not admit you. Ask its operator for an invitation.
-complete-hub-unreachable = { $hub } did not answer in time.
-complete-hub-sees = This hub sees what you search for.
+complete-hub-unreachable = { $hub } did not answer.
+complete-hub-sees = These hubs see what you search for.
+complete-hub-limited = You have reached your limit of new profiles at { $hub }. It ends { $when }.
+complete-hub-no-profiles = { $hub } does not show you its members.
+complete-hub-some-profiles = { $hub } sent only some of its profiles.
+found-hubs = Searched { $searched } of { $hubs ->
+    [one] 1 hub.
+   *[other] { $hubs } hubs.
+}
+found-hubs-see = Your hubs and their partners see your organisation's name and what you search for. Members see that you received their profile.
+found-unconfirmed = Members show their profiles only to confirmed employers, and no hub has confirmed you. Ask a hub's operator to confirm your organisation as one that hires, or to send you an invitation for employers.
+found-cards = Members of other hubs
+found-cards-why = Only confirmed employers see their profiles. A card shows a member's occupation and a few self-declared skills.
+found-cards-at = { $hub }: { $cards ->
+    [one] 1 card
+   *[other] { $cards } cards
+}
+find-show-more = Show more
+employer-hubs-title = Hubs that you search
+employer-hubs-partners = Searches also ask their partners: { $hubs }.
+employer-hubs-link = Invitation for employers
+employer-hubs-hint = Paste the link that the hub's operator sent you.
+employer-hubs-not-one = This is not an invitation for employers. Ask the hub's operator for one.
+employer-hubs-join = Join the hub
+employer-hubs-leave = Leave
 complete-fair = The order depends on occupation, skills and certificates only. Nobody can search by age, gender or origin.
 why-occupation = their occupation, { $percent } % like the job
 why-skills = Their skills are { $percent } % like the job
@@ -442,7 +465,7 @@ desk-dismissed = { $n ->
    *[other] { $n } people are hidden as not a fit, and are not told.
 }
 desk-undo = Undo
-desk-no-area = People who publish no area are listed last.
+desk-no-area = People who publish no area are listed last, unless they are a close match.
 desk-back = Back to the list
 desk-contact = Contact
 desk-own-words = In their own words

@@ -1,0 +1,154 @@
+//! What an employer's home knows about reading profiles at hubs: which hubs to ask, and whose profiles its lists hold.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use knackmesh_protocol::{
+    id::NodeId,
+    key::PublicKey,
+    limits::{HUB_SILENCE_MS, SEARCH_CARDS_PER_HUB_MAX},
+    signed::Signed,
+    summary::Summary,
+    text::shown,
+};
+
+use crate::{
+    api::{
+        Error,
+        hub::{
+            membership::label_of,
+            search::{Held, HubOutcome, HubSearch, Readable},
+        },
+        search::cards::{CardRow, HubCards},
+    },
+    clock::now,
+    open_home::OpenHome,
+    store::{Listed, StoreError, records},
+};
+
+/// Above every sequence, and still no erasure.
+const ANY_SEQUENCE: u64 = u64::MAX - 1;
+
+/// The hub that alone knows whether a profile still stands. No tombstone tells of a restricted one.
+pub(crate) fn keeper_of(summary: &Signed<Summary>) -> Option<NodeId> {
+    summary.is_restricted().then(|| summary.body().reach().node().clone())
+}
+
+pub(crate) fn held_among<'a>(summaries: impl IntoIterator<Item = &'a Signed<Summary>>) -> Held {
+    let current = summaries.into_iter().filter(|one| one.body().is_current(now()));
+    current.filter_map(|one| Some((one.body().view(), keeper_of(one)?))).collect()
+}
+
+#[knackmesh_macros::operations]
+impl OpenHome {
+    /// `None` unless a hub has admitted this home as an employer. Nobody else's searches show the root key to a hub.
+    #[operation(name = GetReadable)]
+    pub(crate) fn readable(&self) -> Result<Option<Readable>, Error> {
+        let hubs = self.own_hubs()?;
+        if hubs.joined.iter().all(|joined| joined.is_guest) {
+            return Ok(None);
+        }
+        let mut partners = self.partner_hubs()?;
+        let is_joined = |hub: &NodeId| hubs.joined.iter().any(|joined| joined.hub.node == *hub);
+        let mut named = BTreeSet::new();
+        partners.retain(|one| is_joined(&one.via) && !is_joined(&one.node) && named.insert(one.node.clone()));
+        let silent = self.silent_hubs()?.into_iter().map(|(hub, _)| hub).collect();
+        Ok(Some(Readable { hubs, partners, silent }))
+    }
+
+    fn silent_hubs(&self) -> Result<Vec<(NodeId, knackmesh_protocol::time::Timestamp)>, StoreError> {
+        let mut silent = self.store.get(records::SILENT_HUBS)?.unwrap_or_default();
+        silent.retain(|(_, at)| (*at..at.plus_ms(HUB_SILENCE_MS)).contains(&now()));
+        Ok(silent)
+    }
+
+    /// It is stored, since each command is a process of its own.
+    pub(super) fn note_silence(&self, hub: NodeId) -> Result<(), StoreError> {
+        let (mut silent, revision) = (self.silent_hubs()?, self.store.revision());
+        silent.retain(|(other, _)| *other != hub);
+        silent.push((hub, now()));
+        self.store.put(records::SILENT_HUBS, &silent)?;
+        self.store.mute_since(revision);
+        Ok(())
+    }
+
+    /// Whether the owner has yet to be told that hubs see its name and searches. True only once.
+    pub(crate) fn tells_of_reading(&mut self) -> bool {
+        if matches!(self.store.get(records::READING_TOLD), Ok(Some(true))) {
+            return false;
+        }
+        let noted = self.store.put(records::READING_TOLD, &true).map_err(Error::from);
+        if let Err(error) = self.commit(noted) {
+            tracing::debug!(%error, "the next search tells again who sees it");
+        }
+        true
+    }
+
+    /// The profiles for employers in the last query and on the shortlist.
+    #[operation(name = ListHeldProfiles, Computer, role = Recruiter)]
+    pub(crate) fn held_profiles(&self) -> Result<Held, Error> {
+        let mut held = held_among(&self.queried_summaries()?);
+        let listed = self.store.shortlist.all(now())?.into_iter().map(|(_, listed)| listed);
+        let standing = listed.filter(|listed| listed.published_until > now());
+        held.extend(standing.filter_map(|listed| Some((listed.view, listed.hub?))));
+        Ok(held)
+    }
+
+    /// Those of `views` that a list holds as profiles for employers.
+    #[operation(name = ListHeldAmong, tuple, Computer, Internal)]
+    pub(crate) fn held_profiles_among(&self, views: &[PublicKey]) -> Result<Held, Error> {
+        let (jobs, mut held) = (self.store.saved_jobs(), self.held_profiles()?);
+        let views = BTreeSet::from_iter(views.iter().copied());
+        held.retain(|view, _| views.contains(view));
+        for job in jobs.numbers(false)? {
+            for head in jobs.match_heads(job, now())? {
+                if head.view.parse::<PublicKey>().is_ok_and(|view| views.contains(&view)) {
+                    let matched = jobs.matched(job, &head.view)?;
+                    held.extend(held_among(matched.as_ref().map(|one| &one.summary)));
+                }
+            }
+        }
+        Ok(held)
+    }
+
+    /// Takes people whom no hub delivers any more out of all lists. Whether they withdrew or hide, nobody here can tell.
+    #[operation(tuple, Computer, role = Recruiter)]
+    pub(crate) fn forget_unreadable(&mut self, views: &[PublicKey]) -> Result<(), Error> {
+        for (_, listed) in self.store.shortlist.all(now())? {
+            if listed.hub.is_some() && listed.published_until > now() && views.contains(&listed.view) {
+                self.store.shortlist.put(&Listed { published_until: now(), ..listed })?;
+            }
+        }
+        Ok(self.forget_withdrawn(&Vec::from_iter(views.iter().map(|view| (*view, ANY_SEQUENCE))))?)
+    }
+
+    /// The cards of a search by their hubs, without those of hubs whose profiles it has read.
+    pub(crate) fn cards_by_hub(&self, cards: &[Signed<Summary>], hubs: &[HubSearch]) -> Vec<HubCards> {
+        let mut by_hub = BTreeMap::<&NodeId, Vec<CardRow>>::new();
+        for card in cards.iter().map(Signed::body) {
+            let (rows, content) = (by_hub.entry(card.reach().node()).or_default(), card.content());
+            if rows.len() < SEARCH_CARDS_PER_HUB_MAX {
+                let skills = Vec::from_iter(content.claims().iter().map(|claim| claim.skill().clone()));
+                let labels = skills.iter().map(|skill| content.label(skill, &self.vocabulary)).collect();
+                let region = content.terms().region.clone();
+                rows.push(CardRow { card: card.view().to_string(), skills, labels, region });
+            }
+        }
+        let mut all = Vec::new();
+        for (hub, cards) in by_hub {
+            let node = hub.to_string();
+            let asked = hubs.iter().find(|asked| asked.node == node);
+            // Beside the profiles, their number would tell an employer that somebody hides.
+            if asked.is_some_and(|asked| asked.profiles.is_some_and(HubOutcome::is_of_reader)) {
+                continue;
+            }
+            let unknown = || shown(&label_of(&knackmesh_protocol::hub::HubAddress::of(hub.clone()), ""));
+            all.push(HubCards {
+                label: asked.map_or_else(unknown, |asked| asked.label.clone()),
+                node,
+                cards,
+            });
+        }
+        all.sort_by_key(|hub| std::cmp::Reverse(hub.cards.len()));
+        all
+    }
+}
