@@ -4,6 +4,10 @@
 //! model with steps of a minute. Finding a holder is not modelled: whoever has been online once can be asked.
 //!
 //! Hubs can end. A member then moves to another, and employers send their open inquiries there again.
+//!
+//! With `[hubs.audience]` members publish, and an employer can ask only those whom a search has found.
+
+mod audience;
 
 use std::collections::VecDeque;
 
@@ -12,7 +16,7 @@ use knackmesh_protocol::{
         HubAddress,
         memory::Memory,
         request::{Action, Order, Request, Response},
-        rules::{Hub, Next, Settings},
+        rules::{Hub, Next, Outcome, Settings},
         sealed::{Body, Message, Sealed, conversation_key},
     },
     id::{Id, NodeId},
@@ -23,7 +27,11 @@ use knackmesh_protocol::{
 };
 use rand_chacha::ChaCha20Rng;
 
+use self::audience::Audience;
+pub(crate) use self::audience::Choices;
+pub use self::audience::Readings;
 use crate::{
+    checks::Violation,
     churn::{Churn, Stay},
     plan::{Full, Share},
     population::{Population, identity},
@@ -120,6 +128,7 @@ struct Node {
 /// A hub, and what it has received.
 struct Server {
     hub: Hub,
+    key: SecretKey,
     id: NodeId,
     storage: Memory,
     requests: u64,
@@ -131,16 +140,22 @@ impl Server {
     fn new(seed: u64, number: u32, failure: &Failure) -> Self {
         let key = SecretKey::from_seed(bytes(&mut entry(seed, "hubs", number as usize)));
         let id = NodeId::of(&key.public());
-        let hub = Hub::new(key, Settings::new(HubAddress::of(id.clone())));
+        let hub = Hub::new(key.clone(), Settings::new(HubAddress::of(id.clone())));
         let end_ms = (number < failure.hubs).then_some(failure.at_ms);
-        Server { hub, id, storage: Memory::default(), requests: 0, bytes: 0, end_ms }
+        Server { hub, key, id, storage: Memory::default(), requests: 0, bytes: 0, end_ms }
     }
 
     fn has_ended(&self, now_ms: u64) -> bool {
         self.end_ms.is_some_and(|end_ms| end_ms <= now_ms)
     }
 
-    fn order(&mut self, now_ms: u64, from: &Contact, signer: &SecretKey, action: Action) -> Option<Response> {
+    fn outcome(
+        &mut self,
+        now_ms: u64,
+        from: &Contact,
+        signer: &SecretKey,
+        action: Action,
+    ) -> Option<Outcome> {
         if self.has_ended(now_ms) {
             return None;
         }
@@ -149,7 +164,11 @@ impl Server {
         let request = wire::encode(&Request::Order(order));
         self.requests += 1;
         self.bytes += request.len() as u64;
-        match self.hub.handle(&mut self.storage, now, from, &request).ok()?.next {
+        self.hub.handle(&mut self.storage, now, from, &request).ok()
+    }
+
+    fn order(&mut self, now_ms: u64, from: &Contact, signer: &SecretKey, action: Action) -> Option<Response> {
+        match self.outcome(now_ms, from, signer, action)?.next {
             Next::Respond(Response::Denied(_)) => None,
             Next::Respond(response) => Some(response),
             _ => None,
@@ -193,6 +212,8 @@ pub struct Run {
     /// Inquiries that may yet be answered directly.
     direct: Vec<usize>,
     servers: Vec<Server>,
+    audience: Option<Audience>,
+    violation: Option<Violation>,
 }
 
 impl Run {
@@ -227,6 +248,10 @@ impl Run {
             node.hub = hub as usize;
             node.planned_move = failure.move_from(hub, hubs, &mut stream(seed, holder, "move"));
         }
+        let mut servers = Vec::from_iter((0..hubs).map(|number| Server::new(seed, number, &failure)));
+        let choices = file.audience_choices();
+        let audience = choices
+            .map(|choices| Audience::new(seed, choices, scenario.employers, file.duration.0, &mut servers));
         Run {
             duration_ms: file.duration.0,
             now_ms: 0,
@@ -237,7 +262,9 @@ impl Run {
             choices: entry(seed, "holders", 0),
             inquiries: Vec::new(),
             direct: Vec::new(),
-            servers: (0..hubs).map(|number| Server::new(seed, number, &failure)).collect(),
+            servers,
+            audience,
+            violation: None,
         }
     }
 
@@ -275,6 +302,16 @@ impl Run {
         })
     }
 
+    /// `None` unless members publish.
+    pub fn readings(&self) -> Option<Readings> {
+        self.audience.as_ref().map(|audience| audience.readings)
+    }
+
+    /// The broken promise that has stopped the run.
+    pub fn violation(&self) -> Option<&Violation> {
+        self.violation.as_ref()
+    }
+
     /// Orders that the hubs have received.
     pub fn requests(&self) -> u64 {
         self.servers.iter().map(|server| server.requests).sum()
@@ -300,18 +337,21 @@ impl Run {
         *hasher.update(&self.requests().to_le_bytes()).finalize().as_bytes()
     }
 
-    /// Lets time pass until `until_ms`, or to the plan's end if that is earlier.
+    /// Lets time pass until `until_ms`, or to the plan's end or a [violation](Run::violation) if that is earlier.
     pub fn advance(&mut self, until_ms: u64) {
         let until_ms = until_ms.min(self.duration_ms);
-        while self.now_ms < until_ms {
+        while self.now_ms < until_ms && self.violation.is_none() {
             if self.now_ms.is_multiple_of(STEP_MS) {
-                self.step();
+                self.violation = self.step().err();
+            }
+            if self.violation.is_some() {
+                return;
             }
             self.now_ms = until_ms.min((self.now_ms / STEP_MS + 1) * STEP_MS);
         }
     }
 
-    fn step(&mut self) {
+    fn step(&mut self) -> Result<(), Violation> {
         let now_ms = self.now_ms;
         while let Some(&(at, employer)) = self.agenda.front()
             && at <= now_ms
@@ -321,6 +361,9 @@ impl Run {
         }
         for server in &mut self.servers {
             while server.hub.expire(&mut server.storage, START.plus_ms(now_ms), 100) == Ok(true) {}
+        }
+        if let Some(audience) = &mut self.audience {
+            audience.tend(now_ms, &mut self.servers)?;
         }
         for number in 0..self.nodes() {
             let node = &mut self.nodes[number as usize];
@@ -338,7 +381,7 @@ impl Run {
             if is_due {
                 node.fetch_ms = now_ms + FETCH_MS;
             }
-            let has_written = self.inquire(number);
+            let has_written = self.inquire(number)?;
             if is_due && number < self.employers {
                 self.follow_members(number);
                 self.fetch_answers(number);
@@ -350,6 +393,7 @@ impl Run {
             }
         }
         self.meet_directly();
+        Ok(())
     }
 
     fn contact(&self, number: u32) -> Contact {
@@ -357,14 +401,22 @@ impl Run {
     }
 
     /// Writes the inquiries that a person intends, each to a drawn holder; says whether there were any.
-    fn inquire(&mut self, employer: u32) -> bool {
+    fn inquire(&mut self, employer: u32) -> Result<bool, Violation> {
         if self.members.is_empty() {
-            return false;
+            return Ok(false);
         }
         let intended = std::mem::take(&mut self.nodes[employer as usize].intended);
         for _ in 0..intended {
-            let (index, holder) =
-                (self.inquiries.len(), self.members[place(&mut self.choices, self.members.len())]);
+            let searcher = (employer, &self.nodes[employer as usize].identity);
+            let found = match &mut self.audience {
+                Some(audience) => Some(audience.search(self.now_ms, searcher, &mut self.servers)?),
+                None => None,
+            };
+            let found = found.as_deref().unwrap_or(&self.members);
+            if found.is_empty() {
+                continue;
+            }
+            let (index, holder) = (self.inquiries.len(), found[place(&mut self.choices, found.len())]);
             self.direct.push(index);
             let asked_ms = self.now_ms;
             self.inquiries.push(Inquiry {
@@ -376,7 +428,7 @@ impl Run {
             });
             self.write(index);
         }
-        intended > 0
+        Ok(intended > 0)
     }
 
     /// Seals an inquiry for the hub that its holder uses now.
@@ -431,6 +483,9 @@ impl Run {
             let open = Action::Open { code: String::new(), node: from.node.clone() };
             if server.order(now_ms, &from, view, open).is_some() && !self.members.contains(&holder) {
                 self.members.push(holder);
+            }
+            if let Some(audience) = &mut self.audience {
+                audience.publish(now_ms, (holder, view, &from), (node.hub, &mut *server));
             }
         }
         for asked in server.fetch(now_ms, &from, view, view.public(), view) {

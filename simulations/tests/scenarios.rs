@@ -39,6 +39,7 @@ fn small(name: &str, fidelity: &str) -> Vec<Assignment> {
         _ if name == "hub-failure" => {
             &["duration=3 d", "queries.0.until=36 h", "hubs.end_at=40 h", "hubs.move_after=1 h"]
         }
+        _ if name == "audiences" => &["duration=2 h", "queries.0.until=90 min"],
         "index_hubs" => {
             &["duration=3 min", "population.professionals=60", "population.hubs=2", "population.index_hubs=5"]
         }
@@ -175,6 +176,7 @@ fn full(name: &str, file: &Full) -> Value {
 fn hubs(file: &Full) -> Value {
     let mut run = hubs::Run::new(file, 1);
     run.advance(u64::MAX);
+    assert_eq!(run.violation(), None);
     let inquiries = run.inquiries();
     json!({
         "trace_hash": hex(run.trace_hash()),

@@ -66,6 +66,7 @@ shipped! {
     }
     "hubs", "Hubs and index hubs" {
         "hub-failure" with "evenings.csv" => "How many inquiries are lost when one of several hubs ends?",
+        "audiences" => "Does a profile for employers reach only those whom its member chose?",
         "index-hubs" => "Is everybody found while index hubs fail or omit people?",
         "index-hubs-flood" => "Does a quota keep fake members from filling an index hub?",
     }

@@ -68,6 +68,22 @@ fn nothing_is_answered_after_the_last_hub_has_ended() {
 }
 
 #[test]
+fn a_profile_for_employers_reaches_all_of_its_readers_and_nobody_else() {
+    let readings = |settings: &[&str]| {
+        let mut run = Run::new(&full(Shipped::named("audiences").unwrap().plan(&assignments(settings))), 1);
+        run.advance(u64::MAX);
+        assert_eq!(run.violation(), None);
+        assert!(run.is_over() && run.inquiries().iter().any(|inquiry| inquiry.with_hub_ms.is_some()));
+        run.readings().unwrap()
+    };
+    let mixed = readings(&[]);
+    assert!([mixed.delivered, mixed.withheld, mixed.public, mixed.cards].iter().all(|n| *n > 0), "{mixed:?}");
+    assert_eq!(mixed.missed, 0);
+    let strangers = readings(&["hubs.audience.confirmed=0 %"]);
+    assert_eq!((strangers.delivered, strangers.public, strangers.cards), (0, mixed.public, mixed.cards));
+}
+
+#[test]
 fn every_key_for_index_hubs_reaches_the_engine() {
     let settings =
         ["population.hubs=5", "population.employers=7", "index_hubs.flooding_hubs=3", "index_hubs.quota=99"];

@@ -92,7 +92,11 @@ fn replay_hubs(file: &Full, seed: u64, until_ms: u64) -> Replayed {
     Replayed {
         seed,
         at_ms: run.now_ms(),
-        ending: if run.is_over() { Ending::Whole } else { Ending::Interrupted },
+        ending: match run.violation() {
+            Some(violation) => violation.clone().into(),
+            None if run.is_over() => Ending::Whole,
+            None => Ending::Interrupted,
+        },
         events: run.requests(),
         trace_hash: hex(&run.trace_hash()),
         nodes: Vec::new(),

@@ -5,12 +5,12 @@ use serde::{Deserialize, Serialize};
 
 use super::{Amount, Full};
 use crate::{
-    hubs::Failure,
+    hubs::{Choices, Failure},
     index_hubs::{MINUTE_MS, Settings},
     plan::units::{Duration, Share},
 };
 
-/// Hubs that end for good, and their members who move. For `fidelity = "hubs"`.
+/// Hubs that end for good, their members who move, and who may read them. For `fidelity = "hubs"`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
 pub(in crate::plan) struct Hubs {
@@ -23,6 +23,34 @@ pub(in crate::plan) struct Hubs {
     pub moving: Share,
     /// A member moves when first online this long after the end.
     pub move_after: Duration,
+    /// With this table, members publish profiles, and employers search for them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub audience: Option<Audience>,
+}
+
+/// Who may read the members' profiles.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, default)]
+pub(in crate::plan) struct Audience {
+    /// The probability that a member publishes for employers, and not for everybody.
+    pub restricted: Share,
+    /// The probability that such a member admits the employers of her hub's partner. Hubs are partners in pairs.
+    pub partners: Share,
+    /// The probability that she hides from one drawn employer.
+    pub hiding: Share,
+    /// The probability that a hub has confirmed an employer. Employers are spread evenly over the hubs.
+    pub confirmed: Share,
+}
+
+impl Default for Audience {
+    fn default() -> Self {
+        Audience {
+            restricted: Share::WHOLE,
+            partners: Share::WHOLE,
+            hiding: Share(0),
+            confirmed: Share::WHOLE,
+        }
+    }
 }
 
 impl Default for Hubs {
@@ -32,6 +60,7 @@ impl Default for Hubs {
             end_at: None,
             moving: Share::WHOLE,
             move_after: Duration(86_400_000),
+            audience: None,
         }
     }
 }
@@ -63,13 +92,18 @@ impl Full {
     }
 
     pub(crate) fn hub_failure(&self) -> Failure {
-        let Hubs { ending, end_at, moving, move_after } = self.hubs.unwrap_or_default();
+        let Hubs { ending, end_at, moving, move_after, .. } = self.hubs.unwrap_or_default();
         Failure {
             hubs: ending.of_total(self.hub_count()),
             at_ms: end_at.map_or(self.duration.0 / 2, |at| at.0),
             moving,
             move_after_ms: move_after.0,
         }
+    }
+
+    pub(crate) fn audience_choices(&self) -> Option<Choices> {
+        let Audience { restricted, partners, hiding, confirmed } = self.hubs?.audience?;
+        Some(Choices { restricted, partners, hiding, confirmed })
     }
 
     /// What [`crate::index_hubs::Run`] takes. The first minute of `duration` is the warm-up.

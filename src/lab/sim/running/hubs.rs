@@ -31,7 +31,7 @@ impl Engine for Run {
     /// A size is in milliseconds. It is capped at an hour, since an idle night says nothing of the cost of the next day.
     fn part(&mut self, size: u64) -> Result<(), Ending> {
         self.advance(Run::now_ms(self).saturating_add(size.min(3_600_000)));
-        Ok(())
+        self.violation().map_or(Ok(()), |violation| Err(violation.clone().into()))
     }
 
     fn tables(&self, record: &mut Record) {
@@ -44,6 +44,16 @@ impl Engine for Run {
             received: None,
             received_bytes: None,
         }];
+        if let Some(readings) = self.readings() {
+            let counts = [
+                ("profiles_delivered", readings.delivered),
+                ("profiles_withheld", readings.withheld),
+                ("profiles_missed", readings.missed),
+                ("public_profiles", readings.public),
+                ("cards_announced", readings.cards),
+            ];
+            record.summary.extend(counts.map(|(name, count)| (name.to_owned(), Some(count as f64))));
+        }
         if let Some(losses) = self.losses() {
             let counts = [
                 ("hubs_ended", losses.hubs),
