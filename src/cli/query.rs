@@ -238,6 +238,7 @@ fn print_cards(report: &SearchReport) {
             let region = card.region.as_ref().map(|region| format!("; {region}")).unwrap_or_default();
             data!("  {}  {}{region}", card.card, shown(&card.labels.join(", ")));
         }
+        data!("  to invite one to apply: knack job invite JOB CARD --hub {}", hub.node);
     }
 }
 

@@ -10,6 +10,8 @@ pub(crate) mod errand;
 pub(crate) mod exchange;
 pub(crate) mod gateway;
 pub(crate) mod health;
+#[doc(hidden)]
+pub mod hiring_contact;
 pub(crate) mod location;
 pub(crate) mod mail_texts;
 mod membership;

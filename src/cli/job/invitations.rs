@@ -5,7 +5,14 @@ use std::process::ExitCode;
 use knackmesh_protocol::{id::NodeId, key::PublicKey, text::shown};
 use serde::Serialize;
 
-use crate::{Outcome, Screen, client, home::Home, hub::jobs::own_job, screen::table, taxonomies};
+use crate::{
+    Outcome, Screen, client,
+    client::{hub::hiring_contact::HiringContact, partial::Partial},
+    home::Home,
+    hub::jobs::own_job,
+    screen::table,
+    taxonomies,
+};
 
 /// Invite the person behind a card to apply for one of your posted jobs
 ///
@@ -31,14 +38,24 @@ pub struct Invite {
 struct Invited {
     card: String,
     posting: String,
+    /// Where you ask that hub to confirm you, so that you can read its profiles.
+    hub: Option<HiringContact>,
 }
 
 impl Invite {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
         let knack = client(home);
         let posting = own_job(&knack, &self.job).await?;
-        knack.jobs().invite_card(self.hub, self.card, posting).await?;
-        let report = Invited { card: self.card.to_string(), posting: posting.to_string() };
+        knack.jobs().invite_card(self.hub.clone(), self.card, posting).await?;
+        let hub = knack.hub().hiring_contact(self.hub).await.or_log("the hub's contact");
+        if let Some(place) = hub
+            .as_ref()
+            .map(|hub| hub.form.as_ref().unwrap_or(&hub.contact))
+            .filter(|place| !place.is_empty())
+        {
+            screen.say(&format!("to read this hub's profiles, ask it to confirm you: {place}"));
+        }
+        let report = Invited { card: self.card.to_string(), posting: posting.to_string(), hub };
         screen
             .show(&report, || data!("the hub has your invitation; you hear back only if the person applies"));
         Ok(ExitCode::SUCCESS)

@@ -105,6 +105,12 @@ impl Hubs<'_> {
         Ok(self.greet(&target).await?.0)
     }
 
+    /// The same, also through one of the owner's hubs, which could forge it.
+    pub(super) async fn info_by_any_route(&self, hub: &HubAddress) -> Result<Info, Error> {
+        let own = Gateway::all(self.stored_hubs().await?);
+        Ok(self.greet(&Target::new(hub, None, own, true, self.client.tenancy.is_some())).await?.0)
+    }
+
     /// Greets the owner's hubs, and returns the labels of those that are down and whether any is up. This client then fails
     /// every request to the former at once, so it must be one that lasts for a single command.
     pub(super) async fn probe(&self, patience: Duration) -> Result<(Vec<String>, bool), Error> {

@@ -75,6 +75,7 @@ pub(super) fn cards(site: &Site, language: Language, hubs: &[HubCards]) -> Marku
                 p.soft { (language.say("found-cards-why")) }
                 @for hub in hubs {
                     h3 { (language.with("found-cards-at", [("hub", hub.label.as_str().into()), ("cards", hub.cards.len().into())])) }
+                    (super::inviting::confirmation_link(language, &hub.node))
                     ul.panel.ruled-list {
                         @for card in &hub.cards {
                             li.row-head {
@@ -82,6 +83,7 @@ pub(super) fn cards(site: &Site, language: Language, hubs: &[HubCards]) -> Marku
                                     (Vec::from_iter(card.skills.iter().map(|skill| labels.of(skill))).join(", "))
                                     @if let Some(region) = &card.region { " · " (places::region(language, region)) }
                                 }
+                                (super::inviting::link(language, &hub.node, &card.card))
                             }
                         }
                     }

@@ -10,6 +10,7 @@ mod details;
 mod editing;
 pub(super) mod finding;
 mod hubs;
+mod inviting;
 pub(super) mod marks;
 mod matrix;
 mod notes;
@@ -69,6 +70,9 @@ screens! { v:
     get "/find/{search}" Recruiter => results::show(&v.site, v.language, v.number(1), &v.sent).await,
     get "/find/{search}/compare" Recruiter => results::compare(&v.site, v.language, v.number(1), &v.sent).await,
     post "/find/{search}/save" Recruiter [Independent] => finding::save(&v.site, v.language, v.number(1)).await,
+    get "/cards/hub" Recruiter => inviting::show_hub(&v.site, &form::Form::of(v.language, v.sent)).await,
+    get "/cards/invite" Recruiter => inviting::show(&v.site, &form::Form::of(v.language, v.sent)).await,
+    post "/cards/invite" Recruiter [Independent] => inviting::send(&v.site, form::Form::of(v.language, v.sent)).await,
     get "/employer-hubs" Recruiter => hubs::show(&v.site, &form::Form::new(v.language)).await,
     post "/employer-hubs" Owner [Independent] => hubs::join(&v.site, form::Form::of(v.language, v.sent)).await,
     post "/employer-hubs/leave" Owner [Independent] => hubs::leave(&v.site, form::Form::of(v.language, v.sent)).await,

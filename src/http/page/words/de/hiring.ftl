@@ -350,6 +350,20 @@ found-hubs-see = Ihre Hubs und deren Partner sehen den Namen Ihrer Organisation 
 found-unconfirmed = Mitglieder zeigen ihr Profil nur bestätigten Arbeitgebern, und kein Hub hat Sie bestätigt. Bitten Sie den Betreiber eines Hubs, Ihre Organisation als Arbeitgeber zu bestätigen oder Ihnen eine Einladung für Arbeitgeber zu senden.
 found-cards = Mitglieder anderer Hubs
 found-cards-why = Nur bestätigte Arbeitgeber sehen ihre Profile. Eine Karte zeigt den Beruf eines Mitglieds und einige selbst angegebene Kenntnisse.
+card-invite = Zur Bewerbung einladen
+card-invite-how = Diese Person sieht Ihre Stelle und sonst nichts. Sie hören nur von ihr, wenn sie sich bewirbt.
+card-job = Stelle
+card-send = Einladung senden
+card-invited = Der Hub hat Ihre Einladung.
+card-search-again = Neue Suche
+card-no-job = Sie können nur zu einer ausgeschriebenen Stelle einladen.
+card-post-job = Stelle ausschreiben
+card-ask = Um Bestätigung bitten
+card-ask-how = { $hub } zeigt die Profile seiner Mitglieder den Arbeitgebern, die der Hub bestätigt hat.
+card-ask-form = Formular des Hubs öffnen
+card-ask-contact = Kontakt: { $contact }
+card-ask-nobody = Dieser Hub nennt weder Website noch Kontakt.
+card-ask-then = Stimmt der Hub zu, erhalten Sie einen Link. Geben Sie ihn hier ein:
 found-cards-at = { $hub }: { $cards ->
     [one] 1 Karte
    *[other] { $cards } Karten

@@ -350,6 +350,20 @@ found-hubs-see = Your hubs and their partners see your organisation's name and w
 found-unconfirmed = Members show their profiles only to confirmed employers, and no hub has confirmed you. Ask a hub's operator to confirm your organisation as one that hires, or to send you an invitation for employers.
 found-cards = Members of other hubs
 found-cards-why = Only confirmed employers see their profiles. A card shows a member's occupation and a few self-declared skills.
+card-invite = Invite to apply
+card-invite-how = This person is shown your job, and nothing else. You hear back only if they apply.
+card-job = Job
+card-send = Send the invitation
+card-invited = The hub has your invitation.
+card-search-again = New search
+card-no-job = You can invite people only to a posted job.
+card-post-job = Post a job
+card-ask = Ask to be confirmed
+card-ask-how = { $hub } shows its members' profiles to the employers that it has confirmed.
+card-ask-form = Open the hub's form
+card-ask-contact = Its contact: { $contact }
+card-ask-nobody = This hub names no website or contact.
+card-ask-then = If it agrees, you get a link. Enter that link here:
 found-cards-at = { $hub }: { $cards ->
     [one] 1 card
    *[other] { $cards } cards
