@@ -14,6 +14,7 @@ mod jobs;
 mod licences;
 mod messages;
 mod own_words;
+mod particulars;
 mod pickup;
 mod place;
 mod professions;

@@ -165,6 +165,7 @@ pub mod wallet {
         PaperCertificate, PassedOver, Suggested, Wallet,
     };
     pub use knackmesh_client::wallet::{
+        particulars::ParticularsEdit,
         profile::{ProfileEdit, Reading},
         source::Fetching,
     };

@@ -2,6 +2,7 @@
 
 mod durability;
 mod exactness;
+mod particulars;
 
 use std::sync::Arc;
 

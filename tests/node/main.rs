@@ -26,6 +26,7 @@ mod notices;
 mod obtaining;
 mod own_words;
 mod pair;
+mod particulars;
 mod people;
 mod places;
 mod presentation;

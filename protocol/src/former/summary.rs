@@ -243,6 +243,17 @@ mod tests {
     }
 
     #[test]
+    fn a_self_declared_level_3_may_be_invented_and_is_dropped() {
+        let mut former = content(&[], "");
+        let claim =
+            |n: u8| Claim::bare(SkillId::known(format!("urn:skill:{n}")), Level::try_from(n).unwrap());
+        former.claims = [4, 3, 2].map(claim).into();
+        let lifted = lift(&body(former)).unwrap();
+        let levels = lifted.content().claims().iter().map(|claim| claim.level().map(Level::get));
+        assert_eq!(Vec::from_iter(levels), [Some(4), None, Some(2)]);
+    }
+
+    #[test]
     fn in_format_2_the_same_claims_and_headline_stay_what_they_are() {
         let literal: Content = wire::decode_kept(&wire::encode(&content(&IDS, HEADLINE))).unwrap();
         let typed = signed_again(literal);

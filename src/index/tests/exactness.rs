@@ -113,7 +113,12 @@ fn trusting_all() -> TrustList {
 }
 
 /// Asserts that the index nominates exactly the summaries held that match, and the best of them first.
-fn check(index: &SummaryIndex, held: &BTreeMap<PublicKey, Summary>, query: &Query, vocabulary: &Vocabulary) {
+pub(super) fn check(
+    index: &SummaryIndex,
+    held: &BTreeMap<PublicKey, Summary>,
+    query: &Query,
+    vocabulary: &Vocabulary,
+) {
     check_at(index, held, query, vocabulary, now());
 }
 

@@ -9,7 +9,7 @@ use knackmesh_protocol::{
     keywords::OwnWords,
     limits::LEASE_DEFAULT_MS,
     signed::Signed,
-    summary::{Reach, Selection, Summary, Terms},
+    summary::{Particulars, Reach, Selection, Summary, Terms},
     vocabulary::Vocabulary,
 };
 
@@ -31,6 +31,11 @@ pub(super) fn summary(draft: &ProfileDraft, words: OwnWords, vocabulary: &Vocabu
     let (key, now) = (SecretKey::from_seed([1; 32]), now());
     let mut selection = Selection::new(&[], &draft.claims(), vocabulary, &key);
     selection.set_words(words);
+    selection.set_particulars(Particulars {
+        experience: draft.experience.as_ref().map(|one| one.value),
+        education: draft.education.as_ref().map(|one| one.value),
+        ..Particulars::default()
+    });
     let (content, _) = selection.content(Terms::default(), vocabulary).ok()?;
     let consent = Consent::give(key.public(), content, Present::Ask, now, LEASE_DEFAULT_MS).ok()?;
     let node = NodeId::from_bytes(vec![0; 34])?;

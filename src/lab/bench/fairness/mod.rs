@@ -201,6 +201,10 @@ fn outcomes(person: &ProfileDraft, queries: &[(String, Query)], vocabulary: &Voc
         ("title", &person.offers.titles),
         ("keyword", &person.offers.keywords),
         ("further keyword", &person.offers.further),
+        // The experience band is not compared: it alone may differ, with the years worked.
+        ("latest role", &person.latest_role.iter().map(|one| one.value.clone()).collect()),
+        ("education", &person.education.iter().map(|one| one.value.to_string()).collect()),
+        ("fluency", &person.fluency.iter().map(|(language, how)| format!("{language} {how}")).collect()),
         ("language", &person.languages.iter().map(ToString::to_string).collect()),
     ] {
         all.extend(texts.iter().map(|text| format!("{kind} {text}")));
