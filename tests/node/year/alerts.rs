@@ -11,8 +11,13 @@ const COOK: usize = 3;
 const SILENT: usize = 6;
 
 fn post(desk: &mut Browser, title: &str, town: &str) {
+    post_with(desk, title, &format!("{town}, United Kingdom"));
+}
+
+/// `facts` begin with the location.
+fn post_with(desk: &mut Browser, title: &str, facts: &str) {
     let skill = if title.contains("Cook") { "use cooking techniques" } else { "install electric switches" };
-    let advert = format!("{title}\nLocation: {town}, United Kingdom\n\nRequirements:\n- {skill}\n");
+    let advert = format!("{title}\nLocation: {facts}\n\nRequirements:\n- {skill}\n");
     desk.go(&format!("{WORK}/hire/new")).fill("Job advert", &advert).press("Read the advert");
     desk.press("Save and find matches").follow("Post this job").proceed();
     world::sleep(world::DAY / 24);
@@ -62,6 +67,35 @@ fn a_weekly_e_mail_names_each_job_that_fits_once() {
     assert_eq!(guild.days_of(&address(SILENT), SUBJECT), [0_u32; 0]);
     // The hub still has her address.
     guild.sign_in(second.link("/app/jobs"), ELECTRICIAN).follow("Home").press(START).sees("alert is on");
+}
+
+#[test]
+#[virtual_time]
+fn her_published_wishes_decide_what_her_alert_sends() {
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.open_workspace(&mut console, "Sample Works", RECRUITER, false);
+    let home = guild.computer("member", &[]);
+    guild.confirm_address(&home, ELECTRICIAN);
+    let options = "profile|--claim=electrician|--town=Leeds, GB|--travel=30|--publish-travel=yes|--hours=full-time|\
+        --open-to=Canteen Cook|--contract=permanent|--pay=35000 GBP a year";
+    home.run(&Vec::from_iter(options.split('|'))).ok();
+    home.run(&["publish"]).ok();
+    home.json(&["job", "alert", "--on"]);
+    let jobs = [
+        ("Site Electrician", "Leeds, United Kingdom\nSalary: £34,000 - £38,000 a year", true),
+        ("Canteen Cook", "Leeds, United Kingdom", true),
+        ("School Cook", "Leeds, United Kingdom", false),
+        ("Harbour Electrician", "Plymouth, United Kingdom", false),
+        ("Plant Electrician", "Leeds, United Kingdom\nSalary: £28,000 - £30,000 a year", false),
+        ("Night Electrician", "Leeds, United Kingdom\nHours: part time", false),
+        ("Temporary Electrician", "Leeds, United Kingdom", false),
+    ];
+    for (title, facts, _) in jobs {
+        post_with(&mut desk, title, facts);
+    }
+    world::advance(2);
+    let sent = guild.mail.read(&address(ELECTRICIAN), SUBJECT).text;
+    assert_eq!(jobs.map(|(title, ..)| sent.contains(title)), jobs.map(|(.., is_sent)| is_sent), "{sent}");
 }
 
 #[test]
