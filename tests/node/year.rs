@@ -12,6 +12,7 @@ mod badges;
 mod bars;
 mod board;
 mod browser;
+mod cards;
 mod checklist;
 mod clock;
 mod closing;

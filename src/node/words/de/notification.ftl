@@ -101,8 +101,8 @@ alert-mail-words = { $n ->
        *[other] { $n } neue Stellen passen
     } zu „{ $words }“.
 alert-mail-invited = { $n ->
-        [one] Sie sind eingeladen, sich auf eine Stelle zu bewerben. Der Arbeitgeber kennt nur Ihre Kurzkarte.
-       *[other] Sie sind eingeladen, sich auf { $n } Stellen zu bewerben. Die Arbeitgeber kennen nur Ihre Kurzkarte.
+        [one] Sie sind eingeladen, sich auf eine Stelle zu bewerben. Der Arbeitgeber kennt nur Ihre Karte.
+       *[other] Sie sind eingeladen, sich auf { $n } Stellen zu bewerben. Die Arbeitgeber kennen nur Ihre Karte.
     }
 alert-mail-invitation = Einladung: { $job }
 alert-mail-newest = Dies sind die neuesten { $n }.
