@@ -25,6 +25,8 @@ limits! {
     FIRST_MESSAGES_PER_DAY: u64 = 200;
     /// By how much an operator can multiply the limits of an organisation or a partner.
     READING_FACTOR_MAX: u32 = 100;
+    /// Between two greetings of a partner that reports no changes, while its employers read profiles.
+    PARTNER_READING_POLL_MS: u64 = 60_000;
     /// Readers for which a hub keeps in memory who hides from them.
     READERS_CACHED_MAX: usize = 256;
     /// Jobs in an occupation from which a hub states their median pay.

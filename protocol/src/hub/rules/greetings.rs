@@ -19,7 +19,7 @@ use crate::{
     id::NodeId,
     key::PublicKey,
     limits::{
-        HUB_ORDER_BYTES_MAX, MANIFEST_SUCCESSORS_MAX, PARTNER_GREETING_MS, PARTNER_POLL_MS,
+        HUB_ORDER_BYTES_MAX, MANIFEST_SUCCESSORS_MAX, PARTNER_GREETING_MS, PARTNER_POLL_MS, PARTNER_READING_POLL_MS,
         PARTNER_REQUEST_MAILS_PER_DAY, PARTNER_REQUESTS_MAX, PARTNER_REQUESTS_PER_DAY,
     },
     peer::{Contact, party::Party},
@@ -173,9 +173,13 @@ impl Hub {
             return partners::save(storage, &partner);
         };
         let reports = update.follows && (partner.manifest.is_some() || !update.manifests.is_empty());
+        let pause_ms = match reports {
+            true => PARTNER_GREETING_MS,
+            false if self.has_read(storage, from.as_bytes())? => PARTNER_READING_POLL_MS,
+            false => PARTNER_POLL_MS,
+        };
         // A change since the greeting left has made the next one due at once.
-        partner.due =
-            partner.due.map(|_| now.plus_ms(if reports { PARTNER_GREETING_MS } else { PARTNER_POLL_MS }));
+        partner.due = partner.due.map(|_| now.plus_ms(pause_ms));
         (partner.is_mutual, partner.last_contact, partner.alarm) = (update.follows, Some(now), Alarm::Off);
         partner.other_version = None;
         partners::save(storage, &partner)?;

@@ -52,6 +52,11 @@ fn heading_key() -> Vec<u8> {
     Table::State.key(&[b"directory"])
 }
 
+/// Its row exists once the directory has been made with domains. Partners need them at once, to match hide lists.
+fn with_domains_key() -> Vec<u8> {
+    Table::State.key(&[b"listed domains"])
+}
+
 pub(super) fn load(storage: &dyn Storage, did: &Did) -> Result<Option<OrganisationRecord>> {
     let Some(mut record) = storage.read::<OrganisationRecord>(&record_key(did))? else { return Ok(None) };
     // Whoever then changes or clears the domain keeps it among the proven ones.
@@ -373,6 +378,7 @@ impl Hub {
         // A directory of the future would outrank those of the corrected clock.
         let now = super::clock::trusted(storage, now)?;
         self.publish_manifest(storage, now)?;
+        storage.write(&with_domains_key(), &true, None)?;
         let (hub, mut records) = (self.node.public(), self.organisations(storage)?);
         records.sort_by_key(|record| Reverse(record.since));
         bars::note_reach(storage, now, &records)?;
@@ -439,7 +445,7 @@ impl Hub {
     pub fn tend_directory(&self, storage: &mut dyn Storage, now: Timestamp) -> Result<()> {
         match storage.read::<(Timestamp, String, bool)>(&heading_key())? {
             Some((issued, name, _))
-                if name == self.settings.name && now.since_ms(issued) < DIRECTORY_RENEWAL_MS =>
+                if name == self.settings.name && now.since_ms(issued) < DIRECTORY_RENEWAL_MS && storage.contains(&with_domains_key())? =>
             {
                 self.tend_manifest(storage, now)
             }

@@ -88,6 +88,11 @@ impl Hub {
         (0..READING_DAYS).map(count).collect()
     }
 
+    /// Whether an organisation's account, or a partner's key, has received profiles in the period.
+    pub(super) fn has_read(&self, storage: &dyn Storage, payer: &[u8; 32]) -> Result<bool> {
+        storage.contains(&self.mark("has read", &[payer]))
+    }
+
     fn factor_mark(&self, of: &[u8]) -> Vec<u8> {
         self.mark("reading factor", &[of])
     }
@@ -111,7 +116,7 @@ impl Hub {
         let mut all = Vec::new();
         for reader in Lookup::new(self, storage, now)?.all_readers()? {
             // Most employers of partners have never asked.
-            let has_read = storage.contains(&self.mark("has read", &[&reader.account().0]))?;
+            let has_read = self.has_read(storage, &reader.account().0)?;
             let counts = if has_read || reader.is_own() {
                 self.counts(storage, &reader.account().0, Day::in_utc(now))?
             } else {
@@ -269,6 +274,13 @@ impl Hub {
                 storage.write(&key, &sighting, Some(start_of(today.plus_days(SIGHTING_DAYS))))?;
             }
             delivery.views.push(*view);
+        }
+        if let Some(partner) = reader.partner.filter(|_| !delivery.views.is_empty()) {
+            // From now on the hub must learn of that partner's bars quickly.
+            if !self.has_read(storage, partner.as_bytes())? {
+                self.greet_soon(storage, |one| one.key() == Some(partner) && !one.is_mutual)?;
+            }
+            storage.remember(&self.mark("has read", &[partner.as_bytes()]), start_of(today.plus_days(READING_DAYS)))?;
         }
         for payer in
             [&account].into_iter().chain(reader.partner.as_ref().map(PublicKey::as_bytes)).filter(|_| new > 0)
