@@ -7,6 +7,7 @@ mod demand;
 mod growth;
 mod permissions;
 mod privacy;
+mod readers;
 pub mod script;
 mod workforce;
 

@@ -17,6 +17,7 @@ mod rules_news;
 mod rules_nodes;
 mod rules_partners;
 mod rules_postings;
+mod rules_readers;
 mod rules_reading;
 mod rules_recovery;
 mod rules_rekeying;

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use knackmesh_protocol::{
     hub::{
         HubAddress,
-        directory::Directory,
+        directory::{Directory, Kind},
         federation::{Greeting, Update},
-        moderation::{Alarm, Measure, Partner, PartnerTerms, Relation},
+        moderation::{Alarm, Measure, Named, Partner, PartnerTerms, Relation},
         request::{Action, Order, Request, Response},
         rules::{Hub, Settings},
     },
@@ -290,4 +290,26 @@ fn the_operator_is_told_once_of_a_partners_version_until_it_answers_again() {
     assert_eq!(alarms, [Alarm::Due, Alarm::Sent, Alarm::Due]);
     hubs.wait(DAY_MS);
     assert_eq!((hubs.row(2, 1).other_version, hubs.row(2, 1).alarm), (None, Alarm::Off));
+}
+
+#[test]
+fn a_bar_ends_reading_at_every_follower_within_two_minutes() {
+    // Hub 2 is a partner of hub 1, hub 3 follows it through hub 2, and hub 4 follows it unrequited.
+    let (mut hubs, did) = (Hubs::default(), key(AGENCY).did());
+    hubs.at(1).rule(Measure::Confirm(did.clone(), Named::new("Sample Staffing", Kind::Employer))).unwrap();
+    hubs.join(2, 1);
+    hubs.join(3, 2);
+    hubs.add(4, 1, PartnerTerms::default());
+    let reads = |hubs: &mut Hubs, n: u8| {
+        let Bench { hub, storage, now, .. } = hubs.at(n);
+        let reader = hub.find_reader(storage, *now, &did).unwrap();
+        reader.is_some_and(|reader| {
+            !hub.deliver(storage, *now, &reader, &[key(50).public()]).unwrap().views.is_empty()
+        })
+    };
+    assert_eq!([1, 2, 3, 4].map(|n| reads(&mut hubs, n)), [true; 4]);
+    hubs.wait(1000);
+    hubs.bar(1);
+    hubs.wait(119_000);
+    assert_eq!([1, 2, 3, 4].map(|n| reads(&mut hubs, n)), [false; 4]);
 }

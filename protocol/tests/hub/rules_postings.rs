@@ -34,11 +34,12 @@ pub struct Job {
     days: u64,
     pub hub: Option<NodeId>,
     text: &'static str,
+    pub pay: Option<knackmesh_protocol::money::Pay>,
 }
 
 pub fn job(number: u16) -> Job {
     let key = key(9).of_notice(number.into());
-    Job { key, title: "Cook", region: "AT", days: 30, hub: Some(node(&hub_key())), text: TEXT }
+    Job { key, title: "Cook", region: "AT", days: 30, hub: Some(node(&hub_key())), text: TEXT, pay: None }
 }
 
 impl Job {
@@ -53,6 +54,7 @@ impl Job {
             must: vec![Need::of("urn:a".parse().unwrap())],
             terms: Terms { region: self.region.parse().ok(), ..Terms::default() },
             apply: Some("https://inn.example/".to_owned()),
+            pay: self.pay.clone(),
             ..RoleDraft::default()
         });
         let content = Announced::Role(Box::new(role.unwrap()));

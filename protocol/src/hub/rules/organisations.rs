@@ -445,7 +445,9 @@ impl Hub {
     pub fn tend_directory(&self, storage: &mut dyn Storage, now: Timestamp) -> Result<()> {
         match storage.read::<(Timestamp, String, bool)>(&heading_key())? {
             Some((issued, name, _))
-                if name == self.settings.name && now.since_ms(issued) < DIRECTORY_RENEWAL_MS && storage.contains(&with_domains_key())? =>
+                if name == self.settings.name
+                    && now.since_ms(issued) < DIRECTORY_RENEWAL_MS
+                    && storage.contains(&with_domains_key())? =>
             {
                 self.tend_manifest(storage, now)
             }

@@ -280,7 +280,10 @@ impl Hub {
             if !self.has_read(storage, partner.as_bytes())? {
                 self.greet_soon(storage, |one| one.key() == Some(partner) && !one.is_mutual)?;
             }
-            storage.remember(&self.mark("has read", &[partner.as_bytes()]), start_of(today.plus_days(READING_DAYS)))?;
+            storage.remember(
+                &self.mark("has read", &[partner.as_bytes()]),
+                start_of(today.plus_days(READING_DAYS)),
+            )?;
         }
         for payer in
             [&account].into_iter().chain(reader.partner.as_ref().map(PublicKey::as_bytes)).filter(|_| new > 0)
