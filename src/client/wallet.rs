@@ -1,8 +1,8 @@
 //! The holder's credentials and profile.
 
 pub(crate) mod badges;
-pub(crate) mod career;
-mod circumstances;
+mod career;
+pub(crate) mod circumstances;
 pub mod claims;
 mod copies;
 pub mod draft;
