@@ -47,6 +47,7 @@ mod phone;
 mod planning;
 mod precedence;
 mod projects;
+mod readers;
 mod register;
 mod released;
 mod reminders;

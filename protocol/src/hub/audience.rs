@@ -17,7 +17,9 @@ use crate::{
     time::{Day, Timestamp},
 };
 
-const LEGAL_FORMS: &str = "ab ag bv cic co corp corporation eg ev gbr ggmbh gmbh inc incorporated kg kgaa limited llc llp \
+/// The legal forms that end the names of organisations, in lower case and without dots.
+#[doc(hidden)]
+pub const LEGAL_FORMS: &str = "ab ag bv cic co corp corporation eg ev gbr ggmbh gmbh inc incorporated kg kgaa limited llc llp \
     lp ltd mbh nv ohg oy plc pty sa sarl sas se srl ug";
 
 /// Domains whose addresses belong to many unrelated people.

@@ -8,6 +8,7 @@ use knackmesh_protocol::{
     hub::{
         HubAddress,
         alerts::JobRequest,
+        audience::{Hidden, HideList, Sighting},
         mirror::{ListsWanted, tag_of},
         moves::Moved,
         pass::Pass,
@@ -472,6 +473,23 @@ fn every_wire_type_is_as_the_schema_says() {
     samples.push(("forget-request", wire::encode(&forget())));
     samples
         .extend([Forgotten::Done, Forgotten::Unavailable].map(|one| ("forget-answer", wire::encode(&one))));
+    let picked = Hidden::Organisation { did: key(9).did(), name: "Sample Inn".to_owned() };
+    let entries = vec![picked, Hidden::Name("Sample".to_owned()), Hidden::Domain("inn.example".to_owned())];
+    let hidden =
+        Signed::sign(HideList { view: member, issued: start(), entries, allows_agencies: false }, &view);
+    samples.push(("hide-list", wire::encode(hidden.body())));
+    let day = knackmesh_protocol::time::Day::in_utc(start());
+    let sighting = Sighting {
+        did: key(9).did(),
+        name: "Sample Inn".to_owned(),
+        confirmed_by: "Sample Guild".to_owned(),
+        day,
+    };
+    for response in
+        [Response::SeenBy(vec![sighting]), Response::Outlook { employers: 2, own_employers: 1, pay: None }]
+    {
+        samples.push(("hub-response", wire::encode(&response)));
+    }
     samples.push(("pickup-voucher", wire::encode(voucher().body())));
     let issuer = HostedIssuer::new(key(9).did(), "Sample College".to_owned(), node(&key(9)), true);
     for response in [Response::Voucher(voucher()), Response::Issuers { found: vec![issuer], complete: true }]
@@ -482,6 +500,9 @@ fn every_wire_type_is_as_the_schema_says() {
         Action::Issuers,
         Action::Erase { holder: id },
         Action::Vouch(id),
+        Action::Hide(hidden.clone()),
+        Action::SeenBy,
+        Action::Outlook { occupation: "urn:a".parse().ok() },
         Action::Lock { pass: pass(), folder: None },
     ] {
         let order = Order::sign_with(&view, node(&hub_key()), info.challenge, action, vec![pass()]);

@@ -8,6 +8,7 @@ use std::{
 
 use knackmesh_protocol::{
     growth::Need,
+    hub::audience::LEGAL_FORMS,
     limits::TREND_FILES_MAX,
     linking::Linker,
     place,
@@ -32,9 +33,6 @@ use crate::{
     },
     jobs::inputs::{Input, known_as},
 };
-
-/// `Acme`, `ACME Inc.` and `Acme GmbH & Co. KG` are one employer.
-const LEGAL_FORMS: &str = "ab ag bv co corp corporation ev gbr ggmbh gmbh inc incorporated kg limited llc llp ltd mbh nv plc pty sa sarl se ug";
 
 /// The postings of some files.
 #[derive(Default)]
@@ -197,6 +195,7 @@ fn words(text: &str) -> Vec<String> {
     text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).map(str::to_owned).collect()
 }
 
+/// `Acme`, `ACME Inc.` and `Acme GmbH & Co. KG` are one employer.
 fn employer_key(name: &str) -> String {
     let mut words = words(name);
     while words.len() > 1 && words.last().is_some_and(|word| has(LEGAL_FORMS, word)) {

@@ -185,3 +185,22 @@ fn what_waits_at_a_hub_arrives_and_absent_members_and_postings_stay() {
     world::advance(9);
     assert_baker_is_whole();
 }
+
+#[test]
+#[virtual_time]
+fn its_confirmed_employers_read_and_the_console_asks_once_who_else_hires() {
+    let guild = start(unpacked("homes.tar.gz", "association"));
+    let readers = || {
+        let all = guild.hub.json(&["hub", "readers"])["organisations"].clone();
+        let reading = all.as_array().expect("rows").iter().filter(|one| one["reads"] == true);
+        Vec::from_iter(reading.map(|one| text(&one["name"])))
+    };
+    assert_eq!(readers(), ["Sample Works"]);
+    let mut console = guild.console();
+    console
+        .sees("Who is hiring?")
+        .fill("Hiring: Sample School", "Hires for itself")
+        .press("Save the answers");
+    assert!(!console.follow("Overview").text().contains("Who is hiring?"));
+    assert_eq!(readers(), ["Sample School", "Sample Works"]);
+}
