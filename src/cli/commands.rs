@@ -159,9 +159,11 @@ commands! {
         "publish" (publish::Args, async home),
         "withdraw" (withdraw::Args, async home),
         "consent" {
-            about: "See what you consented to and who has your data, and export the signed records",
+            about: "Choose who reads your profile, see who has your data, and export your consent records",
             base: (consent::Args, async home),
             verbs: [
+                "audience" (audience::Args, async home),
+                "seen-by" (audience::SeenBy, async home),
                 "recipients" (consent::SeenBy, async home),
             ],
         },

@@ -90,10 +90,19 @@ async fn rows(home: &Home, most: usize, shown: bool, screen: &Screen) -> Result<
     Ok(rows)
 }
 
+/// The audience of a publication, unless it is everybody.
+fn readers(row: &ConsentRow) -> Option<&'static str> {
+    match row.purpose_kind? {
+        Purpose::AmongMembers => Some("members of your hub"),
+        Purpose::AmongEmployers => Some("confirmed employers"),
+        Purpose::AmongOwnEmployers => Some("your hub's confirmed employers"),
+        _ => None,
+    }
+}
+
 fn recipient(row: &ConsentRow, names: &Names) -> String {
     match row.to.as_str() {
-        NETWORK if row.purpose_kind == Some(Purpose::AmongMembers) => "members of your hub".to_owned(),
-        NETWORK => "everybody".to_owned(),
+        NETWORK => readers(row).unwrap_or("everybody").to_owned(),
         to => names.of(to, None),
     }
 }
@@ -142,9 +151,7 @@ impl Args {
                     data!(
                         "to         {}",
                         match row.to.as_str() {
-                            NETWORK if row.purpose_kind == Some(Purpose::AmongMembers) =>
-                                "those who joined your hub",
-                            NETWORK => "every node of the network",
+                            NETWORK => readers(&row).unwrap_or("every node of the network"),
                             to => to,
                         }
                     );

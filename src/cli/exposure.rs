@@ -1,8 +1,9 @@
 //! What singles the owner out, in the words of `knack preview` and `knack publish`.
 
-use knackmesh_protocol::summary::Identifier;
+use knackmesh_protocol::{consent::Readers, summary::Identifier};
 
 use super::screen::{STRONG, Screen};
+use crate::api::PreviewReport;
 use crate::client::privacy::{Exposure, Fact, Warning};
 
 pub(super) fn fact(fact: &Fact) -> String {
@@ -36,22 +37,27 @@ pub(super) fn warning(warning: &Warning) -> String {
     format!("\"{}\" in your introduction looks like {kind}", warning.text)
 }
 
-pub(super) fn print(exposure: &Exposure, screen: &Screen) {
+pub(super) fn print(exposure: &Exposure, preview: &PreviewReport, screen: &Screen) {
+    let is_public = preview.readers == Readers::Everybody;
+    let who = if is_public { "Anybody" } else { "An employer" };
     if !exposure.warnings.is_empty() {
-        data!("{STRONG}Anybody will be able to read this{STRONG:#}");
+        data!("{STRONG}{who} will be able to read this{STRONG:#}");
         exposure.warnings.iter().for_each(|one| data!("  ! {}", warning(one)));
     }
     let (links, facts): (Vec<_>, Vec<_>) = exposure.facts.iter().partition(|one| one.links_profiles());
     if !links.is_empty() {
-        data!("{STRONG}Anybody could link your profiles by{STRONG:#}");
+        data!("{STRONG}{who} could link your profiles by{STRONG:#}");
         links.iter().for_each(|one| data!("  ! {}", fact(one)));
     }
-    if !facts.is_empty() {
+    if !facts.is_empty() && (is_public || preview.hidden.is_empty()) {
         data!("{STRONG}Your employer could recognise you by{STRONG:#}");
         facts.iter().for_each(|one| data!("  ! {}", fact(one)));
-        data!("  `knack profile --discreet yes` leaves these out");
+        match is_public {
+            true => data!("  `knack profile --discreet yes` leaves these out"),
+            false => data!("  `knack publish --hide-from NAME` keeps your profile from it"),
+        }
     }
-    if !exposure.discreet && !screen.verbose {
+    if !exposure.discreet && !(screen.verbose && is_public) {
         return;
     }
     data!("{STRONG}Even a discreet profile can be recognised by{STRONG:#}");

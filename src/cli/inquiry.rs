@@ -314,10 +314,7 @@ fn print_rules(rules: &RulesReport) {
     data!("may ask    {from}");
     data!("a day      {}", rules.a_day.map_or_else(|| "no limit".to_owned(), |most| most.to_string()));
     rules.blocked.iter().for_each(|did| data!("blocked    {did}"));
-    rules
-        .hidden_from
-        .iter()
-        .for_each(|domain| data!("blocked    {domain}, which still sees what you publish"));
+    rules.hidden_from.iter().for_each(|entry| data!("blocked    {entry}, by your hide list"));
 }
 
 /// A text that others read, within its bound.

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use knackmesh_protocol::text::shown;
+use knackmesh_protocol::{consent::Readers, text::shown};
 
 use super::{Client, Screen, client, screen::instant};
 use crate::{
@@ -67,12 +67,14 @@ pub(super) fn print_receipts(hubs: &[HubReceipt], done: &str) {
 }
 
 /// What somebody who publishes through these hubs must know.
-pub(super) fn warn_of_hubs(hubs: &[Membership], screen: &Screen) {
-    let Some(first) = hubs.first() else { return };
+pub(super) fn warn_of_hubs(hubs: &[Membership], readers: Readers, screen: &Screen) {
+    if hubs.is_empty() {
+        return;
+    }
     let names = hubs.iter().map(|hub| shown(&hub.label())).collect::<Vec<_>>().join(" or ");
-    screen.say(&match first.members_only {
-        true => format!("only those who have joined {names} can read your summary; they can copy it"),
-        false => format!("your summary names its hub: everybody can see that you are a member of {names}"),
+    screen.say(&match readers {
+        Readers::Everybody => format!("your summary names its hub: everybody can see that you are a member of {names}"),
+        _ => format!("the operator of {names} can read your summary and your hide list; an employer can copy what it reads"),
     });
     screen.detail("a hub cannot change or extend your summary, or read sealed messages; it can hide you or drop messages");
     screen.detail("a dishonest hub can show your summary until its end, unless an honest, up-to-date node has your withdrawal");

@@ -16,6 +16,7 @@ macro_rules! detail {
 
 mod announced;
 mod ask;
+mod audience;
 mod bench;
 mod collect;
 mod columns;

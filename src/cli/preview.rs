@@ -3,14 +3,14 @@
 use std::process::ExitCode;
 
 use knackmesh_protocol::{
-    consent::Present,
-    text::shown,
+    consent::{Present, Readers},
+    text::{counted, shown},
     vocabulary::{Vocabulary, licence},
 };
 use serde::Serialize;
 
 use super::{
-    Outcome, Screen, client, exposure, lease,
+    Outcome, Screen, audience, client, exposure, lease,
     publish::Chosen,
     screen::{STRONG, WEAK, short},
 };
@@ -24,7 +24,7 @@ use crate::{
     taxonomies,
 };
 
-/// Show exactly what a stranger would see if you published now
+/// Show exactly what readers would see if you published now, and who they are
 ///
 /// Nothing is published. The preview ends with the facts by which your employer could
 /// recognise you. With --verbose it spells out every identifier too: the published record contains nothing else.
@@ -37,6 +37,9 @@ pub struct Args {
 
     #[command(flatten)]
     claims: Chosen,
+
+    #[command(flatten)]
+    audience: audience::Choice,
 
     /// Include the proofs that `knack publish --proofs` would attach
     #[arg(long)]
@@ -66,6 +69,7 @@ impl Args {
             proofs,
             proofs_from: self.claims.proofs_from.clone(),
             claims: self.claims.into(),
+            visibility: self.audience.applied(&client(home)).await?,
             ..Publish::default()
         };
         let OfferedPreview { preview, proof_offers, .. } =
@@ -81,11 +85,12 @@ impl Args {
         screen.show(&report, || {
             let vocabulary = taxonomies::vocabulary(home);
             print(&preview, &hubs, &vocabulary, screen);
-            exposure::print(&exposure, screen);
+            exposure::print(&exposure, &preview, screen);
             super::publish::tell_offers(&proof_offers, screen);
             exposure::notices(&exposure).iter().for_each(|line| screen.say(line));
         });
-        lease::warn_of_hubs(&hubs, screen);
+        lease::warn_of_hubs(&hubs, preview.readers, screen);
+        audience::tell_discretion(&client(home), screen).await?;
         if client(home).call(GetPublication).await?.differs_from(&preview.content) {
             screen.say("this is a draft: until `knack publish`, others see what `knack status` lists");
         }
@@ -94,17 +99,21 @@ impl Args {
 }
 
 fn print(p: &PreviewReport, hubs: &[Membership], vocabulary: &Vocabulary, screen: &Screen) {
-    data!("{STRONG}A stranger will see{STRONG:#} your pseudonym, your node's peer id, and");
+    let is_public = p.readers == Readers::Everybody;
+    let who = if is_public { "A stranger" } else { "A confirmed employer" };
+    let node = if hubs.is_empty() { "your node's peer id" } else { "your hub" };
+    data!("{STRONG}{who} will see{STRONG:#} your pseudonym, {node}, and");
     detail!(screen, "  record      {} bytes and a signature", p.bytes);
     detail!(screen, "  pseudonym   {}", p.view);
     detail!(screen, "  node        {}", p.node);
     for (hub, role) in hubs.iter().zip(["hub", "standby hub"]) {
-        data!(
-            "  {role:<11} {}{}",
-            shown(&hub.label()),
-            if hub.members_only { ", for its members only" } else { "" }
-        );
+        data!("  {role:<11} {}", shown(&hub.label()));
     }
+    if !is_public {
+        let count = p.employers.map(|count| format!(": {} today", counted(count, "employer")));
+        data!("  readers     {}{}", audience::readers(p.readers), count.unwrap_or_default());
+    }
+    audience::hiding(p.readers, &p.hidden).iter().for_each(|line| data!("  hide list   {line}"));
     data!("  presents    {}", p.present);
     data!("  headline    {}", p.content.headline());
     let own = p.content.own_words();
@@ -165,7 +174,7 @@ fn print(p: &PreviewReport, hubs: &[Membership], vocabulary: &Vocabulary, screen
     if p.linked {
         data!("{STRONG}These proofs link{STRONG:#} your pseudonym to your DID, or to an earlier publication");
     }
-    data!("{STRONG}A stranger will not see{STRONG:#} your DID, your credentials, your name, anything else");
+    data!("{STRONG}{who} will not see{STRONG:#} your DID, your credentials, your name, anything else");
     if !own.is_empty() {
         data!(
             "  {WEAK}people who know you may recognise your job titles and keywords; --leave-out WORD removes one{WEAK:#}"
@@ -173,5 +182,23 @@ fn print(p: &PreviewReport, hubs: &[Membership], vocabulary: &Vocabulary, screen
     }
     for line in &p.left_out {
         data!("  left out    {line}");
+    }
+    if !p.unticked.is_empty() {
+        let fields = p.unticked.iter().map(|field| field.name()).collect::<Vec<_>>().join(",");
+        data!("  left out    {fields}: everybody could read this; `--public-fields {fields}` adds it");
+    }
+    p.withheld.iter().for_each(|one| data!("  credential  {}", audience::withheld(one)));
+    match &p.card {
+        Some(card) => {
+            let labels =
+                card.claims().iter().map(|claim| vocabulary.display_name(claim.skill()).into_owned());
+            let facts = labels.chain(card.terms().region.iter().map(ToString::to_string)).collect::<Vec<_>>();
+            data!(
+                "{STRONG}A stranger will see{STRONG:#} a card under another key, which `--no-card` leaves out"
+            );
+            data!("  card        {}", facts.join(", "));
+        }
+        None if !is_public => data!("{STRONG}A stranger will see{STRONG:#} nothing"),
+        None => {}
     }
 }

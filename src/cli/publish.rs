@@ -3,22 +3,21 @@
 use std::process::ExitCode;
 
 use knackmesh_protocol::{
-    consent::Present,
+    consent::{Present, Readers},
     limits::{LEASE_DEFAULT_MS, SERIES_DEFAULT_MS},
     text::shown,
 };
 
 use super::{
-    Outcome, Screen, client, duration_ms, lease,
+    Outcome, Screen, audience, client, duration_ms, lease,
     screen::{self, counted, instant},
 };
-use crate::client::privacy::Fact;
 use crate::{
-    api::{ClaimsOrder, ProofsOrder, publication::GetPublication},
-    client::{
-        inquiry::Rules,
-        publication::{ProofOffer, Publish},
+    api::{
+        ClaimsOrder, ProofsOrder,
+        publication::{GetPublication, SetVisibility},
     },
+    client::publication::{ProofOffer, Publish},
     home::Home,
 };
 
@@ -28,11 +27,13 @@ const _: () = assert!(LEASE_DEFAULT_MS == 24 * 3600 * 1000 && SERIES_DEFAULT_MS 
 /// Publish what `knack preview` shows, for a limited time
 ///
 /// Publishing records your consent, with its purpose, audience and expiry. `knack withdraw` ends it at any time.
+/// Through a hub your profile is for confirmed employers, and strangers get a card. Without one, it is for everybody.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
   knack publish --for 24h
-  knack publish --for 7d --present anyone
+  knack publish --hide-from lakeside.example
+  knack publish --audience everybody --for 7d
   knack publish --show 'wound care,first aid'
   knack publish --proofs-from 'Sample School'")]
 pub struct Args {
@@ -48,9 +49,8 @@ pub struct Args {
     #[command(flatten)]
     claims: Chosen,
 
-    /// Block inquiries from a domain, such as your employer's; it still sees what you publish
-    #[arg(long, value_name = "DOMAIN", value_delimiter = ',')]
-    hide_from: Vec<String>,
+    #[command(flatten)]
+    audience: audience::Choice,
 
     /// Attach public proofs this time, so that searches show your skills as verified
     ///
@@ -114,15 +114,14 @@ impl From<Chosen> for ClaimsOrder {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        if !self.hide_from.is_empty() {
-            let hidden = self.hide_from.join(", ");
-            client(home).inquiry().rules(Rules { hide_from: self.hide_from, ..Rules::default() }).await?;
-            screen.say(&format!(
-                "inquiries from {hidden} are blocked; searchers there still see what you publish"
-            ));
-        }
         let order = ProofsOrder { attach: self.proofs, linkable: self.linkable };
         let session = client(home);
+        let hubs = session.publication().hubs().await?;
+        self.audience.check_hiding(!hubs.is_empty())?;
+        let (earlier, visibility) =
+            (session.publication().visibility().await?, self.audience.applied(&session).await?);
+        // The hide list does not depend on what there is to publish.
+        let offers_new_number = session.call(SetVisibility { visibility, is_reviewed: false }).await?;
         let lease_ms = match self.lease {
             Some(lease_ms) => lease_ms,
             None => session.publication().default_lease_ms().await?,
@@ -133,13 +132,14 @@ impl Args {
             proofs: order,
             proofs_from: self.claims.proofs_from.clone(),
             claims: self.claims.into(),
+            visibility: None,
         };
         let before = session.privacy().exposure(None).await?;
         let bar = screen.progress("placing it on replicas");
         let published = session.publication().publish_with_offers(publish).await;
         bar.finish_and_clear();
-        let (report, offers) = published?;
-        let hubs = session.publication().hubs().await?;
+        let (report, offered) = published?;
+        let (preview, offers) = (offered.preview, offered.proof_offers);
         let clocks: Vec<String> =
             session.hub().list().await?.used().filter_map(|hub| hub.clock_notice()).collect();
         let exposed =
@@ -149,10 +149,22 @@ impl Args {
             .iter()
             .for_each(|one| screen.say(&format!("published: {}", super::exposure::warning(one))));
         let facts = exposed.facts;
-        for fact in
-            facts.iter().filter(|fact| fact.links_profiles() || matches!(fact, Fact::HiddenIssuer { .. }))
-        {
+        for fact in facts.iter().filter(|fact| fact.links_profiles()) {
             screen.say(&format!("you have published {}", super::exposure::fact(fact)));
+        }
+        if earlier.readers == Readers::Everybody
+            && preview.readers != Readers::Everybody
+            && !preview.hidden.is_empty()
+        {
+            screen.say("a profile for everybody cannot be hidden, so yours is now for confirmed employers");
+        }
+        if offers_new_number {
+            screen.say(audience::NEW_NUMBER);
+        }
+        audience::tell_discretion(&session, screen).await?;
+        preview.withheld.iter().for_each(|one| screen.say(&audience::withheld(one)));
+        if preview.readers == Readers::Everybody {
+            audience::hiding(preview.readers, &preview.hidden).iter().for_each(|line| screen.say(line));
         }
         if report.linked {
             screen.say("these proofs link your pseudonym to your DID, or to an earlier publication");
@@ -160,6 +172,13 @@ impl Args {
         screen.show(&report, || {
             data!("published {} until {}", counted(report.claims, "claim"), instant(report.published_until));
             detail!(screen, "as {} ({} bytes)", report.view, report.bytes);
+            if preview.readers != Readers::Everybody {
+                data!("for {}", audience::readers(preview.readers));
+                audience::hiding(preview.readers, &preview.hidden).iter().for_each(|line| data!("{line}"));
+            }
+            if preview.card.is_some() {
+                data!("with a card for everybody else, which `knack preview` shows");
+            }
             if order.attach || report.proofs > 0 {
                 data!("with {}", counted(report.proofs, "proof"));
             }
@@ -182,12 +201,14 @@ impl Args {
             if !report.hubs.is_empty() {
                 let done = if report.clock.is_some() {
                     "has it"
+                } else if preview.readers != Readers::Everybody {
+                    "shows it to them, also while you are offline"
                 } else {
                     "announces it, also while you are offline"
                 };
                 lease::print_receipts(&report.hubs, done);
                 clocks.iter().for_each(|notice| screen.say(notice));
-                lease::warn_of_hubs(&hubs, screen);
+                lease::warn_of_hubs(&hubs, preview.readers, screen);
             } else if !report.announced {
                 screen.say("no node runs for this home: it is announced when you start one with `knack up`");
             } else if report.peers == 0 {

@@ -2,7 +2,7 @@
 
 use std::process::ExitCode;
 
-use knackmesh_protocol::message::Replica;
+use knackmesh_protocol::{consent::Readers, message::Replica};
 
 use super::{
     Outcome, Screen, client, lease,
@@ -56,16 +56,29 @@ impl Args {
                 let vocabulary = taxonomies::vocabulary(home);
                 let labels: Vec<String> = content.claims().iter().map(|claim| content.label(claim.skill(), &vocabulary)).collect();
                 data!("published  {}", labels.join(", "));
+                let readers = publication.readers.unwrap_or(Readers::Everybody);
                 match (publication.obstacle, status.peers, publication.shared) {
                     (Some(why @ (Obstacle::Unconfirmed | Obstacle::NotBegun { .. })), ..) => data!("visible    not yet: {why}"),
                     (Some(why @ Obstacle::NoContact), ..) => data!("visible    unknown: {why}"),
                     (Some(why), ..) => data!("visible    no: {why}"),
-                    _ if publication.members_only => data!("visible    only to those who have joined your hub"),
+                    _ if readers != Readers::Everybody => data!("visible    to {}", super::audience::readers(readers)),
                     _ if !publication.deposited_at.is_empty() => data!("visible    through your hub"),
                     (None, 0, false) => data!("visible    not yet: you are not connected"),
                     (None, 0, true) => data!("visible    only on nodes that have a copy: you are not connected"),
                     _ => {}
                 }
+            }
+            if publication.has_card {
+                data!("card       allowed: your hub announces it among five or more alike");
+            }
+            if publication.hides_from > 0 {
+                data!("hide list  {}: `knack consent audience`", counted(publication.hides_from, "organisation"));
+            }
+            for hub in &publication.hiding_pending_at {
+                data!("hiding     not yet at {hub}, which has not confirmed your last choice; `knack up` keeps trying");
+            }
+            if publication.is_audience_unconfirmed {
+                screen.say("you have not chosen who reads your profile yet: see `knack preview`, then `knack publish`");
             }
             lease::expiring(&publication.expiring).iter().for_each(|notice| data!("expiring   {notice}"));
             lease::removed(&publication).iter().for_each(|notice| data!("removed    {notice}"));

@@ -77,9 +77,9 @@ pub struct Rules {
     pub from: Option<Askers>,
     /// How many inquiries are accepted a day; 0 for no limit.
     pub a_day: Option<u32>,
-    /// Domains to block.
+    /// Names or domains to add to the [hide list](crate::publication::Visibility).
     pub hide_from: Vec<String>,
-    /// Domains to unblock.
+    /// Those to remove from it.
     pub show_to: Vec<String>,
 }
 
@@ -213,10 +213,14 @@ impl Inquiries<'_> {
     /// Changes who may send inquiries, and returns the rules.
     ///
     /// # Errors
-    /// When a domain is not valid.
+    /// When an entry for the hide list names nobody, or the list is full.
     pub async fn rules(&self, change: Rules) -> Result<RulesReport, Error> {
         let Rules { from, a_day, hide_from, show_to } = change;
-        self.client.call(ChangeRules { from, a_day, hide_from, show_to }).await
+        if !hide_from.is_empty() || !show_to.is_empty() {
+            let publication = self.client.publication();
+            publication.apply_visibility(publication.visibility_with(&hide_from, &show_to).await?).await?;
+        }
+        self.client.call(ChangeRules { from, a_day }).await
     }
 
     /// Fetches the status lists and keys of the credentials presented for an inquiry, so that [`Inquiries::show`] verifies with them.

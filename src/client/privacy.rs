@@ -7,11 +7,10 @@ mod export;
 
 use std::collections::BTreeSet;
 
-use knackmesh_node::inquiry::conversation::is_within;
 use knackmesh_protocol::{summary::Content, vocabulary::licence};
 
 pub use self::export::{DataExport, Section};
-use super::{Client, inquiry::Rules};
+use super::Client;
 pub use crate::api::privacy::{
     Caution, Erase, ErasePlan, EraseReport, Exposure, Fact, Recipient, Step, Unconfirmed, Warning,
 };
@@ -89,13 +88,16 @@ impl Privacy<'_> {
         let mut facts: Vec<Fact> = present.into_iter().filter_map(|(fact, is)| is.then_some(fact)).collect();
         if !own.is_empty() {
             let directory = self.client.inquiry().directory().await?;
-            for domain in self.client.inquiry().rules(Rules::default()).await?.hidden_from {
-                // Any `did:web` below a domain points there, whoever controls it.
-                let mut hosts = own.iter().filter_map(|(issuer, _)| {
-                    directory.domain(issuer).or_else(|| issuer.strip_prefix("did:web:")?.split(':').next())
-                });
-                if hosts.any(|host| is_within(host.split('%').next().unwrap_or(host), &domain)) {
-                    facts.push(Fact::HiddenIssuer { domain });
+            for entry in self.client.publication().visibility().await?.hidden {
+                let is_covered = |issuer: &String| {
+                    // Any `did:web` below a domain points there, whoever controls it.
+                    let host = issuer.strip_prefix("did:web:").and_then(|rest| rest.split([':', '%']).next());
+                    let party = directory.party(issuer, None);
+                    let domains = Vec::from_iter(host.map(str::to_owned).into_iter().chain(party.domain));
+                    entry.covers(issuer.parse().ok().as_ref(), &party.name.unwrap_or_default(), &domains)
+                };
+                if own.iter().any(|(issuer, _)| is_covered(issuer)) {
+                    facts.push(Fact::HiddenIssuer { domain: entry.to_string() });
                 }
             }
         }

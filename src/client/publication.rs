@@ -4,11 +4,12 @@ mod certified;
 mod consent;
 mod renewal;
 pub mod review;
+mod visibility;
 
 use std::time::Duration;
 
 use knackmesh_protocol::{
-    consent::Present,
+    consent::{Present, Readers},
     limits::{LEASE_DEFAULT_MS, SERIES_DEFAULT_MS},
 };
 use tokio::time::Instant;
@@ -20,16 +21,15 @@ pub use crate::api::{
     ClaimsOrder, ProofsOrder,
     publication::proofs::{OfferedPreview, ProofOffer},
     publication::report::{ErasureReport, PublishReport, RecordCheck, WithdrawReport},
+    publication::visibility::{
+        Field, HideOffer, HideReason, Outlook, Visibility, VisibilityReport, Withheld,
+    },
 };
 use crate::api::{
     Code, Error, Exit, PlacementRow, PreviewReport,
-    hub::{
-        ListMemberships,
-        membership::Membership,
-        series::{HubReceipt, publishing_hubs},
-    },
+    hub::{ListMemberships, membership::Membership, series::HubReceipt},
     publication::{
-        ChooseIssuers, PreviewProofs, PublishSummary, WithdrawSummary,
+        ChooseIssuers, PreviewProofs, PublishSummary, SetVisibility, WithdrawSummary,
         proofs::Issuers,
         state::{Obstacle, PublicationState},
     },
@@ -77,6 +77,8 @@ pub struct Publish {
     pub proofs_from: Option<Vec<String>>,
     /// Which claims are published.
     pub claims: ClaimsOrder,
+    /// Who may read this and later publications. `None` keeps the last choice, which for a member is confirmed employers at first.
+    pub visibility: Option<Visibility>,
 }
 
 impl Default for Publish {
@@ -87,13 +89,14 @@ impl Default for Publish {
             proofs: ProofsOrder::default(),
             proofs_from: None,
             claims: ClaimsOrder::default(),
+            visibility: None,
         }
     }
 }
 
 #[knackmesh_macros::boxed]
 impl Publication<'_> {
-    /// What a stranger would see after [`Publication::publish`]. Nothing is sent.
+    /// What readers would see after [`Publication::publish`]. Nothing of it is sent; a member's hub is asked who may read.
     ///
     /// # Errors
     /// When there is nothing to publish, or a chosen claim does not exist.
@@ -106,9 +109,34 @@ impl Publication<'_> {
     /// # Errors
     /// As [`Publication::preview`]; [`Code::PROOF_ISSUER_UNKNOWN`].
     pub async fn preview_with_offers(&self, publish: Publish) -> Result<OfferedPreview, Error> {
-        let Publish { present, proofs, claims, proofs_from, .. } = publish;
+        self.refresh_directories_for(&publish).await?;
+        let mut offered = self.drafted(publish).await?;
+        let readers = offered.preview.readers;
+        if readers != Readers::Everybody {
+            offered.preview.employers = self.outlook(None).await?.and_then(|outlook| outlook.of(readers));
+        }
+        Ok(offered)
+    }
+
+    /// The preview without asking a hub.
+    async fn drafted(&self, publish: Publish) -> Result<OfferedPreview, Error> {
+        let Publish { present, proofs, claims, proofs_from, visibility, .. } = publish;
         let issuers = proofs_from.map_or(Issuers::Remembered, Issuers::Named);
-        self.client.call(PreviewProofs { present, proofs, claims, issuers }).await
+        self.client.call(PreviewProofs { present, proofs, claims, issuers, visibility }).await
+    }
+
+    /// The directories say which issuers hire, and which of them a hide list covers.
+    async fn refresh_directories_for(&self, publish: &Publish) -> Result<(), Error> {
+        let visibility = match &publish.visibility {
+            Some(visibility) => visibility.clone(),
+            None => self.visibility().await?,
+        };
+        let wants_proposal = publish.proofs.attach
+            || publish.proofs_from.iter().flatten().any(|name| name.trim().eq_ignore_ascii_case("proposed"));
+        if wants_proposal || !visibility.hidden.is_empty() {
+            self.client.associations().refresh().await;
+        }
+        Ok(())
     }
 
     /// How long `knack publish` publishes for unless told otherwise: one day, or 90 days through a hub.
@@ -122,7 +150,7 @@ impl Publication<'_> {
     /// The hubs that a publication would go to.
     #[doc(hidden)]
     pub async fn hubs(&self) -> Result<Vec<Membership>, Error> {
-        Ok(publishing_hubs(self.client.call(ListMemberships {}).await?))
+        Ok(self.client.call(ListMemberships {}).await?.into_iter().filter(Membership::is_used).collect())
     }
 
     /// Records the holder's consent, publishes the summary, and waits up to five seconds for replicas to store it.
@@ -132,27 +160,35 @@ impl Publication<'_> {
     /// # Errors
     /// When there is nothing to publish, a chosen claim does not exist, or the lease is too long.
     pub async fn publish(&self, publish: Publish) -> Result<PublishReport, Error> {
-        let mut report = self.announce(publish).await?;
+        let report = self.announce(publish).await?;
+        self.placed(report).await
+    }
+
+    async fn placed(&self, mut report: PublishReport) -> Result<PublishReport, Error> {
         if report.announced && report.peers > 0 && report.hubs.is_empty() && report.clock.is_none() {
             report.placement = self.await_placement().await?;
         }
         Ok(report)
     }
 
-    /// The same, and the issuers whose proofs it has or could have. A member whose node is stopped gets one for as long as this
+    /// The same, and its preview with the issuers whose proofs it has or could have. A member whose node is stopped gets one for as long as this
     /// takes, which first fetches the copies that are missing.
     #[doc(hidden)]
     pub async fn publish_with_offers(
         &self,
         publish: Publish,
-    ) -> Result<(PublishReport, Vec<ProofOffer>), Error> {
+    ) -> Result<(PublishReport, OfferedPreview), Error> {
         let wants_proofs = publish.proofs.attach || publish.proofs_from.is_some();
         let work = async {
+            // Before any copy is fetched, since no issuer that she hides from is asked.
+            self.choose_audience(&publish).await?;
             if wants_proofs {
                 tokio::time::timeout(COPYING, self.client.wallet().fetch_copies()).await.unwrap_or(Ok(()))?;
             }
-            let offers = self.preview_with_offers(publish.clone()).await.map(|offered| offered.proof_offers);
-            Ok((self.publish(publish.clone()).await?, offers.unwrap_or_default()))
+            self.client.wallet().refresh_stale().await?;
+            let offered = self.drafted(publish.clone()).await?;
+            let report = self.deposit(publish.clone()).await?;
+            Ok((self.placed(report).await?, offered))
         };
         if self.client.hub().is_member().await? {
             self.client.hub().with_node(work).await
@@ -164,6 +200,18 @@ impl Publication<'_> {
     /// Publishes without waiting for replicas.
     #[doc(hidden)]
     pub async fn announce(&self, publish: Publish) -> Result<PublishReport, Error> {
+        self.choose_audience(&publish).await?;
+        self.deposit(publish).await
+    }
+
+    /// Records that the owner has seen who reads her.
+    async fn choose_audience(&self, publish: &Publish) -> Result<(), Error> {
+        self.client.call(SetVisibility { visibility: publish.visibility.clone(), is_reviewed: true }).await?;
+        self.refresh_directories_for(publish).await
+    }
+
+    /// Publishes for the stored audience. That of an upgraded home stays unconfirmed.
+    async fn deposit(&self, publish: Publish) -> Result<PublishReport, Error> {
         Box::pin(self.client.hub().observe_all()).await?;
         self.client.wallet().refresh_stale().await?;
         let mut report = self.sign(publish).await?;
@@ -200,7 +248,7 @@ impl Publication<'_> {
     }
 
     async fn sign(&self, publish: Publish) -> Result<PublishReport, Error> {
-        let Publish { lease_ms, present, proofs, claims, proofs_from } = publish;
+        let Publish { lease_ms, present, proofs, claims, proofs_from, .. } = publish;
         if let Some(named) = proofs_from {
             self.client.call(ChooseIssuers { named }).await?;
         }
@@ -270,8 +318,8 @@ impl Publication<'_> {
             Some(published) if published.proofs().is_empty() => {}
             Some(_) => return self.edits(state).await.or_log("edits").is_some_and(|edits| !edits.is_empty()),
         }
-        match self.preview(Publish::default()).await {
-            Ok(draft) => state.differs_from(&draft.content),
+        match self.drafted(Publish::default()).await {
+            Ok(draft) => state.differs_from(&draft.preview.content),
             Err(error) => error.exit == Exit::NoConsent,
         }
     }

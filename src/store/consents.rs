@@ -79,6 +79,8 @@ pub enum Shared {
     NoCredential,
     /// The name and the own words in a portfolio.
     NameAndWords,
+    /// The card that everybody gets in place of a profile for employers.
+    Card,
 }
 
 impl fmt::Display for Shared {
@@ -88,6 +90,7 @@ impl fmt::Display for Shared {
             Shared::Name(name) => write!(f, "name: {name}"),
             Shared::Cv(file) => write!(f, "CV: {file}"),
             Shared::NoCredential => f.write_str("answer and contact, no credential"),
+            Shared::Card => f.write_str("a card for everybody"),
             Shared::NameAndWords => f.write_str("name and own words"),
         }
     }

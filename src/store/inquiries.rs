@@ -190,7 +190,7 @@ pub struct Rules {
     pub a_day: Option<u32>,
     /// From whom none is.
     pub blocked: BTreeSet<PublicKey>,
-    /// Domains from which none is, with all below them.
+    /// The domains that 0.6.0 blocked. They are her hide list until she first changes or confirms that.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub hidden_from: BTreeSet<String>,
 }

@@ -44,8 +44,12 @@ pub enum Purpose {
     Position,
     /// The seeker searches for candidates.
     Recruitment,
-    /// The same among the members of a hub. Only a holder's consent record has it.
+    /// The same among the members of a hub. Only a holder's consent record of 0.6.0 has it.
     AmongMembers,
+    /// The same by the employers that her hubs and their partners have confirmed. Only a holder's consent record has it.
+    AmongEmployers,
+    /// The same without those of partners.
+    AmongOwnEmployers,
     /// An organisation counts its staff's skills. Only a holder's consent record has it.
     Workforce,
 }
@@ -59,7 +63,10 @@ impl Undertaking {
         let Undertaking { purpose, retention_days, contact, host } = self;
         let clean = |s: &str| !s.chars().any(char::is_control);
         let has_purpose = match purpose {
-            OrText::Value(purpose) => !matches!(purpose, Purpose::AmongMembers | Purpose::Workforce),
+            OrText::Value(purpose) => matches!(
+                purpose,
+                Purpose::Application | Purpose::Hiring | Purpose::Position | Purpose::Recruitment
+            ),
             OrText::Text(text) => (1..=PURPOSE_BYTES_MAX).contains(&text.len()) && clean(text),
         };
         if !has_purpose || contact.len() > CONTACT_BYTES_MAX || !clean(contact) {
@@ -143,6 +150,8 @@ impl fmt::Display for Purpose {
             Purpose::Position => "Filling this position",
             Purpose::Recruitment => "recruitment",
             Purpose::AmongMembers => "recruitment among the members of a hub",
+            Purpose::AmongEmployers => "recruitment by the confirmed employers of a hub and its partners",
+            Purpose::AmongOwnEmployers => "recruitment by the confirmed employers of a hub",
             Purpose::Workforce => "workforce",
         })
     }

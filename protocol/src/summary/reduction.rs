@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Claim, Content, ContentDraft, Details, OVERHEAD_BYTES, SummaryError, selection};
+use super::{Claim, Content, ContentDraft, Details, OVERHEAD_BYTES, Particulars, SummaryError, selection};
 use crate::{
     limits::SUMMARY_BYTES_MAX,
     skill::{Level, SkillId},
@@ -75,7 +75,47 @@ impl Content {
                 .filter(|_| claim.backing.is_some() && !licence::is_exact(&claim.skill))?;
             Some(Claim::bare(claim.skill.clone(), claim.level.or(claim.weight).min(*level)))
         };
-        let claims: Vec<Claim> = self.claims().iter().filter_map(remainder).collect();
+        self.with_claims(self.claims().iter().filter_map(remainder).collect(), proofs, vocabulary)
+    }
+
+    /// The same with these claims self-declared: without issuer, month, commitment and proof. Those that are a credential's
+    /// title go.
+    ///
+    /// # Errors
+    /// When no claim is left.
+    pub fn self_declaring(
+        &self,
+        skills: &BTreeSet<SkillId>,
+        vocabulary: &Vocabulary,
+    ) -> Result<Content, SummaryError> {
+        let kept: Vec<&Claim> = self.claims().iter().filter(|claim| !skills.contains(&claim.skill)).collect();
+        let remainder = |claim: &Claim| match skills.contains(&claim.skill) {
+            true if licence::is_named_credential(&claim.skill) => None,
+            true => Some(Claim::bare(claim.skill.clone(), claim.level)),
+            false => Some(Claim { proof: None, ..claim.clone() }),
+        };
+        let mut claims: Vec<Claim> = self.claims().iter().filter_map(remainder).collect();
+        // The order must not tell which claims a credential backs.
+        selection::sort(&mut claims);
+        self.with_claims(claims, self.proofs_of(&kept), vocabulary)
+    }
+
+    /// The same with other particulars.
+    ///
+    /// # Errors
+    /// When they are not legal.
+    pub fn with_particulars(&self, particulars: Particulars) -> Result<Content, SummaryError> {
+        let details = Details { particulars, ..Details::clone(&self.details) };
+        let (claims, headline, terms) = (self.claims.clone(), self.headline.clone(), self.terms.clone());
+        Content::try_from(ContentDraft { claims, headline, terms, proofs: self.proofs.clone(), details })
+    }
+
+    fn with_claims(
+        &self,
+        claims: Vec<Claim>,
+        proofs: Vec<(String, Vec<SkillId>)>,
+        vocabulary: &Vocabulary,
+    ) -> Result<Content, SummaryError> {
         let headline = selection::headline(&claims, vocabulary);
         let (terms, details) = (self.terms.clone(), Details::clone(&self.details));
         let content =

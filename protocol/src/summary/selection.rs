@@ -32,7 +32,9 @@ pub struct Selection {
 impl Opening {
     const NO_SALT: Salt = Salt([0; 32]);
 
-    fn uncommitted(self) -> Opening {
+    /// The same for a claim that is published as self-declared. An answer can still present the credential.
+    #[must_use]
+    pub fn uncommitted(self) -> Opening {
         Opening { salt: Opening::NO_SALT, ..self }
     }
 
@@ -136,6 +138,25 @@ impl Selection {
         titled.map(Opening::uncommitted).collect()
     }
 
+    /// Adds the backed claims of `withheld` as self-declared ones, where no other credential backs them. Their titles are not
+    /// added: it returns the openings of those.
+    pub fn add_self_declared(&mut self, mut withheld: Selection) -> Vec<Opening> {
+        let mut titled = withheld.remove_titles();
+        titled.retain(|opening| !self.contains(&opening.skill));
+        for opening in withheld.openings {
+            let Some(claim) = withheld.claims.iter().find(|claim| claim.skill == opening.skill) else {
+                continue;
+            };
+            if !self.contains(&claim.skill) {
+                self.claims.push(Claim::bare(claim.skill.clone(), claim.level));
+            }
+            if self.openings.iter().all(|own| own.skill != opening.skill) {
+                self.openings.push(opening.uncommitted());
+            }
+        }
+        titled
+    }
+
     /// Whether there is a claim of `skill`.
     pub fn contains(&self, skill: &SkillId) -> bool {
         self.claims.iter().any(|claim| claim.skill == *skill)
@@ -208,10 +229,7 @@ impl Selection {
     }
 
     fn sort(&mut self) {
-        let all = self.claims.clone();
-        self.claims.sort_by_cached_key(|claim| {
-            (section(claim, &all), Reverse((claim.tier, claim.counted_level())), claim.skill.clone())
-        });
+        sort(&mut self.claims);
     }
 
     /// Adds a claim that a credential backs, unless an equal or better one is there.
@@ -236,6 +254,14 @@ impl Selection {
         self.openings.push(Opening { skill: skill.clone(), credential: credential.id(), salt });
         self.claims.push(Claim { skill, level, weight, tier, backing: Some(backing), proof: None });
     }
+}
+
+/// Puts claims into the order of a summary.
+pub(super) fn sort(claims: &mut [Claim]) {
+    let all = claims.to_vec();
+    claims.sort_by_cached_key(|claim| {
+        (section(claim, &all), Reverse((claim.tier, claim.counted_level())), claim.skill.clone())
+    });
 }
 
 fn section(claim: &Claim, all: &[Claim]) -> Section {

@@ -6,7 +6,9 @@ use clap::ValueEnum;
 
 use super::print_rules;
 use crate::{
-    Outcome, Screen, client,
+    Outcome, Screen,
+    api::publication::GetPublication,
+    client,
     client::inquiry::{Askers, Rules},
     home::Home,
 };
@@ -25,12 +27,12 @@ pub struct Args {
     #[arg(long, value_name = "N")]
     a_day: Option<u32>,
 
-    /// Block inquiries from a domain and its subdomains, such as your employer's; your publication stays visible to them
-    #[arg(long, value_name = "DOMAIN", value_delimiter = ',')]
+    /// Add a name or domain to your hide list, which blocks its inquiries; see `knack consent audience`
+    #[arg(long, value_name = "NAME|DOMAIN", value_delimiter = ',')]
     hide_from: Vec<String>,
 
-    /// Unblock a domain
-    #[arg(long, value_name = "DOMAIN", value_delimiter = ',')]
+    /// Remove one from that list
+    #[arg(long, value_name = "NAME|DOMAIN", value_delimiter = ',')]
     show_to: Vec<String>,
 }
 
@@ -49,7 +51,17 @@ impl Args {
             From::Nobody => Askers::Nobody,
         });
         let change = Rules { from, a_day: self.a_day, hide_from: self.hide_from, show_to: self.show_to };
-        let rules = client(home).inquiry().rules(change).await?;
+        let (session, hides) = (client(home), !change.hide_from.is_empty());
+        let rules = session.inquiry().rules(change).await?;
+        if hides {
+            let visibility = session.publication().visibility().await?;
+            crate::audience::hiding(visibility.readers, &visibility.hidden)
+                .iter()
+                .for_each(|line| screen.say(line));
+            for hub in session.call(GetPublication).await?.hiding_pending_at {
+                screen.say(&format!("{hub} has not confirmed that yet; `knack up` keeps trying"));
+            }
+        }
         screen.show(&rules, || print_rules(&rules));
         Ok(ExitCode::SUCCESS)
     }

@@ -81,6 +81,10 @@ pub struct Args {
     #[command(flatten)]
     answers: crate::inquiry::screening::Answers,
 
+    /// Send without a question, although you hide from the employer
+    #[arg(long, requires = "send")]
+    yes: bool,
+
     /// Cancel an application that is waiting to be sent
     #[arg(long, conflicts_with_all = ["out", "send"])]
     cancel: bool,
@@ -127,6 +131,15 @@ impl Args {
         }
         let questions = board.details(job.notice).questions;
         crate::inquiry::screening::print_questions(&questions, screen);
+        let name = board.details(job.notice).organisation.clone();
+        if client(home).publication().hides_from(&job.notice.by, name.as_deref()).await? {
+            screen.say(
+                "you hide from this employer; an application shows it your profile, and that you are looking",
+            );
+            if self.send {
+                crate::node::erase::confirm(self.yes, "apply")?;
+            }
+        }
         if self.send {
             let gone = || Error::new(Exit::Failed, "the posting has ended", "see `knack job matches`");
             let key = board.key(job.notice).ok_or_else(gone)?;

@@ -14,8 +14,8 @@ use crate::{
         Code, Error, Exit,
         carried::Cbor,
         hub::{
-            ChangeMembership, DropEndedClaims, GetDeposit, GetDuties, ListMemberships, NoteWithdrawn,
-            SignAnew,
+            ChangeMembership, DropEndedClaims, GetDeposit, GetDuties, GetHideList, ListMemberships,
+            NoteWithdrawn, SignAnew,
             membership::{Change, Membership},
             series::{Duties, HubReceipt, NoteMailbox, SignedAnew, SignedSeries, Withdrawal},
         },
@@ -49,12 +49,27 @@ impl Delivery {
         receipts.map(|receipt| self.explained(receipt)).collect()
     }
 
+    /// Which hubs in use have the hide list, and show no more than the owner has chosen.
+    pub fn of_visibility(&self) -> Vec<HubReceipt> {
+        let Duties { hubs, series, withdrawal, without_hide_list, has_ended_claims, .. } = &self.duties;
+        let receipt = |hub: &Membership| {
+            let node = &hub.hub.node;
+            let confirmed = !has_ended_claims
+                && !without_hide_list.contains(node)
+                && series.iter().all(|one| one.confirmed.contains(node) || !one.hubs.contains(node))
+                && withdrawal.iter().all(|one| !one.is_open_at(node));
+            self.explained(HubReceipt { confirmed, ..HubReceipt::of(hub, &[]) })
+        };
+        hubs.iter().filter(|hub| hub.is_used()).map(receipt).collect()
+    }
+
     /// Which hubs have the tombstones.
     pub fn of_withdrawal(&self) -> Vec<HubReceipt> {
         let Some(withdrawal) = &self.duties.withdrawal else { return Vec::new() };
         self.duties
             .hubs
             .iter()
+            .filter(|hub| withdrawal.concerns(&hub.hub.node))
             .map(|hub| self.explained(HubReceipt::of(hub, &withdrawal.confirmed)))
             .collect()
     }
@@ -208,7 +223,8 @@ impl Hubs<'_> {
     }
 
     async fn contact_hub(&self, hub: &Membership, duties: &Duties) -> Result<(), Error> {
-        let (series, mut withdrawal) = (duties.series.as_ref(), duties.withdrawal.as_ref());
+        let (series, mut withdrawal) =
+            (duties.series.as_ref(), duties.withdrawal.as_ref().filter(|own| own.concerns(&hub.hub.node)));
         let is_unconfirmed =
             withdrawal.is_some_and(|withdrawal| !withdrawal.confirmed.contains(&hub.hub.node));
         if let Some(urgent) = withdrawal.take_if(|_| is_unconfirmed && series.is_none()) {
@@ -231,11 +247,18 @@ impl Hubs<'_> {
         mailbox.transpose().map(drop)
     }
 
-    /// Compares the hub's series with the current one, and deposits that if the hub lacks it.
+    /// Compares the hub's hide list and series with the current ones, and sends what the hub lacks: the list first.
     async fn deposit_at(&self, hub: &Membership, series: Option<&SignedSeries>) -> Result<Mailbox, Error> {
         let (node, status) = (&hub.hub.node, self.mailbox_after(hub, Action::Status).await);
         let may_resume = status.as_ref().err().is_none_or(|error| error.code == Code::HUB_NOT_MEMBER);
         let mailbox = if may_resume { self.resume(hub).await?.map_or(status, Ok) } else { status }?;
+        let mailbox = match self.client.call(GetHideList { hub: node.clone() }).await? {
+            Some(Cbor(list)) => {
+                self.order(&hub.hub, &self.client.home()?.keys()?.view, Action::Hide(list)).await?;
+                self.mailbox_after(hub, Action::Status).await?
+            }
+            None => mailbox,
+        };
         if series.and_then(|series| series.first_at(node)).is_none_or(|first| first == mailbox.series) {
             return Ok(mailbox);
         }

@@ -17,7 +17,7 @@ use crate::{
         method::encode,
         place::{GetPlace, PlaceReport},
         privacy::{FindCandidate, GetPreferences, ListJoinedSurveys},
-        publication::{GetIntroduction, GetOwnWords, GetPublication, ListDeletions},
+        publication::{GetIntroduction, GetOwnWords, GetPublication, ListDeletions, visibility::SightingRow},
         rfc3339,
         search::number::person,
         share::GetPortfolio,
@@ -278,8 +278,18 @@ async fn add_section(
         S::Publication => {
             let until = client.admin().status().await?.published_until.map(|until| until.to_string());
             let published = client.call(GetPublication).await?.published;
-            export
-                .add("Published now", published.map(|content| json!({ "until": until, "summary": content })))
+            export.add(
+                "Published now",
+                published.map(|content| json!({ "until": until, "summary": content })),
+            )?;
+            export.add("Who may read my profile", publication.visibility().await?)?;
+            match tokio::time::timeout(ALERT_WAIT, publication.seen_by()).await {
+                Ok(Ok(sightings)) => {
+                    export.add("Seen by", Vec::from_iter(sightings.into_iter().map(SightingRow::from)))
+                }
+                _ => export
+                    .add("Seen by", "Your hub keeps this list, and did not answer. Download again later."),
+            }
         }
         S::Credentials => add_credentials(export, client).await,
         S::Collections => export.add("Certificates collected from schools", wallet.collections().await?),

@@ -4,7 +4,7 @@ use knackmesh_protocol::{
     consent::Present, credential::Credential, limits::LEASE_MIN_MS, skill::SkillId, summary::Content,
 };
 
-use super::{ClaimsOrder, Publication, Publish};
+use super::{ClaimsOrder, Publication, Publish, Visibility, visibility::replaces_discretion};
 use crate::api::{
     Error, Exit, PreviewReport, ProofsOrder,
     publication::{
@@ -28,6 +28,8 @@ pub struct Approval {
     pub proofs_from: Vec<String>,
     pub lease_ms: u64,
     pub present: Present,
+    /// The audience and the hide list of the form; `None` keeps those that are stored.
+    pub visibility: Option<Visibility>,
 }
 
 /// What became of an [`Approval`].
@@ -79,6 +81,7 @@ impl Publication<'_> {
                     proofs: ProofsOrder::default(),
                     claims,
                     issuers: issuers.clone(),
+                    visibility: None,
                 })
                 .await
             {
@@ -92,7 +95,13 @@ impl Publication<'_> {
     /// Publishes no more than the owner saw. Claims that are added later are published next time, unless left out too.
     #[doc(hidden)]
     pub async fn publish_approved(&self, approval: Approval) -> Result<Approved, Error> {
-        let Approval { seen, unseen, claims: chosen, proofs_from, lease_ms, present } = approval;
+        let Approval { seen, unseen, claims: chosen, proofs_from, lease_ms, present, visibility } = approval;
+        // Her hide list ends the discreet switch, and she has not seen the full profile yet.
+        if let Some(hiding) = visibility.clone().filter(replaces_discretion)
+            && self.client.privacy().is_discreet().await?
+        {
+            return self.set_visibility(hiding).await.map(|_| Approved::Unseen);
+        }
         let all = self.review(Some(present), everything().show).await?;
         let Some(all) = all.map(|all| all.content).filter(|all| digest(all) == seen) else {
             return Ok(Approved::Unseen);
@@ -112,6 +121,7 @@ impl Publication<'_> {
             present: Some(present),
             claims,
             proofs_from: Some(proofs_from),
+            visibility,
             ..Publish::default()
         })
         .await?;
@@ -139,7 +149,7 @@ impl Publication<'_> {
             return Ok(false);
         };
         self.client.call(AddIssuer(issuer.clone())).await?;
-        self.announce(Publish { lease_ms, ..Publish::default() }).await?;
+        self.deposit(Publish { lease_ms, ..Publish::default() }).await?;
         Ok(true)
     }
 
@@ -149,7 +159,7 @@ impl Publication<'_> {
         let [yes, no] =
             [&answers.yes, &answers.no].map(|all| Vec::from_iter(all.iter().map(|one| one.skill.clone())));
         let Some(lease_ms) = self.lease_for_update(&yes, &no).await? else { return Ok(false) };
-        self.announce(Publish { lease_ms, ..Publish::default() }).await?;
+        self.deposit(Publish { lease_ms, ..Publish::default() }).await?;
         Ok(true)
     }
 

@@ -140,7 +140,7 @@ operations! {
     POST "/roll", Issue, Owner => roll::upload, "Preview or apply a member list, as `knack hub licences --members`";
     POST "/collect", Publish, Local => pickups::collect, "Collect a certificate, as `knack import CODE`";
 
-    GET "/preview", Read, Local => publication::preview, "The publication as a stranger would see it, as `knack preview`";
+    GET "/preview", Read, Local => publication::preview, "The publication as its readers would see it, as `knack preview`";
     GET "/levels", Read, Local => publication::levels, "Skills whose credential states a lower level than the profile";
     POST "/levels", Publish, Local => publication::choose_level,
         "Choose which of the two is published, as `knack profile --own-level`";
@@ -148,6 +148,11 @@ operations! {
         "At most 256 consent records, as `knack consent list`";
     GET "/seen-by", Read, Local => publication::seen_by, "The recipients of credentials, as `knack consent recipients`";
     GET "/deletions", Read, Local => fetch::<ListDeletions>, "The state of erasure requests, as `knack withdraw status`";
+    GET "/visibility", Read, Local => publication::visibility, "Who may read the profile, as `knack consent audience`";
+    POST "/visibility", Publish, Local => publication::set_visibility,
+        "Change the audience and the hide list, as `knack consent audience`";
+    GET "/sightings", Read, Local => publication::sightings,
+        "The employers that have received the profile, as `knack consent seen-by`";
     POST "/publish", Publish, Local => publication::publish, "Publish what the preview shows, as `knack publish`";
     POST "/withdraw", Publish, Local => publication::withdraw, "End the publication, as `knack withdraw`";
 

@@ -46,7 +46,10 @@ enums! {
     GapState = growth::State { Met, Prove, Raise, Ask, Near, New }
     PayPeriod = role::Per { Hour, Day, Month, Year }
     Present = consent::Present { Ask, VerifiedOrg, Anyone }
-    PurposeKind = inquiry::Purpose { Application, Hiring, Position, Recruitment, AmongMembers, Workforce }
+    PurposeKind = inquiry::Purpose {
+        Application, Hiring, Position, Recruitment, AmongMembers, AmongEmployers, AmongOwnEmployers, Workforce
+    }
+    Readers = consent::Readers { Everybody, Employers, OwnEmployers }
     Recognition = ranking::Recognition { Listed, Unlisted, Distrusted }
     Replica = message::Replica { Full, Cells, None }
     SeatFault = team::Why {
@@ -290,6 +293,7 @@ pub enum SharedItem {
     Cv(String),
     NoCredential,
     NameAndWords,
+    Card,
 }
 
 /// A candidate's own answer to a screening question.

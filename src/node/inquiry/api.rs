@@ -376,7 +376,7 @@ pub struct RulesReport {
     /// From whom nothing is taken in.
     #[schemars(with = "Vec<String>")]
     pub blocked: Vec<Did>,
-    /// Domains from which nothing is taken in.
+    /// The names and domains of the hide list, from which nothing is taken in.
     #[serde(default)]
     pub hidden_from: Vec<String>,
 }

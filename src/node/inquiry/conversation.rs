@@ -29,18 +29,14 @@ use crate::{
 
 #[knackmesh_macros::operations]
 impl OpenHome {
-    /// What is absent stays. `a_day` is 0 for no limit; the lists hold domains.
+    /// What is absent stays. `a_day` is 0 for no limit.
     #[operation]
     pub(crate) fn change_rules(
         &mut self,
         from: Option<Askers>,
         a_day: Option<u32>,
-        hide_from: Vec<String>,
-        show_to: Vec<String>,
     ) -> Result<RulesReport, Error> {
         let mut rules = self.store.rules()?;
-        rules.hidden_from.extend(hide_from.iter().map(|name| domain(name)).collect::<Result<Vec<_>, _>>()?);
-        rules.hidden_from.retain(|known| !show_to.iter().any(|name| name.eq_ignore_ascii_case(known)));
         rules.from = from.unwrap_or(rules.from);
         rules.a_day = a_day.map_or(rules.a_day, |most| Some(most).filter(|most| *most > 0));
         if rules != self.store.rules()? {
@@ -372,7 +368,7 @@ impl OpenHome {
     fn rules(&self) -> Result<RulesReport, Error> {
         let rules = self.store.rules()?;
         let blocked = rules.blocked.iter().map(PublicKey::did).collect();
-        let hidden_from = rules.hidden_from.into_iter().collect();
+        let hidden_from = self.visibility()?.hidden.iter().map(ToString::to_string).collect();
         Ok(RulesReport { from: rules.from, a_day: rules.a_day, blocked, hidden_from })
     }
 
@@ -441,50 +437,5 @@ pub(super) fn state_of(thread: &Thread) -> InquiryState {
         Progress::Accepted => InquiryState::Accepted,
         Progress::Declined => InquiryState::Declined,
         Progress::Ended => InquiryState::Ended,
-    }
-}
-
-/// A domain from which inquiries are not wanted.
-fn domain(name: &str) -> Result<String, Error> {
-    let name = name.trim().trim_start_matches("https://").trim_end_matches(['/', '.']).to_lowercase();
-    let is_host = |c: char| c.is_alphanumeric() || "-.".contains(c);
-    if name.contains('.') && name.chars().all(is_host) {
-        return Ok(name);
-    }
-    let message = format!("`{}` is not a domain", shown(&name));
-    Err(Error::new(Exit::Usage, message, "name one such as example.org"))
-}
-
-/// Whether a host is a domain or one below it.
-pub fn is_within(host: &str, domain: &str) -> bool {
-    let host = host.to_lowercase();
-    host == domain || host.strip_suffix(domain).is_some_and(|rest| rest.ends_with('.'))
-}
-
-/// Whether an inquiry comes from a domain or one below it: by the organisation that it names, or by where its seeker is reached.
-pub(crate) fn comes_from(inquiry: &Inquiry, issuer: Option<&Did>, domain: &str) -> bool {
-    let is_it = |host: &str| is_within(host, domain);
-    let of_issuer = issuer.and_then(|did| did.as_str().strip_prefix("did:web:"));
-    let of_issuer = of_issuer.and_then(|rest| rest.split([':', '%']).next());
-    let contact = inquiry.undertaking().contact.as_str();
-    let hosts = contact.split(|c: char| !(c.is_alphanumeric() || "-.".contains(c)));
-    of_issuer
-        .into_iter()
-        .chain(inquiry.undertaking().host.as_deref())
-        .chain(hosts.map(|host| host.trim_matches('.')))
-        .any(is_it)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::domain;
-
-    #[test]
-    fn a_domain_is_written_as_people_do() {
-        let read = |text: &str| domain(text).ok();
-        assert_eq!(read("ACME.com").as_deref(), Some("acme.com"));
-        assert_eq!(read("https://acme.com/").as_deref(), Some("acme.com"));
-        assert_eq!(read("acme"), None);
-        assert_eq!(read("a b.com"), None);
     }
 }

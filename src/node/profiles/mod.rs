@@ -12,8 +12,9 @@ use crate::{
     store::{NETWORK, PROFILE_NUMBERS, ProfileNumbers, Progress, Store, records},
 };
 
-/// The settings that every new profile starts with: who may write, whom the owner trusts, and the discreet switch.
-const RULES: [&str; 6] = [
+/// The settings that every new profile starts with: who may read and write, whom the owner trusts, and the discreet switch.
+const RULES: [&str; 7] = [
+    records::VISIBILITY.name(),
     records::INQUIRY_RULES.name(),
     records::TRUST.name(),
     records::TRUST_FOLLOWED.name(),

@@ -6,16 +6,18 @@ pub(crate) mod preview;
 pub mod proofs;
 pub mod report;
 pub mod state;
+pub mod visibility;
 
 use serde::{Deserialize, Serialize};
 
+pub use self::visibility::{Field, HideOffer, HideReason, Outlook, Visibility, VisibilityReport, Withheld};
 use crate::api::Code;
 pub use crate::store::{NETWORK, Shared};
 
 crate::api::method::operations! {
     publication::certified, publication::consent, publication::consent_record, publication::draft,
-    publication::exposure, publication::node, publication::offers, publication::proofs, publication::renewal,
-    publication::state, publication::words,
+    publication::exposure, publication::hiding, publication::node, publication::offers, publication::proofs,
+    publication::renewal, publication::state, publication::visibility, publication::words,
 }
 
 impl Code {

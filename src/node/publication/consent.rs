@@ -6,6 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh_protocol::{
+    consent::Readers,
     credential::Credential,
     hub::series::signed_at,
     id::{Id, NodeId},
@@ -165,8 +166,13 @@ impl OpenHome {
                     return self.write_record(id, given, consent.body().issued(), view);
                 }
                 given.contact = self.names_of_hubs()?;
-                if consent.body().audience().hub().is_some() {
-                    given.purpose = OrText::Value(Purpose::AmongMembers);
+                given.purpose = OrText::Value(match consent.body().audience().readers() {
+                    Readers::Everybody => Purpose::Recruitment,
+                    Readers::Employers => Purpose::AmongEmployers,
+                    Readers::OwnEmployers => Purpose::AmongOwnEmployers,
+                });
+                if self.stored_series()?.series.is_some_and(|series| series.has_card) {
+                    given.items.push(Shared::Card);
                 }
                 self.write_record(id, given, signed_at(publication.summary.body()).min(now()), view)
             }
@@ -179,6 +185,18 @@ impl OpenHome {
                 self.write_record(id, of_network(Act::Withdrawn, last.items, None), now(), view)
             }
         }
+    }
+
+    /// Whether this pseudonym was ever published for everybody.
+    pub(crate) fn was_public(&self) -> Result<bool, StoreError> {
+        let is_public = |one: &Consent| {
+            let is_restricted = matches!(
+                one.purpose.value(),
+                Some(Purpose::AmongMembers | Purpose::AmongEmployers | Purpose::AmongOwnEmployers)
+            );
+            one.audience == NETWORK && one.act == Act::Published && !is_restricted
+        };
+        Ok(self.store.consents.newest(None, DISCLOSURES_MAX)?.iter().any(|(_, one)| is_public(one)))
     }
 
     /// The hubs of the last series, each by its name and peer id.

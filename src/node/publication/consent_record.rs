@@ -38,6 +38,12 @@ pub(crate) fn record(consent: &Consent, subject: &SecretKey) -> String {
         (NETWORK, _) if kind == Some(Purpose::AmongMembers) => {
             (json!(format!("those who joined {contact}")), "knack publish")
         }
+        (NETWORK, _) if kind == Some(Purpose::AmongEmployers) => {
+            (json!(format!("the employers confirmed by {contact}, or by a partner")), "knack publish")
+        }
+        (NETWORK, _) if kind == Some(Purpose::AmongOwnEmployers) => {
+            (json!(format!("the employers confirmed by {contact}")), "knack publish")
+        }
         (NETWORK, _) => (json!("every node of the network"), "knack publish"),
         (did, Act::Accepted) => (json!({ "@id": did }), "knack inquiry accept"),
         (did, Act::Answered) => (json!({ "@id": did }), "knack publish --present"),

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use knackmesh_protocol::{
     consent::Present,
     credential::{Credential, VerifiedCredential, Verifier},
+    hub::card,
     id::Id,
     keywords::OwnWords,
     limits::{CLAIMS_MAX, OCCUPATIONS_MAX, SUMMARY_BYTES_MAX},
@@ -15,13 +16,15 @@ use knackmesh_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::{exposure::not_discreet, proofs::Attached, words};
+use super::{exposure::not_discreet, hiding::Withholding, proofs::Attached, words};
 use crate::{
     api::{
         ClaimsOrder, Error, Exit, PreviewReport, ProfileOrder, ProfileReport, ProofsOrder, SkillRow,
-        hub::series::publishing_hubs,
         place::Place,
-        publication::proofs::{Issuers, OfferedPreview},
+        publication::{
+            Field, Visibility, Withheld,
+            proofs::{Issuers, OfferedPreview},
+        },
         search::{candidate::SearchReport, explanation::WhyReport},
     },
     clock::now,
@@ -104,6 +107,10 @@ pub(crate) struct Draft {
     pub attached: Attached,
     /// The claims for which there is no room.
     pub over_limit: Vec<SkillId>,
+    /// The credentials of issuers that she hides from.
+    pub withheld: Vec<Withheld>,
+    /// The stated fields that a profile for everybody lacks.
+    pub unticked: Vec<Field>,
 }
 
 /// The particulars that a draft may state. A distance means nothing without an area, and a discreet profile keeps only
@@ -234,6 +241,16 @@ impl OpenHome {
         claims: &ClaimsOrder,
         issuers: &Issuers,
     ) -> Result<(Draft, Chosen), Error> {
+        self.draft_for(&self.visibility()?, proofs, claims, issuers).await
+    }
+
+    async fn draft_for(
+        &mut self,
+        visibility: &Visibility,
+        proofs: ProofsOrder,
+        claims: &ClaimsOrder,
+        issuers: &Issuers,
+    ) -> Result<(Draft, Chosen), Error> {
         let (mut profile, place) = (self.kept_profile()?, self.place()?);
         profile.terms.region = profile.terms.region.or_else(|| place.country());
         let is_discreet = self.is_discreet()?;
@@ -257,6 +274,7 @@ impl OpenHome {
         }
         let credentials: Vec<Credential> = entries.iter().map(|(_, credential)| credential.clone()).collect();
         self.recall(&credentials).await?;
+        let (mut withholding, mut withheld) = (Withholding::new(visibility), Vec::new());
         for (kept, credential) in entries {
             let name = credential.title();
             let states_a_skill = !credential.skills().is_empty() || credential.name_claim().is_some();
@@ -265,6 +283,13 @@ impl OpenHome {
                     let line = format!("{name}: it names no skill by a URI");
                     left_out.push(line.clone());
                     unusable.push(line);
+                }
+                // A tick is for the original, whose fetched copies then prove it.
+                Ok(copy) if kept.copy.is_some() && withholding.hides_from_issuer(self, copy.credential()) => {
+                    withheld.push((copy, true));
+                }
+                Ok(credential) if withholding.withholds(self, credential.credential()) => {
+                    withheld.push((credential, false));
                 }
                 Ok(credential) if proofs.attach => {
                     candidates.extend(self.candidate(&kept, credential.credential()));
@@ -285,13 +310,21 @@ impl OpenHome {
         // The first of equals backs a claim, so a renewed credential goes before the one that it replaces.
         verified.sort_by_key(|one| one.credential().valid_until().map(std::cmp::Reverse));
         // Of equals, what can be presented stands behind a claim. A copy cannot: nothing opens its commitment.
-        let copied: BTreeSet<Id> = copies.iter().map(|copy| copy.credential().id()).collect();
+        let mut copied: BTreeSet<Id> = copies.iter().map(|copy| copy.credential().id()).collect();
         verified.extend(copies);
+        withheld.sort_by_key(|(_, is_copy)| *is_copy);
+        copied.extend(withheld.iter().filter(|(_, is_copy)| *is_copy).map(|(one, _)| one.credential().id()));
+        let withheld: Vec<VerifiedCredential> = withheld.into_iter().map(|(one, _)| one).collect();
         let bare: Vec<(SkillId, Option<Level>)> = profile.claims.into_iter().collect();
-        let mut selection = Selection::new(&verified, &bare, &self.vocabulary, &self.identity.view);
-        for original in verified.iter().filter(|one| !copied.contains(&one.credential().id())) {
-            selection.add_name(original, &self.identity.view);
-        }
+        let select = |credentials: &[VerifiedCredential]| {
+            let mut selection = Selection::new(credentials, &bare, &self.vocabulary, &self.identity.view);
+            for original in credentials.iter().filter(|one| !copied.contains(&one.credential().id())) {
+                selection.add_name(original, &self.identity.view);
+            }
+            selection
+        };
+        let mut selection = select(&verified);
+        let mut titled = selection.add_self_declared(select(&withheld));
         let own_levels = self.own_levels()?;
         for (skill, level) in bare.iter().filter(|(skill, _)| own_levels.contains(skill)) {
             if let Some(level) = level {
@@ -299,16 +332,18 @@ impl OpenHome {
             }
         }
         selection.set_place(place.area().filter(|_| !is_discreet), place.hours);
-        let (mut own, mut titled) = (self.own_words()?, Vec::new());
+        let mut own = self.own_words()?;
         if is_discreet {
             selection.set_discreet();
-            (own, titled, profile.terms.available) = (OwnWords::default(), selection.remove_titles(), None);
+            (own, profile.terms.available) = (OwnWords::default(), None);
+            titled.extend(selection.remove_titles());
             left_out.push(DISCREETLY.to_owned());
         } else {
             selection.set_introduction(&self.introduction()?);
         }
         selection.set_words(own.clone());
-        let mut particulars = publishable(profile.particulars, &place, is_discreet);
+        let (mut particulars, unticked) =
+            visibility.split(publishable(profile.particulars, &place, is_discreet));
         selection.set_particulars(particulars.clone());
         let mut all = selection.clone();
         all.truncate();
@@ -411,7 +446,11 @@ impl OpenHome {
                 counted(outranked, "more credential")
             ));
         }
-        Ok((Draft { content, all, openings, left_out, unusable, attached, over_limit }, chosen))
+        let withheld = withholding.rows;
+        Ok((
+            Draft { content, all, openings, left_out, unusable, attached, over_limit, withheld, unticked },
+            chosen,
+        ))
     }
 
     /// The claims for which the draft has no room.
@@ -430,12 +469,14 @@ impl OpenHome {
         proofs: ProofsOrder,
         claims: &ClaimsOrder,
         issuers: &Issuers,
+        visibility: Option<Visibility>,
     ) -> Result<OfferedPreview, Error> {
-        let present = self.policy(present)?;
-        let (Draft { content, all, mut left_out, attached, .. }, _) =
-            self.draft(proofs, claims, issuers).await?;
+        let (present, visibility) = (self.policy(present)?, self.checked_visibility(visibility)?);
+        let (Draft { content, all, mut left_out, attached, withheld, unticked, .. }, _) =
+            self.draft_for(&visibility, proofs, claims, issuers).await?;
+        let card = if self.has_card(&visibility)? { card::content(&content, &self.vocabulary) } else { None };
         left_out.extend(attached.left_out);
-        let hub = publishing_hubs(self.used_hubs()?).into_iter().next().map(|first| first.hub.node);
+        let hub = self.used_hubs()?.into_iter().next().map(|first| first.hub.node);
         let preview = PreviewReport {
             view: self.identity.view.public().to_string(),
             node: hub.as_ref().unwrap_or(&self.identity.node_id).to_string(),
@@ -445,6 +486,12 @@ impl OpenHome {
             present,
             linked: attached.links,
             left_out,
+            readers: visibility.readers,
+            hidden: visibility.hidden,
+            employers: None,
+            card,
+            withheld,
+            unticked,
         };
         Ok(OfferedPreview { preview, proof_offers: attached.offers })
     }

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh_protocol::{
     credential::Credential,
+    hub::directory::{Hires, Kind},
     id::Id,
     key::Did,
     published::{self, Attachable},
@@ -124,7 +125,16 @@ impl OpenHome {
         openings: &[Opening],
         issuers: &Issuers,
     ) -> Result<(Content, Vec<ProofOffer>), Error> {
-        let (backers, decisions) = (self.backers_with_copies(openings)?, self.decisions()?);
+        let (mut backers, decisions) = (self.backers_with_copies(openings)?, self.decisions()?);
+        // A withheld credential has an opening, but no claim names its issuer.
+        let is_named = |issuer: &str| {
+            content
+                .claims()
+                .iter()
+                .filter_map(|claim| claim.backing())
+                .any(|one| one.issuer.as_str() == issuer)
+        };
+        backers.retain(|backer| is_named(backer.original.issuer()));
         let originals: Vec<Credential> = backers.iter().map(|backer| backer.original.clone()).collect();
         let employers = self.employers(&originals)?;
         let chosen = match issuers {
@@ -233,8 +243,8 @@ impl OpenHome {
         Ok(chosen)
     }
 
-    /// The issuers that are known to be employers: of a reference or a team's award, of a staff survey, or of a request.
-    fn employers(&self, originals: &[Credential]) -> Result<BTreeSet<String>, Error> {
+    /// The issuers that are known to be employers: by a directory, or of a reference, a team's award, a staff survey or a request.
+    pub(super) fn employers(&self, originals: &[Credential]) -> Result<BTreeSet<String>, Error> {
         if originals.is_empty() {
             return Ok(BTreeSet::new());
         }
@@ -245,6 +255,10 @@ impl OpenHome {
         };
         let mut employers: BTreeSet<String> =
             originals.iter().filter(is_of_work).map(|one| one.issuer().to_owned()).collect();
+        let vouching = self.vouching();
+        let listed = originals.iter().filter_map(|one| vouching.merged.organisations.get(one.issuer_did()?));
+        let hiring = listed.filter(|one| one.kind == Kind::Employer || one.hires != Hires::No);
+        employers.extend(hiring.map(|one| one.did.to_string()));
         let surveys = self.store.joined_surveys()?;
         employers.extend(surveys.iter().map(|joined| joined.survey.body().organisation().to_string()));
         let threads = self.store.inquiries.all(false)?;

@@ -1,17 +1,14 @@
 //! The period that a member chose for her publication, and whether that can be renewed as it is.
 
 use knackmesh_protocol::{
+    consent::Readers,
     limits::{CLOCK_SKEW_MAX_MS, MAILBOX_KEPT_MAX_MS, SERIES_MAX_MS},
     time::Timestamp,
 };
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    api::{
-        Error,
-        hub::series::{SignedSeries, publishing_hubs},
-        publication::state::Renewal,
-    },
+    api::{Error, hub::series::SignedSeries, publication::state::Renewal},
     clock::now,
     open_home::OpenHome,
     store::{
@@ -52,11 +49,11 @@ impl OpenHome {
 
     /// A renewal gains no audience, and repeats nothing that she may have taken back.
     fn is_renewable(&self, series: &SignedSeries) -> Result<bool, Error> {
-        let hubs = publishing_hubs(self.used_hubs()?);
-        let has_same_audience = !hubs.is_empty()
-            && hubs
-                .iter()
-                .all(|one| series.hubs.contains(&one.hub.node) && one.members_only == series.members_only);
+        let (same, new): (Vec<_>, Vec<_>) =
+            self.used_hubs()?.into_iter().partition(|one| series.hubs.contains(&one.hub.node));
+        // A series for the own hub's employers never moves to another hub, and is renewed without it.
+        let has_same_audience =
+            !same.is_empty() && (new.is_empty() || series.readers == Readers::OwnEmployers);
         Ok(has_same_audience
             && self.store.restored()?.is_none_or(|restored| restored.at < series.signed)
             && self.check_may_publish().is_ok()

@@ -5,7 +5,7 @@
 use std::{collections::BTreeSet, time::SystemTime};
 
 use knackmesh_protocol::{
-    consent::Present,
+    consent::{Present, Readers},
     credential::Credential,
     former::{self, Format2},
     id::{Id, NodeId},
@@ -19,7 +19,10 @@ use knackmesh_protocol::{
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    api::Error,
+    api::{
+        Error,
+        publication::visibility::{Grant, stored_readers},
+    },
     clock::now,
     open_home::OpenHome,
     store::{
@@ -58,7 +61,18 @@ pub(crate) struct Scope {
     pub present: Present,
     /// Empty for a direct publication.
     pub hubs: Vec<NodeId>,
-    pub members_only: bool,
+    #[serde(alias = "members_only", deserialize_with = "stored_readers")]
+    pub readers: Readers,
+    #[serde(default)]
+    pub has_card: bool,
+    #[serde(default)]
+    pub is_reviewed: bool,
+}
+
+impl Scope {
+    pub(crate) fn grant(&self) -> Grant {
+        Grant { readers: self.readers, has_card: self.has_card, is_reviewed: self.is_reviewed }
+    }
 }
 
 /// A withdrawal that the owner did not ask for.
@@ -103,7 +117,8 @@ impl OpenHome {
         let published = live.map(|one| self.published_content(one)).transpose()?;
         let before = live.map_or(&[][..], |one| &one.openings[..]);
         let (revision, current_until) = self.revise(approved, published, before).await?;
-        let Some(until) = current_until else { return Ok(Some(revision)) };
+        let is_too_wide = live.map_or(Ok(false), |one| self.is_too_wide(one))?;
+        let Some(until) = current_until.filter(|_| !is_too_wide) else { return Ok(Some(revision)) };
         self.reviewed = Some(Reviewed { summary, fetched, until });
         Ok(None)
     }
@@ -119,10 +134,11 @@ impl OpenHome {
     /// If the result is what is `published`, with the openings `before`, also returns until when that holds.
     async fn revise(
         &mut self,
-        approved: Approved,
+        mut approved: Approved,
         published: Option<Content>,
         before: &[Opening],
     ) -> Result<(Revision, Option<Timestamp>), Error> {
+        let shown_too_much = self.narrow(&mut approved)?;
         let all = self.with_chosen_copies(approved.content.clone(), &approved.openings)?;
         let mut ended = self.backers(&all, &approved.openings)?;
         let credentials: Vec<Credential> = ended.iter().map(|backer| backer.credential.clone()).collect();
@@ -146,7 +162,8 @@ impl OpenHome {
         out.extend(ended.iter().flat_map(|backer| backer.skills.iter().cloned()));
         out.extend(skills().filter(|skill| !is_published(skill) && !returns(skill)).cloned());
 
-        let is_current = skills().all(|skill| is_published(skill) != out.contains(skill))
+        let is_current = !shown_too_much
+            && skills().all(|skill| is_published(skill) != out.contains(skill))
             && before.iter().all(|opening| approved.openings.contains(opening));
         let expiries = credentials.iter().filter_map(Credential::valid_until).filter(|at| now() <= *at);
         let until = expiries.fold(now().plus_ms(WALLET_DIGEST_AGE_MAX_MS), Timestamp::min);
@@ -157,6 +174,34 @@ impl OpenHome {
             approved,
         };
         Ok((revision, is_current.then_some(until)))
+    }
+
+    /// Takes out what she has decided against since: issuers that she hides from, and fields that are not for everybody.
+    /// Says whether there was any. Neither returns without the preview.
+    fn narrow(&self, approved: &mut Approved) -> Result<bool, Error> {
+        let mut withheld = self.withheld_claims(&approved.content, &approved.openings)?;
+        withheld.retain(|skill| !approved.lost.contains(skill));
+        let (particulars, unticked) = self.visibility()?.split(approved.content.particulars().clone());
+        // A profile for employers has all fields, also after she has chosen everybody for the next one.
+        let is_public =
+            self.stored_series()?.series.is_none_or(|series| series.readers == Readers::Everybody);
+        let has_unticked = is_public && !unticked.is_empty();
+        if has_unticked {
+            approved.content =
+                approved.content.with_particulars(particulars).map_err(|_| StoreError::Entry("settings"))?;
+        }
+        if withheld.is_empty() {
+            return Ok(has_unticked);
+        }
+        match approved.content.self_declaring(&withheld, &self.vocabulary) {
+            Ok(content) => approved.content = content,
+            // It has nothing but the titles of such credentials.
+            Err(_) => approved.lost.extend(withheld.iter().cloned()),
+        }
+        for opening in approved.openings.iter_mut().filter(|one| withheld.contains(&one.skill)) {
+            *opening = opening.clone().uncommitted();
+        }
+        Ok(true)
     }
 
     /// An unknown status is not enough for a claim to return, and neither is a last day.

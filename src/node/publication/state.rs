@@ -1,6 +1,7 @@
 //! The state of the owner's publication.
 
 use knackmesh_protocol::{
+    consent::Readers,
     hub::series::signed_at,
     limits::{CLOCK_SKEW_MAX_MS, LEASE_MAX_MS},
     summary::Summary,
@@ -10,6 +11,7 @@ use knackmesh_protocol::{
 use crate::{
     api::{
         Error,
+        hub::{membership::Membership, series::SignedSeries},
         publication::state::{Obstacle, PublicationState},
     },
     clock::now,
@@ -58,6 +60,13 @@ impl OpenHome {
         let mut expiring = series.as_ref().map(|series| series.expiring.clone()).unwrap_or_default();
         expiring.retain(|name| !removed.contains(name));
         removed.extend(self.store.get(records::REMOVED_CLAIMS)?.unwrap_or_default());
+        let (grant, used, without_list) = (self.grant()?, self.used_hubs()?, self.hubs_without_hide_list()?);
+        let is_too_wide = published.map_or(Ok(false), |one| self.is_too_wide(one))?;
+        let hides = !self.visibility()?.hidden.is_empty();
+        let is_pending = |hub: &&Membership| is_too_wide || (hides && without_list.contains(&hub.hub.node));
+        let is_changed = |series: &SignedSeries| {
+            series.grant() != grant || used.iter().any(|hub| !series.hubs.contains(&hub.hub.node))
+        };
         Ok(PublicationState {
             published: published.map(|one| self.published_content(one)).transpose()?,
             obstacle,
@@ -67,7 +76,12 @@ impl OpenHome {
             removed: Vec::from_iter(removed),
             shared: current.is_some() && shared,
             deposited_at: hubs,
-            members_only: series.as_ref().is_some_and(|series| series.members_only),
+            readers: current.map(|_| series.as_ref().map_or(Readers::Everybody, |series| series.readers)),
+            has_card: series.as_ref().is_some_and(|series| series.has_card),
+            hides_from: self.visibility()?.hidden.len(),
+            hiding_pending_at: used.iter().filter(is_pending).map(Membership::domain_or_name).collect(),
+            is_audience_changed: series.as_ref().is_some_and(is_changed),
+            is_audience_unconfirmed: series.as_ref().is_some_and(|series| !series.is_reviewed),
             ends_with: series.and_then(|series| series.ends_with),
             lease_ending: current.filter(is_ending).map(Summary::expires),
             lease_ended: last.and_then(|last| last.until).filter(|until| *until <= now && current.is_none()),

@@ -29,7 +29,7 @@ use crate::{
     backoff::Backoff,
     clock::now,
     hub::node::exchange::Exchange,
-    inquiry::{conversation::comes_from, delivery::TIMED_OUT, routing::Way},
+    inquiry::{delivery::TIMED_OUT, routing::Way},
     network::{self, RequestFailure},
     store::{Askers, Deletion, Joined, Parcel, StoreError},
 };
@@ -455,8 +455,7 @@ impl Node {
                 let rules = self.own.store.rules().unwrap_or_default();
                 let organisation = inquiry.body().organisation(&self.own.verifier());
                 let issuer = organisation.as_ref().map(|organisation| &organisation.issuer);
-                let is_hidden =
-                    rules.hidden_from.iter().any(|domain| comes_from(inquiry.body(), issuer, domain));
+                let is_hidden = self.own.hides_from_sender(inquiry.body(), issuer).unwrap_or(false);
                 let is_barred =
                     self.own.party(&inquiry.body().seeker().did(), None).standing == PartyStanding::Barred;
                 !is_hidden && !is_barred && (rules.from != Askers::Organisations || organisation.is_some())

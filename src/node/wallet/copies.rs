@@ -26,6 +26,7 @@ use crate::{
     },
     clock::now,
     open_home::OpenHome,
+    publication::hiding::Withholding,
     store::{
         StoreError,
         records::{self, Key},
@@ -81,7 +82,7 @@ impl OpenHome {
         })
     }
 
-    /// A discreet profile asks for none. Of a large wallet, only what backs the publication is copied.
+    /// A discreet profile asks for none, and nobody asks an issuer that she hides from. Of a large wallet, only what backs the publication is copied.
     #[operation(name = ListUncopied)]
     pub(crate) fn uncopied(&self) -> Result<Vec<Uncopied>, Error> {
         let mut ids = match self.has_large_wallet()? {
@@ -106,7 +107,8 @@ impl OpenHome {
         }
         let (collections, chosen) = (self.collections()?, self.published_issuers()?);
         let (teams, hubs) = (self.store.teams.all()?, BTreeMap::from_iter(self.node_hubs()?));
-        let mut all = Vec::new();
+        let (mut all, visibility) = (Vec::new(), self.visibility()?);
+        let mut withholding = Withholding::new(&visibility);
         for id in ids {
             let Some(kept) =
                 self.store.credential(&id)?.filter(|kept| kept.text.len() <= COPY_ORIGINAL_BYTES_MAX)
@@ -114,6 +116,9 @@ impl OpenHome {
                 continue;
             };
             let Ok(original) = Credential::parse(&kept.text) else { continue };
+            if withholding.withholds(self, &original) {
+                continue;
+            }
             let Fetched { topic, source, .. } = fetched.get(&id).cloned().unwrap_or_default();
             let issuer_key = copy::issuer_key(&original, &self.knowledge.own().documents);
             if Template::of(&original, now()).is_none() || (source.is_none() && issuer_key.is_none()) {

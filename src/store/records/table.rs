@@ -115,6 +115,8 @@ records! {
         CHOSEN_CLAIMS: Key = "chosen_claims", WithHome, Preference("published_skills"), Keep;
         /// The credentials whose claims have left the profile since the owner last published.
         REMOVED_CLAIMS: Key<BTreeSet<String>> = "removed_claims", WithHome, Internal, Keep;
+        /// The audience and the hide list. Each contact with a hub compares the list that it holds.
+        VISIBILITY: Key = "visibility", WithHome, Owner(Section::Publication), Keep;
         PUBLISHED_OPENLY: Key<bool> = "published_openly", WithHome, Internal, Keep;
         /// Whether the last publication was discreet.
         WAS_DISCREET: Key<bool> = "published_discreetly", WithHome, Internal, Keep;

@@ -32,7 +32,7 @@ const POSTS: [(&str, &str); 5] = [
          /extend/agree /hubs /hubs/confirm /hubs/leave /job-alert /joined-hubs /joined-hubs/confirm /joined-hubs/mail /levels \
          /organisation /organisation/verification /place /postings /postings/invite \
          /postings/withdraw /publish /rules /saved-jobs/{number} /saved-jobs/{number}/delete /saved-jobs/{number}/posting /saved-jobs/{number}/settle \
-         /withdraw",
+         /visibility /withdraw",
     ),
 ];
 

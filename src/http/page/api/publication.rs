@@ -13,6 +13,7 @@ use crate::{
             certified::{ChooseLevel, LevelChoice},
             proofs::OfferedPreview,
             report::{PublishReport, WithdrawReport},
+            visibility::{SightingRow, Visibility, VisibilityReport},
         },
         schemas,
     },
@@ -38,6 +39,8 @@ pub(super) struct Publication {
     /// The issuers whose credentials are proven from now on, by name or DID; or `all`, `proposed` or `none`. When absent, the
     /// last choice; at first nobody.
     proofs_from: Option<Vec<String>>,
+    /// Who may read it from now on. When absent, the last choice; at first confirmed employers, or everybody without a hub.
+    visibility: Option<Visibility>,
 }
 
 pub(super) async fn preview(client: Client, Policy { present }: Policy) -> Result<OfferedPreview, Error> {
@@ -55,9 +58,25 @@ pub(super) async fn publish(client: Client, Body(body): Body<Publication>) -> Re
             lease_ms,
             present: body.present,
             proofs_from: body.proofs_from,
+            visibility: body.visibility,
             ..Publish::default()
         })
         .await
+}
+
+pub(super) async fn visibility(client: Client) -> Result<Visibility, Error> {
+    client.publication().visibility().await
+}
+
+pub(super) async fn set_visibility(
+    client: Client,
+    Body(body): Body<Visibility>,
+) -> Result<VisibilityReport, Error> {
+    client.publication().set_visibility(body).await
+}
+
+pub(super) async fn sightings(client: Client, page: Page) -> Result<Vec<SightingRow>, Error> {
+    Ok(page.of(client.publication().seen_by().await?.into_iter().map(Into::into).collect()))
 }
 
 pub(super) async fn levels(client: Client) -> Result<Vec<LevelChoice>, Error> {

@@ -140,7 +140,8 @@ fn rules_of(sent: &Sent) -> Result<Rules, Error> {
         )?,
         hide_from: sent
             .get("hide-from")
-            .split([' ', ','])
+            .split(',')
+            .map(str::trim)
             .filter(|name| !name.is_empty())
             .map(str::to_owned)
             .collect(),

@@ -202,6 +202,7 @@ async fn screen(site: &Site, language: Language, key: PublicKey, form: Option<Fo
             form
         }
     };
+    let is_hidden = site.client().publication().hides_from(&row.by, row.organisation.as_deref()).await?;
     let has_profile = !preview.content.claims().is_empty();
     let titles = site.client().publication().titles_in(&[Some(&preview.content)]).await?;
     let (day, contact) = (deletion(language, &preview), shown(&preview.terms.contact));
@@ -211,6 +212,7 @@ async fn screen(site: &Site, language: Language, key: PublicKey, form: Option<Fo
     let body = html! {
         (head)
         (form.summary())
+        @if is_hidden { p.note.care { (language.say("apply-hidden")) } }
         @if let Some(step) = &step { (step) }
         form.shown method="post" action="/job/apply" enctype="multipart/form-data" data-draft {
             h2 { (language.say("apply-shown")) }

@@ -86,7 +86,12 @@ pub fn purpose(kind: Option<Purpose>, text: &str, language: Language) -> String 
         Some(Purpose::Application) => language.say("job-purpose-application"),
         Some(Purpose::Hiring) => language.say("job-purpose-hiring"),
         Some(Purpose::Position) => language.say("ask-purpose-usual"),
-        Some(Purpose::Recruitment | Purpose::AmongMembers) => language.say("job-purpose-recruitment"),
+        Some(
+            Purpose::Recruitment
+            | Purpose::AmongMembers
+            | Purpose::AmongEmployers
+            | Purpose::AmongOwnEmployers,
+        ) => language.say("job-purpose-recruitment"),
         Some(Purpose::Workforce) => language.say("job-purpose-workforce"),
         None => text.to_owned(),
     }

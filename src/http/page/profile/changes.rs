@@ -98,6 +98,7 @@ pub(super) async fn list(
             Change::Removed(skill) => ("changes-removed", skill),
             Change::Altered(skill) => ("changes-altered", skill),
             Change::Place => return language.say("changes-place"),
+            Change::Audience => return language.say("changes-audience"),
             Change::Hours => return language.say("changes-hours"),
             Change::Languages => return language.say("changes-languages"),
             Change::Modes => return language.say("changes-modes"),

@@ -399,7 +399,8 @@ pub(super) async fn publish(site: &Site, language: Language, sent: Sent) -> Outc
     let seen = form.sent.get("seen").to_owned();
     let proofs_from = form.sent.all("proof").map(str::to_owned).collect();
     let claims = form.sent.claims("show").iter().filter_map(|id| id.parse().ok()).collect();
-    let approval = Approval { seen, unseen: ids("unseen"), claims, proofs_from, lease_ms, present };
+    let approval =
+        Approval { seen, unseen: ids("unseen"), claims, proofs_from, lease_ms, present, visibility: None };
     if !form.has_faults() && !form.sent.get("invitation").is_empty() {
         admin::hubs::accept_as_visitor(site, &mut form).await?;
     }

@@ -55,8 +55,17 @@ async fn draw(site: &Site, language: Language, skip: usize, not_reached: &[Conse
     let staff_maps = staff::consent::section(site, language).await?;
     let schools = privacy::schools(site, language, &names).await?;
     let title = language.say("seen-title");
-    let audience =
-        if site.client().call(GetPublication).await?.members_only { "seen-members" } else { "seen-public" };
+    let audience = if site
+        .client()
+        .call(GetPublication)
+        .await?
+        .readers
+        .is_some_and(|readers| readers != knackmesh_protocol::consent::Readers::Everybody)
+    {
+        "seen-members"
+    } else {
+        "seen-public"
+    };
     let body = html! {
         div.head { h1 { (title) } p { (language.say("seen-all")) } }
         p.narrow {

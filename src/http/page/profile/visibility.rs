@@ -163,7 +163,10 @@ async fn hidden_since(site: &Site) -> Result<Option<Hiding>, Error> {
 fn visible(language: Language, until: Timestamp, publication: &PublicationState) -> (String, Markup) {
     let confirmed = publication.deposited_at.iter().filter(|hub| hub.confirmed);
     let hubs = confirmed.map(|hub| hub.name.as_str()).collect::<Vec<_>>().join(", ");
-    let who = match publication.members_only {
+    let who = match publication
+        .readers
+        .is_some_and(|readers| readers != knackmesh_protocol::consent::Readers::Everybody)
+    {
         true => language.with("home-visible-members", [("hub", hubs.as_str().into())]),
         false => language.say("home-visible-who"),
     };

@@ -83,6 +83,9 @@ pub struct Merged {
     /// The trust lists to follow, each with the hub that brought it. No two name the same issuer.
     #[serde(skip)]
     pub issuers: Vec<(NodeId, FollowedList)>,
+    /// The directories' entries, of each DID the one that counts.
+    #[serde(skip)]
+    pub organisations: BTreeMap<Did, Organisation>,
     #[serde(skip)]
     pub blocklist: Blocklist,
     #[serde(skip)]
@@ -192,6 +195,7 @@ impl Merged {
             let (name, domain) = (Some(shown(&one.name)), one.domain.as_deref().map(shown));
             let party = Party { name, standing, by: by.clone(), domain, ..Party::default() };
             self.known.entry(one.did.to_string()).or_insert((party, skeleton(&one.name)));
+            self.organisations.entry(one.did.clone()).or_insert_with(|| one.clone());
         }
     }
 

@@ -1,6 +1,7 @@
 //! A member's series of leases and of tombstones, and which hubs have them.
 
 use knackmesh_protocol::{
+    consent::Readers,
     hub::{request::Mailbox, series::Tombstones},
     id::NodeId,
     key::SecretKey,
@@ -11,7 +12,14 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::membership::Membership;
-use crate::api::{Code, publication::state::Obstacle, rfc3339, schemas};
+use crate::api::{
+    Code,
+    publication::{
+        state::Obstacle,
+        visibility::{Grant, stored_readers},
+    },
+    rfc3339, schemas,
+};
 
 impl Code {
     /// The withdrawal is signed and is sent again, but no hub has confirmed it yet.
@@ -76,7 +84,12 @@ pub struct SignedSeries {
     pub first: u64,
     /// Its greatest sequence.
     pub ceiling: u64,
-    pub members_only: bool,
+    #[serde(alias = "members_only", deserialize_with = "stored_readers")]
+    pub readers: Readers,
+    #[serde(default)]
+    pub has_card: bool,
+    #[serde(default)]
+    pub is_reviewed: bool,
     /// The first hub, then the standby.
     pub hubs: Vec<NodeId>,
     pub confirmed: Vec<NodeId>,
@@ -89,6 +102,9 @@ pub struct Withdrawal {
     pub from: Timestamp,
     pub until: Timestamp,
     pub confirmed: Vec<NodeId>,
+    /// The hubs that held a profile which was never public; empty for all hubs. Another hub would spread the tombstones.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub only_at: Vec<NodeId>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -110,7 +126,8 @@ pub struct Duties {
     pub is_published_elsewhere: bool,
     /// Whether the disk has refused this state so far.
     pub is_unsaved: bool,
-    /// Whether a published claim rests on a credential that is revoked or has expired, or its proof has arrived.
+    /// Whether a published claim rests on a credential that is revoked or has expired, or its proof has arrived; or the
+    /// publication shows more than the owner has chosen since.
     #[serde(default)]
     pub has_ended_claims: bool,
     /// Whether a published claim rests on a credential.
@@ -119,6 +136,9 @@ pub struct Duties {
     /// Whether the owner has chosen renewal at every visit, and the last one is a day old.
     #[serde(default)]
     pub is_renewal_due: bool,
+    /// The hubs in use that have yet to confirm the hide list.
+    #[serde(default)]
+    pub without_hide_list: Vec<NodeId>,
 }
 
 #[derive(Clone, Serialize, Deserialize)]
@@ -142,6 +162,10 @@ impl HubReceipt {
 }
 
 impl SignedSeries {
+    pub fn grant(&self) -> Grant {
+        Grant { readers: self.readers, has_card: self.has_card, is_reviewed: self.is_reviewed }
+    }
+
     pub fn contains(&self, sequence: u64) -> bool {
         (self.first..=self.ceiling).contains(&sequence)
     }
@@ -155,8 +179,8 @@ impl SignedSeries {
     pub fn receipts(&self, hubs: &[Membership]) -> Vec<HubReceipt> {
         let receipt = |hub: &Membership| {
             let trouble = match self.missing_at(hub) {
-                _ if self.members_only && !self.hubs.contains(&hub.hub.node) => {
-                    Some("it gets nothing, since you published for the members of another hub".to_owned())
+                _ if self.readers == Readers::OwnEmployers && !self.hubs.contains(&hub.hub.node) => {
+                    Some("it gets nothing, since you published for the employers of another hub".to_owned())
                 }
                 Some(Obstacle::Unconfirmed) | None => None,
                 Some(obstacle) => Some(obstacle.to_string()),
@@ -198,6 +222,15 @@ impl SignedSeries {
 }
 
 impl Withdrawal {
+    pub fn concerns(&self, hub: &NodeId) -> bool {
+        self.only_at.is_empty() || self.only_at.contains(hub)
+    }
+
+    /// Whether a hub has yet to confirm it.
+    pub fn is_open_at(&self, hub: &NodeId) -> bool {
+        self.concerns(hub) && !self.confirmed.contains(hub)
+    }
+
     pub fn sign(&self, view: &SecretKey) -> Tombstones {
         Tombstones::sign(view, self.ceiling, self.from, self.until)
     }
@@ -211,19 +244,11 @@ impl Duties {
         let lacks_leases = |series: &SignedSeries| {
             series.hubs.iter().any(|hub| !series.confirmed.contains(hub) && !is_held(hub))
         };
-        let lacks_tombstones = |withdrawal: &Withdrawal| {
-            self.hubs.iter().any(|hub| !withdrawal.confirmed.contains(&hub.hub.node))
-        };
+        let lacks_tombstones =
+            |withdrawal: &Withdrawal| self.hubs.iter().any(|hub| withdrawal.is_open_at(&hub.hub.node));
         self.has_ended_claims
+            || !self.without_hide_list.is_empty()
             || self.series.as_ref().is_some_and(lacks_leases)
             || self.withdrawal.as_ref().is_some_and(lacks_tombstones)
     }
-}
-
-/// The hubs that a new publication goes to. One that is for members only excludes a public one.
-pub fn publishing_hubs(mut hubs: Vec<Membership>) -> Vec<Membership> {
-    hubs.retain(Membership::is_used);
-    let members_only = hubs.iter().any(|hub| hub.members_only);
-    hubs.retain(|hub| hub.members_only == members_only);
-    hubs
 }

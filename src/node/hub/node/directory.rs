@@ -30,6 +30,10 @@ impl Node {
     ) -> Result<(), Error> {
         let own = self.own.identity.root.did();
         let has_changed = change(&mut self.own)?;
+        if has_changed {
+            // The hide list may now cover the issuer of a published credential.
+            self.own.reviewed = None;
+        }
         let mut has_freed =
             has_changed && self.notices.set_blocklist(now(), self.own.apply_directories()?, &own);
         // They are not stored, so a node that has just started learns them here.

@@ -1,9 +1,11 @@
 //! A member's series: signing it, withdrawing it, and taking note of what the hubs hold.
 
 use knackmesh_protocol::{
-    consent::Present,
+    consent::{Present, Readers},
     hub::{
         HubAddress,
+        audience::HideList,
+        card::Card,
         request::{Action, Mailbox},
         series::{Tombstones, hub_of},
         signing::{self, Plan, SEQUENCE_SPAN, Series, SigningError},
@@ -11,6 +13,7 @@ use knackmesh_protocol::{
     id::NodeId,
     limits::{CLOCK_SKEW_MAX_MS, LEASE_MAX_MS, LEASE_MIN_MS, MEMBER_CLOCK_AHEAD_MAX_MS, SERIES_MAX_MS},
     peer::{Change, ClockDifference, Command, Input, Publication},
+    signed::Signed,
     summary::{Content, Opening},
     time::Timestamp,
 };
@@ -22,13 +25,13 @@ use crate::{
         carried::Cbor,
         hub::{
             membership::{self, Membership},
-            series::{
-                Duties, ForeignSeries, NoteMailbox, SeriesState, SignedAnew, SignedSeries, Withdrawal,
-                publishing_hubs,
-            },
+            series::{Duties, ForeignSeries, NoteMailbox, SeriesState, SignedAnew, SignedSeries, Withdrawal},
         },
         method::Sender,
-        publication::report::{PublishReport, WithdrawReport},
+        publication::{
+            report::{PublishReport, WithdrawReport},
+            visibility::Grant,
+        },
     },
     clock::now,
     publication::validity::Expiries,
@@ -52,7 +55,8 @@ impl Node {
         }
         let clock = self.clock_for_signing()?;
         let (draft, present) = self.own.draft_to_publish(present, proofs, claims).await?;
-        let series = self.sign_as_chosen(draft.content, draft.openings, lease_ms)?;
+        let (hubs, grant) = (self.own.used_hubs()?, self.own.grant()?);
+        let series = self.sign_as_chosen(draft.content, draft.openings, &hubs, grant, lease_ms)?;
         let content = series.first().content();
         Ok(PublishReport {
             view: self.peer.view().to_string(),
@@ -84,8 +88,11 @@ impl Node {
         else {
             return Ok(false);
         };
+        let Some(last) = self.series_state()?.series else { return Ok(false) };
+        let mut hubs = self.own.used_hubs()?;
+        hubs.retain(|one| last.hubs.contains(&one.hub.node));
         self.own.note_revision(&revision)?;
-        self.sign_as_chosen(content, revision.openings, period_ms).map(|_| true)
+        self.sign_as_chosen(content, revision.openings, &hubs, last.grant(), period_ms).map(|_| true)
     }
 
     /// What a renewal would publish.
@@ -113,11 +120,12 @@ impl Node {
         &mut self,
         content: Content,
         openings: Vec<Opening>,
+        hubs: &[Membership],
+        grant: Grant,
         lease_ms: u64,
     ) -> Result<Series, Error> {
-        let hubs = publishing_hubs(self.own.used_hubs()?);
         let previous_end = self.live_publication().map(|one| one.summary.body().expires());
-        let series = self.sign_series(content, openings, &hubs, now().plus_ms(lease_ms))?;
+        let series = self.sign_series(content, openings, hubs, grant, now().plus_ms(lease_ms))?;
         let noted = self.own.note_visible_period(lease_ms, previous_end).map_err(Error::from);
         let confirm =
             |hub: &Membership| self.own.change_membership(&hub.hub.node, membership::Change::Published);
@@ -125,15 +133,18 @@ impl Node {
         self.own.commit(confirmed).map(|()| series)
     }
 
-    /// Signs a series and makes it durable, with the withdrawal of whatever it does not merely extend.
+    /// Signs a series and makes it durable, with the withdrawal of whatever it does not merely extend. It grants no more
+    /// than `grant`, and no more than the owner has chosen now.
     pub(super) fn sign_series(
         &mut self,
         content: Content,
         openings: Vec<Opening>,
         hubs: &[Membership],
+        grant: Grant,
         chosen_end: Timestamp,
     ) -> Result<Series, Error> {
         self.keep_own()?;
+        let grant = grant.within(self.own.grant()?);
         let (now, mut state) = (self.agreed_time(), self.series_state()?);
         let chosen_end = chosen_end.min(now.plus_ms(SERIES_MAX_MS));
         let Expiries { stages, names: expiring, last: expiry } =
@@ -143,22 +154,20 @@ impl Node {
         plan.stages = stages;
         plan.last_sequence = self.known_ceiling(&state);
         plan.greatest_expiry = self.known_until(&state)?;
-        let members_only = hubs.iter().any(|hub| hub.members_only);
-        if members_only {
-            plan.readers = knackmesh_protocol::consent::Readers::OwnEmployers;
-        }
+        plan.readers = grant.readers;
         plan.proof_keys = self.own.proof_keys(&plan.content)?;
         let series = plan.sign(&self.own.identity.view, now).map_err(unsigned)?;
 
         let published = self.peer.publication().map(|one| self.own.published_content(one)).transpose()?;
+        let signed_for = self.peer.publication().map(|one| one.consent.body().audience().readers());
         let is_extension = self.current_series(&state).zip(published).is_some_and(|(old, published)| {
-            (&old.hubs, old.members_only) == (&plan.hubs, members_only)
+            (&old.hubs, signed_for) == (&plan.hubs, Some(plan.readers))
                 && plan.greatest_expiry <= series.end()
                 && is_same_but_for_bindings(&published, &plan.content)
         });
         let is_withdrawn = state.withdrawal.as_ref().is_some_and(|old| old.ceiling >= plan.last_sequence);
         if !is_extension && !is_withdrawn && plan.greatest_expiry > now {
-            state.withdrawal = Some(self.new_withdrawal(plan.last_sequence, plan.greatest_expiry));
+            state.withdrawal = Some(self.new_withdrawal(&state, plan.last_sequence, plan.greatest_expiry));
         }
         state.until = plan.greatest_expiry.max(series.end());
         state.elsewhere = None;
@@ -170,7 +179,9 @@ impl Node {
             expiring,
             first: series.first().sequence(),
             ceiling: series.tombstones.ceiling(),
-            members_only,
+            readers: grant.readers,
+            has_card: grant.has_card,
+            is_reviewed: grant.is_reviewed,
             hubs: plan.hubs,
             confirmed: Vec::new(),
         });
@@ -227,7 +238,7 @@ impl Node {
     /// Signs tombstones and spreads them, even if the disk refuses to keep them.
     fn retire(&mut self, mut state: SeriesState, ceiling: u64, until: Timestamp) {
         let ceiling = ceiling.max(state.withdrawal.as_ref().map_or(0, |earlier| earlier.ceiling));
-        let withdrawal = self.new_withdrawal(ceiling, until);
+        let withdrawal = self.new_withdrawal(&state, ceiling, until);
         let tombstones = withdrawal.sign(&self.own.identity.view);
         state.series = None;
         state.until = state.until.max(until);
@@ -239,8 +250,23 @@ impl Node {
         self.take_tombstones(&tombstones);
     }
 
-    fn new_withdrawal(&mut self, ceiling: u64, until: Timestamp) -> Withdrawal {
-        Withdrawal { ceiling, from: self.agreed_time(), until, confirmed: Vec::new() }
+    fn new_withdrawal(&mut self, state: &SeriesState, ceiling: u64, until: Timestamp) -> Withdrawal {
+        let only_at = self.sole_holders(state).unwrap_or_default();
+        Withdrawal { ceiling, from: self.agreed_time(), until, confirmed: Vec::new(), only_at }
+    }
+
+    /// The hubs that may hold a lease, if it is certain that nobody else does.
+    fn sole_holders(&self, state: &SeriesState) -> Option<Vec<NodeId>> {
+        let is_known = state.elsewhere.is_none() && self.own.store.restored().ok()?.is_none();
+        let earlier = state.withdrawal.as_ref().filter(|earlier| earlier.until > now());
+        if !is_known || earlier.is_some_and(|one| one.only_at.is_empty()) || self.own.was_public().ok()? {
+            return None;
+        }
+        let mut hubs = state.series.as_ref()?.hubs.clone();
+        hubs.extend(earlier.into_iter().flat_map(|one| one.only_at.iter().cloned()));
+        hubs.sort();
+        hubs.dedup();
+        Some(hubs)
     }
 
     /// The time to sign with: that of the others, where the own clock is ahead of it.
@@ -298,6 +324,9 @@ impl Node {
             (&self.own.store.consents, withdrawal.sign(&self.own.identity.view).all()[0].id());
         let mut rows = Vec::new();
         for Membership { hub: HubAddress { node, .. }, .. } in self.own.memberships()? {
+            if !withdrawal.concerns(&node) {
+                continue;
+            }
             let earlier = consents.deletion(id, &node)?.and_then(|row| row.confirmed);
             let confirmed = earlier.or_else(|| withdrawal.confirmed.contains(&node).then(now));
             rows.push((node, Deletion { seeker: None, since: withdrawal.from, confirmed, trouble: None }));
@@ -329,6 +358,7 @@ impl Node {
             series: self.current_series(&state).cloned(),
             withdrawal: state.withdrawal.filter(|withdrawal| withdrawal.until > now()),
             is_published_elsewhere: self.series_elsewhere()?.is_some(),
+            without_hide_list: self.own.hubs_without_hide_list()?,
             is_unsaved: self.unsaved_series.is_some(),
         })
     }
@@ -363,20 +393,32 @@ impl Node {
         let Some(leases) = leases.find(|leases| *leases.first().reach().node() == hub) else {
             return Ok(None);
         };
-        let first_hub = series.hubs.first().filter(|first| **first != hub);
-        let standby_for =
-            self.own.used_hubs()?.into_iter().map(|one| one.hub).find(|hub| Some(&hub.node) == first_hub);
+        let other = series.hubs.iter().find(|other| **other != hub);
+        let other = self.own.used_hubs()?.into_iter().map(|one| one.hub).find(|hub| Some(&hub.node) == other);
+        let (standby, standby_for) =
+            if series.hubs.first() == Some(&hub) { (other, None) } else { (None, other) };
+        let grant = series.grant().within(self.own.grant()?);
+        let card = grant.has_card.then(|| Card::sign(&self.own.identity.view, &leases, &self.own.vocabulary));
+        // The list tells the hub that she has seen who reads her. Until then it travels alone, and first.
+        let hidden = self.own.signed_hide_list()?.filter(|_| grant.is_reviewed);
         let tombstones =
             Tombstones::sign(&self.own.identity.view, series.ceiling, series.signed, state.until);
         Ok(Some(Cbor(Action::Deposit {
             leases,
             tombstones,
             standby_for,
-            standby: None,
-            partners: false,
-            hidden: None,
-            card: None,
+            standby,
+            partners: series.readers == Readers::Employers,
+            hidden,
+            card: card.flatten(),
         })))
+    }
+
+    /// The hide list, if a hub lacks it.
+    #[operation(name = GetHideList, WithoutIndex)]
+    pub(crate) fn missing_hide_list(&self, hub: NodeId) -> Result<Option<Cbor<Signed<HideList>>>, Error> {
+        let is_missing = self.own.hubs_without_hide_list()?.contains(&hub);
+        Ok(if is_missing { self.own.signed_hide_list()?.map(Cbor) } else { None })
     }
 
     /// Learns whether a hub has the series, and of a "Hide me" or another copy of this home.
@@ -384,8 +426,12 @@ impl Node {
     pub(crate) fn note_mailbox(&mut self, params: NoteMailbox) -> Result<(), Error> {
         let NoteMailbox {
             hub,
-            mailbox: Mailbox { series: listed, withdrawn, mail, mail_refused, mail_stopped, is_visitor, .. },
+            mailbox:
+                Mailbox {
+                    series: listed, withdrawn, mail, mail_refused, mail_stopped, is_visitor, hide_list, ..
+                },
         } = params;
+        self.own.note_hide_list(&hub, hide_list)?;
         if self.own.memberships()?.iter().any(|one| one.hub.node == hub && one.mail_refused != mail_refused) {
             self.own.change_membership(&hub, membership::Change::MailRefused(mail_refused))?;
         }
@@ -464,12 +510,13 @@ impl Node {
         notes: &mut Vec<String>,
     ) -> Result<(), Error> {
         let content = self.own.published_content(&publication)?;
+        let unrecorded = Grant::of(&publication);
         let Publication { summary, openings, .. } = publication;
         let (summary, state) = (summary.body(), self.series_state()?);
-        let (old, mut hubs) = (self.current_series(&state).cloned(), publishing_hubs(self.own.used_hubs()?));
-        let restricted = old.as_ref().filter(|old| old.members_only);
-        if let Some(old) = restricted {
-            hubs.retain(|hub| hub.members_only && old.hubs.contains(&hub.hub.node));
+        let (old, mut hubs) = (self.current_series(&state).cloned(), self.own.used_hubs()?);
+        let grant = old.as_ref().map_or(unrecorded, SignedSeries::grant);
+        if let Some(old) = old.as_ref().filter(|old| old.readers == Readers::OwnEmployers) {
+            hubs.retain(|hub| old.hubs.contains(&hub.hub.node));
         }
         let nodes: Vec<NodeId> = hubs.iter().map(|hub| hub.hub.node.clone()).collect();
         if old.as_ref().map_or(nodes.is_empty() && hub_of(summary).is_none(), |old| old.hubs == nodes) {
@@ -477,11 +524,14 @@ impl Node {
         }
         let earliest = now().max(Timestamp::from_unix_ms(self.known_ceiling(&state)));
         let is_over = summary.expires().since_ms(earliest) < CLOCK_SKEW_MAX_MS;
-        if is_over || (restricted.is_some() && hubs.is_empty()) {
+        if is_over || (grant.readers != Readers::Everybody && hubs.is_empty()) {
             let (ceiling, until) = (self.known_ceiling(&state), self.known_until(&state)?);
             self.retire(state, ceiling, until);
-            let why =
-                if is_over { "it was about to expire" } else { "it was for the members of one hub only" };
+            let why = if is_over {
+                "it was about to expire"
+            } else {
+                "it was for the employers of a hub that you have left"
+            };
             notes.push(format!("your publication is withdrawn, since {why}: `knack publish` publishes anew"));
         } else if hubs.is_empty() {
             let left_ms = summary.expires().since_ms(now());
@@ -498,7 +548,7 @@ impl Node {
                 notes.push("without a hub it ends after 7 days".to_owned());
             }
         } else {
-            let series = self.sign_series(content, openings, &hubs, summary.expires())?;
+            let series = self.sign_series(content, openings, &hubs, grant, summary.expires())?;
             if series.end() < summary.expires() {
                 notes.push(
                     "your publication now ends earlier, with a credential in it that expires".to_owned(),
@@ -510,10 +560,8 @@ impl Node {
                         .to_owned(),
                 );
             }
-            if restricted.is_none() && hubs.iter().any(|hub| hub.members_only) {
-                notes.push(
-                    "from now on only those who have joined the members-only hub can find you".to_owned(),
-                );
+            if grant.readers == Readers::Everybody && series.first().is_restricted() {
+                notes.push("from now on only confirmed employers can read your profile".to_owned());
             }
         }
         Ok(())

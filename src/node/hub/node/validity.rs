@@ -1,4 +1,5 @@
-//! Signing the publication again when a credential behind it ends, returns or is replaced, or its proof arrives late.
+//! Signing the publication again when a credential behind it ends, returns or is replaced, or its proof arrives late;
+//! and when the owner chooses to show less.
 
 use knackmesh_protocol::{
     limits::{CLOCK_SKEW_MAX_MS, LEASE_MAX_MS},
@@ -7,7 +8,7 @@ use knackmesh_protocol::{
 use tokio::sync::oneshot;
 
 use crate::{
-    api::{Error, hub::membership::Membership, method::Sender},
+    api::{Error, hub::membership::Membership, method::Sender, publication::visibility::Grant},
     clock::now,
     publication::revision::{Pause, Revision, Scope},
     runtime::{Node, requests::Wait},
@@ -28,7 +29,7 @@ impl Node {
 
     /// Signs the publication again without the claims of credentials that have ended.
     ///
-    /// Signs the revised publication, or withdraws it while nothing is left. It keeps its end and its audience.
+    /// Signs the revised publication, or withdraws it while nothing is left. It keeps its end, and gains no reader.
     #[operation]
     pub(crate) async fn drop_ended_claims(&mut self) -> Result<(), Error> {
         let Some((revision, scope)) = self.due_revision().await? else {
@@ -41,7 +42,7 @@ impl Node {
         let mut pause = None;
         match revision.content.filter(|_| left_ms > CLOCK_SKEW_MAX_MS) {
             Some(content) if !hubs.is_empty() => {
-                _ = self.sign_series(content, revision.openings, &hubs, scope.end)?
+                _ = self.sign_series(content, revision.openings, &hubs, scope.grant(), scope.end)?
             }
             Some(content) if is_direct => {
                 self.publish_directly(&content, revision.openings, scope.present, left_ms.min(LEASE_MAX_MS))
@@ -87,14 +88,14 @@ impl Node {
 
     fn scope_of(&self, publication: &Publication) -> Result<Scope, Error> {
         let (state, summary) = (self.series_state()?, publication.summary.body());
-        let (hubs, members_only) = match self.current_series(&state) {
-            Some(series) => (series.hubs.clone(), series.members_only),
+        let (hubs, Grant { readers, has_card, is_reviewed }) = match self.current_series(&state) {
+            Some(series) => (series.hubs.clone(), series.grant()),
             None => {
                 let hub = publication.is_series().then(|| summary.reach().node().clone());
-                (Vec::from_iter(hub), publication.consent.body().audience().hub().is_some())
+                (Vec::from_iter(hub), Grant::of(publication))
             }
         };
-        Ok(Scope { end: summary.expires(), present: summary.present(), hubs, members_only })
+        Ok(Scope { end: summary.expires(), present: summary.present(), hubs, readers, has_card, is_reviewed })
     }
 
     /// The scope of a publication that was withdrawn unasked, unless anything was signed for its view since.
@@ -105,7 +106,7 @@ impl Node {
 
     fn hubs_in(&self, scope: &Scope) -> Result<Vec<Membership>, Error> {
         let mut hubs = self.own.used_hubs()?;
-        hubs.retain(|one| scope.hubs.contains(&one.hub.node) && scope.members_only == one.members_only);
+        hubs.retain(|one| scope.hubs.contains(&one.hub.node));
         Ok(hubs)
     }
 
@@ -117,12 +118,12 @@ impl Node {
         let (old, summary) = (self.own.published_content(&publication)?, publication.summary.body());
         let new = self.own.with_new_copies(old.clone(), &publication.openings);
         let (new, openings) = (self.own.commit(new)?, publication.openings.clone());
-        let (hubs, left_ms) =
-            (self.hubs_in(&self.scope_of(&publication)?)?, summary.expires().since_ms(now()));
+        let scope = self.scope_of(&publication)?;
+        let (hubs, left_ms) = (self.hubs_in(&scope)?, summary.expires().since_ms(now()));
         if new == old || left_ms <= CLOCK_SKEW_MAX_MS {
             Ok(())
         } else if !hubs.is_empty() {
-            self.sign_series(new, openings, &hubs, summary.expires()).map(drop)
+            self.sign_series(new, openings, &hubs, scope.grant(), summary.expires()).map(drop)
         } else if self.uses_hubs() || publication.is_series() {
             Ok(())
         } else {

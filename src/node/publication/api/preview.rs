@@ -1,12 +1,17 @@
-//! What a stranger will see.
+//! What the readers of a profile will see.
 
-use knackmesh_protocol::{consent::Present, summary::Content};
+use knackmesh_protocol::{
+    consent::{Present, Readers},
+    hub::audience::Hidden,
+    summary::Content,
+};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::visibility::{Field, Withheld};
 use crate::api::schemas;
 
-/// What a stranger will see.
+/// What the readers of a profile will see, and who they are.
 #[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "Preview")]
 pub struct PreviewReport {
@@ -31,4 +36,19 @@ pub struct PreviewReport {
     pub linked: bool,
     /// Credentials that are kept and not published, and proofs that could not be attached, and why.
     pub left_out: Vec<String>,
+    /// Who can read it.
+    #[schemars(with = "schemas::Readers")]
+    pub readers: Readers,
+    /// Whom the owner hides from.
+    #[schemars(with = "Vec<serde_json::Value>")]
+    pub hidden: Vec<Hidden>,
+    /// How many employers her hub has for that audience; null for everybody, or if it did not answer.
+    pub employers: Option<u32>,
+    /// What strangers get in place of a profile for employers; null for nothing.
+    #[schemars(with = "Option<schemas::Content>")]
+    pub card: Option<Content>,
+    /// The credentials of issuers that she hides from.
+    pub withheld: Vec<Withheld>,
+    /// The fields that she has stated, and not ticked for everybody.
+    pub unticked: Vec<Field>,
 }

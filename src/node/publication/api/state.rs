@@ -3,6 +3,7 @@
 use std::fmt;
 
 use knackmesh_protocol::{
+    consent::Readers,
     skill::SkillId,
     summary::{Claim, Content},
     time::Timestamp,
@@ -23,9 +24,25 @@ pub struct PublicationState {
     /// The hubs that are to announce it.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub deposited_at: Vec<HubReceipt>,
-    /// Whether only those who joined these hubs can read it.
+    /// Who can read it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<schemas::Readers>")]
+    pub readers: Option<Readers>,
+    /// Whether she has allowed a card for strangers with it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub members_only: bool,
+    pub has_card: bool,
+    /// The number of entries in her hide list.
+    #[serde(default)]
+    pub hides_from: usize,
+    /// Her hubs that have yet to confirm that list, or a choice that shows less.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub hiding_pending_at: Vec<String>,
+    /// Whether her next publication has other readers, other hubs or a card.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_audience_changed: bool,
+    /// Whether she has yet to see its audience on a preview: it goes back to an earlier release, or to a time without a hub.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_audience_unconfirmed: bool,
     /// The credential whose expiry ends it before the chosen end.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub ends_with: Option<String>,
@@ -112,6 +129,8 @@ pub enum Change {
     Introduction,
     /// Experience, education or wishes.
     Particulars,
+    /// The readers, the hubs or the card.
+    Audience,
     /// Proofs have arrived from an issuer on whom the owner has not decided.
     Proofs,
 }
@@ -140,6 +159,7 @@ impl PublicationState {
         let (was, is) = (old.terms(), new.terms());
         let terms = [
             (Change::Place, old.area() != new.area() || was.region != is.region),
+            (Change::Audience, self.is_audience_changed),
             (Change::Hours, old.hours() != new.hours()),
             (Change::Languages, was.languages != is.languages),
             (Change::Modes, was.modes != is.modes),

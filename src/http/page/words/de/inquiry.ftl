@@ -228,8 +228,8 @@ rules-all = Unbegrenzt
 rules-blocked = Blockierte Arbeitgeber
 rules-unblock = Freigeben
 rules-hide = Organisation blockieren
-rules-hide-hint = Geben Sie die Website an, etwa die Ihres Arbeitgebers. Ihr Profil bleibt dort auffindbar.
-rules-hidden = Blockierte Websites
+rules-hide-hint = Geben Sie Name oder Website an, etwa Ihres Arbeitgebers. Mit einem Hub findet die Organisation auch Ihr Profil nicht.
+rules-hidden = Blockierte Organisationen
 
 our-title = Ihre Organisation
 our-how = Einmal eintragen: Die Angaben erscheinen auf Ihren Anfragen, Stellen und Nachweisen.

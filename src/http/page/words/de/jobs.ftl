@@ -75,6 +75,7 @@ job-currency = Währung
 job-way = Kurse aktualisieren
 apply-interested = Bewerben
 apply-title = Bewerbung: { $job }
+apply-hidden = Sie verbergen sich vor diesem Arbeitgeber. Wenn Sie sich bewerben, sieht er Ihr Profil und erfährt, dass Sie suchen.
 apply-shown = Nur dieser Arbeitgeber erhält
 apply-profile = Ihr Profil
 apply-terms = Die Bewerbung veröffentlicht Ihr Profil nicht. Der Arbeitgeber löscht sie bis zum { $day } und kann Sie unter der angegebenen Adresse benachrichtigen. Ein Postfach bei Ihrem Hub bleibt so lange offen. Unter Datenschutz können Sie die Löschung verlangen. Kontakt: { $contact }

@@ -68,6 +68,7 @@ erase-done-registers = Alles ist gelöscht, außer in den Registern der Ausstell
 seen-schools = Schulen und Aussteller, die Ihren Namen haben
 seen-enrolment = Sie sind dort angemeldet. Wenn Sie sich abmelden oder alles löschen, werden Ihr Name und Ihre Adresse gelöscht.
 seen-register = Sie stehen dort im Register der Zertifikate. Wenn Sie alles löschen, enden Ihre Prüflinks, und Knack bittet um Löschung des Eintrags.
+shared-card = Eine anonyme Karte für alle
 seen-no-certificate = Ihre Antwort und Kontaktdaten, ohne Nachweis
 register-requests = Diese Personen bitten Sie, ihre Daten zu löschen
 register-request = Diese Person bittet Sie, ihre Daten zu löschen

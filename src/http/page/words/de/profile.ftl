@@ -145,6 +145,7 @@ changes-displaced = Kein Platz auf Ihrer Karte: { $name }
 changes-displaced-why = Ihre Karte ist voll, und Zertifikate haben Vorrang. Was nicht passt, bleibt in Ihrem Profil, aber Arbeitgeber sehen es nach dem Veröffentlichen nicht mehr. Damit es auf der Karte bleibt, entfernen Sie andere Kenntnisse aus Ihrem Profil.
 changes-altered = Neues Niveau oder neuer Nachweis: { $name }
 changes-place = Gegend: Arbeitgeber sehen noch den alten Stand
+changes-audience = Wer Sie sehen kann: Ihre neue Wahl gilt, sobald Sie veröffentlichen
 changes-hours = Arbeitszeit: Arbeitgeber sehen noch den alten Stand
 changes-words = Berufsbezeichnungen und Stichwörter: Arbeitgeber sehen noch den alten Stand
 changes-proofs = Ein Nachweis kann jetzt als bestätigt erscheinen

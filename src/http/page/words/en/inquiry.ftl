@@ -228,8 +228,8 @@ rules-all = No limit
 rules-blocked = Blocked employers
 rules-unblock = Unblock
 rules-hide = Block an organisation
-rules-hide-hint = Enter its website, for example that of your current employer. It can still find your profile.
-rules-hidden = Blocked websites
+rules-hide-hint = Enter its name or website, for example that of your current employer. With a hub, it cannot find your profile either.
+rules-hidden = Blocked organisations
 
 our-title = Your organisation
 our-how = Enter this once. It appears on your requests, jobs and certificates.

@@ -75,6 +75,7 @@ job-currency = Currency
 job-way = Update courses
 apply-interested = Apply
 apply-title = Apply: { $job }
+apply-hidden = You hide from this employer. If you apply, it sees your profile and learns that you are looking.
 apply-shown = Only this employer will get
 apply-profile = Your profile
 apply-terms = Applying does not publish your profile. The employer deletes your application by { $day }, and may notify you at the address that you give. A mailbox at your hub stays open until then. You can ask for deletion under Privacy. Their contact: { $contact }

@@ -68,6 +68,7 @@ erase-done-registers = Everything is erased, except in the issuers’ registers
 seen-schools = Schools and issuers that have your name
 seen-enrolment = You are enrolled there. Cancelling the enrolment, or erasing everything, deletes your name and address.
 seen-register = It keeps you in its register of certificates. Erasing everything ends your check links, and asks it to delete the entry.
+shared-card = An anonymous card for everybody
 seen-no-certificate = Your reply and contact details, without a certificate
 register-requests = These people ask you to delete their data
 register-request = This person asks you to delete their data

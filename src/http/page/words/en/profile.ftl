@@ -145,6 +145,7 @@ changes-displaced = No room on your card: { $name }
 changes-displaced-why = Your card is full, and certificates come first. What does not fit stays in your profile, but employers do not see it once you publish. To keep it on the card, remove other skills from your profile.
 changes-altered = New level or certificate: { $name }
 changes-place = Area: employers still see it as it was
+changes-audience = Who can see you: your new choice applies when you publish
 changes-hours = Hours: employers still see them as they were
 changes-words = Job titles and keywords: employers still see them as they were
 changes-proofs = A certificate can now be shown as verified

@@ -1,0 +1,198 @@
+//! Whom the hide list covers, as far as this home knows: senders, posters, and the issuers of the owner's certificates.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use knackmesh_protocol::{
+    credential::Credential,
+    hub::{
+        audience::Hidden,
+        directory::{Hires, Organisation},
+        succession,
+    },
+    inquiry::Inquiry,
+    key::Did,
+    limits::HIDDEN_MAX,
+    skill::SkillId,
+    summary::{Content, Opening},
+    text::shown,
+};
+
+use crate::{
+    api::{
+        Error,
+        publication::visibility::{HideOffer, HideReason, Visibility, Withheld},
+    },
+    clock::now,
+    open_home::OpenHome,
+};
+
+/// Decides for each credential of a draft whether it is withheld, and remembers those of hidden issuers.
+pub(crate) struct Withholding<'v> {
+    visibility: &'v Visibility,
+    issuers: BTreeMap<Did, bool>,
+    pub(super) rows: Vec<Withheld>,
+}
+
+impl<'v> Withholding<'v> {
+    pub(crate) fn new(visibility: &'v Visibility) -> Self {
+        Withholding { visibility, issuers: BTreeMap::new(), rows: Vec::new() }
+    }
+
+    pub(super) fn hides_from_issuer(&mut self, home: &OpenHome, credential: &Credential) -> bool {
+        let Some(issuer) = credential.issuer_did().filter(|_| !self.visibility.hidden.is_empty()) else {
+            return false;
+        };
+        let (hidden, name) = (&self.visibility.hidden, credential.issuer_name().unwrap_or_default());
+        *self.issuers.entry(issuer.clone()).or_insert_with(|| home.is_covered(hidden, issuer, &name, &[]))
+            || hidden.iter().any(|entry| entry.covers(None, &name, &[]))
+    }
+
+    pub(crate) fn withholds(&mut self, home: &OpenHome, credential: &Credential) -> bool {
+        if !self.hides_from_issuer(home, credential) {
+            return false;
+        }
+        let is_shown = self.visibility.shown_anyway.contains(&credential.id());
+        let stated = credential.issuer_name();
+        let name = credential.issuer_did().and_then(|did| home.party(did, stated.as_deref()).name);
+        self.rows.push(Withheld {
+            credential: credential.id(),
+            title: shown(&credential.title()),
+            issuer: name.unwrap_or_else(|| shown(credential.issuer())),
+            shown: is_shown,
+        });
+        !is_shown
+    }
+}
+
+#[knackmesh_macros::operations]
+impl OpenHome {
+    /// Whether an entry covers an organisation: by any of its keys, by what the directories say, or by what it states.
+    fn is_covered(&self, hidden: &[Hidden], did: &Did, stated: &str, domains: &[String]) -> bool {
+        let vouching = self.vouching();
+        let (all, listed) = (&vouching.merged.successions, &vouching.merged.organisations);
+        let latest =
+            |did: &Did| succession::latest(all, did).map_or_else(|| did.clone(), |one| one.new.clone());
+        let current = latest(did);
+        let earlier = all.iter().map(|one| &one.old).filter(|old| latest(old) == current);
+        let covers = |did: &Did| {
+            let party = self.party(did, None);
+            let mut domains = domains.to_vec();
+            // Any `did:web` below a domain points there, whoever controls it.
+            let host = did.as_str().strip_prefix("did:web:").and_then(|rest| rest.split([':', '%']).next());
+            domains.extend(party.domain.into_iter().chain(host.map(str::to_owned)));
+            domains.extend(listed.get(did).into_iter().flat_map(|one| one.domains.iter().cloned()));
+            let names = [Some(stated), party.name.as_deref(), listed.get(did).map(|one| one.name.as_str())];
+            names
+                .into_iter()
+                .flatten()
+                .any(|name| hidden.iter().any(|one| one.covers(Some(did), name, &domains)))
+        };
+        !hidden.is_empty() && [did, &current].into_iter().chain(earlier).any(covers)
+    }
+
+    /// Whether the owner hides from an organisation, or from agencies and it is one. `website` is the one that it states.
+    #[operation]
+    pub(crate) fn hides_from(&self, did: &Did, name: &str, website: &str) -> Result<bool, Error> {
+        let visibility = self.visibility()?;
+        let is_listed = |one: &Organisation| self.list_of(&visibility, now()).covers(one);
+        Ok(self.is_covered(&visibility.hidden, did, name, &hosts(website))
+            || (!visibility.hidden.is_empty()
+                && self.has_chosen_visibility()?
+                && self.vouching().merged.organisations.get(did).is_some_and(is_listed)))
+    }
+
+    /// Whether a request is from an organisation that she hides from, by all that it says of itself. Her hub knows less.
+    /// `issuer` has vouched for the sender.
+    pub(crate) fn hides_from_sender(&self, inquiry: &Inquiry, issuer: Option<&Did>) -> Result<bool, Error> {
+        let (hidden, did, terms) = (self.visibility()?.hidden, inquiry.seeker().did(), inquiry.undertaking());
+        // An employer answers her own application with a request.
+        if hidden.is_empty()
+            || (terms.is_application() && self.applications(false)?.iter().any(|one| one.by == did))
+        {
+            return Ok(false);
+        }
+        let job = inquiry.invitation().map(|invitation| &invitation.job);
+        let (name, website) = job.map_or(("", ""), |job| (job.employer.as_str(), job.website.as_str()));
+        let places = [website, terms.contact.as_str(), terms.host.as_deref().unwrap_or_default()].join(" ");
+        Ok(issuer.is_some_and(|issuer| self.is_covered(&hidden, issuer, "", &[]))
+            || self.hides_from(&did, name, &places)?)
+    }
+
+    /// The claims of a signed content that name an issuer that she hides from, and whose credential she has not ticked.
+    pub(super) fn withheld_claims(
+        &self,
+        content: &Content,
+        openings: &[Opening],
+    ) -> Result<BTreeSet<SkillId>, Error> {
+        let (visibility, mut skills) = (self.visibility()?, BTreeSet::new());
+        if visibility.hidden.is_empty() {
+            return Ok(skills);
+        }
+        let mut withholding = Withholding::new(&visibility);
+        for claim in content.claims() {
+            let Some(backing) = claim.backing() else { continue };
+            let opening = openings.iter().find(|one| one.skill == *claim.skill());
+            let is_withheld = match opening.map(|one| self.parsed(&one.credential)).transpose()?.flatten() {
+                Some(credential) => withholding.withholds(self, &credential),
+                None => self.is_covered(&visibility.hidden, &backing.issuer, "", &[]),
+            };
+            skills.extend(is_withheld.then(|| claim.skill().clone()));
+        }
+        Ok(skills)
+    }
+
+    /// What a form offers for the hide list, without what it covers already. The CV's employers come latest first.
+    #[operation(name = ListHideOffers)]
+    pub(crate) fn hide_offers(&self, employers: &[String]) -> Result<Vec<HideOffer>, Error> {
+        let (mut known, mut offers) = (self.visibility()?.hidden, Vec::new());
+        // She has seen these before, and what she left unticked stays so.
+        let is_first = !self.has_chosen_visibility()?;
+        let mut employers = employers.iter().map(|name| Hidden::parse(name).ok().map(|entry| (name, entry)));
+        let latest = employers.next().flatten();
+        let mut offer =
+            |entry: Hidden, is_known: &dyn Fn(&[Hidden]) -> bool, why: HideReason, ticked: bool| {
+                if known.len() < HIDDEN_MAX && !known.contains(&entry) && !is_known(&known) {
+                    known.push(entry.clone());
+                    offers.push(HideOffer { entry, why, ticked });
+                }
+            };
+        let names = |name: &str, known: &[Hidden]| known.iter().any(|one| one.covers(None, name, &[]));
+        if let Some((name, entry)) = latest {
+            offer(entry, &|known| names(name, known), HideReason::LatestEmployer, true);
+        }
+        let originals: Vec<Credential> = self.own()?.into_iter().map(|(_, original)| original).collect();
+        let hiring = self.employers(&originals)?;
+        for original in originals.iter().filter(|one| hiring.contains(one.issuer())) {
+            let (Some(did), stated) = (original.issuer_did(), original.issuer_name()) else { continue };
+            let Some(name) = self.party(did, stated.as_deref()).name else { continue };
+            let is_known = |known: &[Hidden]| self.is_covered(known, did, &name, &[]);
+            let entry = Hidden::Organisation { did: did.clone(), name: name.clone() };
+            offer(entry, &is_known, HideReason::Issuer, is_first);
+        }
+        for (name, entry) in employers.flatten() {
+            offer(entry, &|known| names(name, known), HideReason::EarlierEmployer, false);
+        }
+        Ok(offers)
+    }
+
+    /// The organisations in the directories whose name or domain contains `text`, as entries for the hide list.
+    #[operation]
+    pub(crate) fn find_organisations(&self, text: &str) -> Result<Vec<Hidden>, Error> {
+        let (vouching, text) = (self.vouching(), text.trim().to_lowercase());
+        let is_meant = |one: &&Organisation| {
+            one.did.as_str().to_lowercase() == text
+                || [&one.name].into_iter().chain(&one.domains).any(|own| own.to_lowercase().contains(&text))
+        };
+        let mut found: Vec<&Organisation> = vouching.merged.organisations.values().filter(is_meant).collect();
+        found.sort_by_key(|&one| (one.hires == Hires::No, one.name.as_str()));
+        let entry =
+            |one: &Organisation| Hidden::Organisation { did: one.did.clone(), name: shown(&one.name) };
+        Ok(found.into_iter().take(HIDDEN_MAX).map(entry).collect())
+    }
+}
+
+/// All that looks like a host in addresses and contact details.
+fn hosts(text: &str) -> Vec<String> {
+    let parts = text.split(|c: char| !(c.is_alphanumeric() || "-.".contains(c)));
+    parts.map(|host| host.trim_matches('.').to_lowercase()).filter(|host| host.contains('.')).collect()
+}
