@@ -31,10 +31,13 @@ fn until(what: &str, mut is_done: impl FnMut() -> bool) {
 }
 
 /// The same, from the beginning of a member's command.
-fn after(member: &Knack, command: &str, what: &str, mut is_done: impl FnMut() -> bool) {
+/// Index hubs hold only public profiles.
+const PUBLISH: &[&str] = &["publish", "--audience", "everybody"];
+
+fn after(member: &Knack, command: &[&str], what: &str, mut is_done: impl FnMut() -> bool) {
     let mut command = Some(command);
     until(what, || {
-        command.take().into_iter().for_each(|command| drop(member.run(&[command])));
+        command.take().into_iter().for_each(|command| drop(member.run(command)));
         is_done()
     });
 }
@@ -175,15 +178,15 @@ fn turnover(
     });
     let finds = |member: &Knack| found(laptop, query).0.contains(&text(&member.json(&["status"])["view"]));
     let before = held(first);
-    after(&ada, "publish", "a new profile is at both and found", || {
+    after(&ada, PUBLISH, "a new profile is at both and found", || {
         held(first) > before && held(second) > before && finds(&ada)
     });
-    after(&ada, "withdraw", "a withdrawn one is gone", || {
+    after(&ada, &["withdraw"], "a withdrawn one is gone", || {
         held(first) == before && held(second) == before && !finds(&ada)
     });
 
     second.kill();
-    after(&ben, "publish", "with the second off, a new profile is found", || {
+    after(&ben, PUBLISH, "with the second off, a new profile is found", || {
         held(first) > before && finds(&ben)
     });
     first.kill();

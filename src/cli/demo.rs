@@ -17,7 +17,7 @@ use knackmesh_lab::demo::{
 
 /// Run a sample network on this machine: issuers, professionals and an employer
 ///
-/// Starts 21 nodes on loopback, each with its own keys, home and sockets. People publish the skills in their CVs, an
+/// Starts 22 nodes on loopback, each with its own keys, home and sockets. People publish the skills in their CVs, an
 /// employer searches with a job advert, and the best match proves her licence. Leaves nothing behind.
 /// --verbose adds each step, the scores' explanations and every check.
 #[derive(Debug, clap::Args)]

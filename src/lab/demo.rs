@@ -284,7 +284,7 @@ pub struct WholeReport {
     pub report: Report,
     pub by_advert: hiring::AdvertSearch,
     pub through_hub: offline::OfflineAnswer,
-    /// All nodes that ran. The released `network.nodes` leaves out the hub and its member.
+    /// All nodes that ran. The released `network.nodes` leaves out the hub, its member and her employer.
     #[serde(skip)]
     pub nodes: usize,
 }
@@ -420,7 +420,7 @@ pub async fn run_with_advert(say: impl Fn(Progress<'_>)) -> Result<WholeReport, 
     let through_hub = offline::answered(&employer, dir.path(), &bootstrap).await?;
     steps.done(
         "hub",
-        "Pia joined a hub and went offline; she was found and asked, and answered when she came back",
+        "Pia joined a hub, hid from her employer and went offline; only another employer found and asked her, and she answered when she came back",
     );
 
     let report = conclude(query, &professionals, (inquiries, backdated, growth), steps.timings)?;

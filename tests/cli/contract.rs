@@ -122,7 +122,7 @@ fn every_command_prints_one_json_value() {
     assert_eq!(mixed.json().as_array().map(Vec::len), Some(2));
 }
 
-/// One at a time: a demo's 21 nodes keep two cores busy, and requests time out when several demos share them.
+/// One at a time: a demo's 22 nodes keep two cores busy, and requests time out when several demos share them.
 #[track_caller]
 fn demo(flags: &[&str]) -> Outcome {
     finish(knack().arg("demo").args(flags)).ok()
@@ -147,6 +147,7 @@ fn the_demonstration_tells_everything_in_one_object() {
             ("inquiries.declined", Value::is_string),
             ("growth.percent_after", |v| v.as_u64() == Some(100)),
             ("by_advert.results.1.score", Value::is_u64),
+            ("through_hub.hidden_from", |v| v == "Sample Shipyard"),
             ("through_hub.answer", |v| v.as_str().is_some_and(|answer| answer.contains("gladly"))),
             ("timings_ms.query", Value::is_u64),
         ],

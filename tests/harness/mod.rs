@@ -311,6 +311,50 @@ impl Knack {
         file
     }
 
+    /// This hub invites an employer by name, which joins and is then confirmed.
+    #[track_caller]
+    pub fn confirm(&self, employer: &Knack) {
+        let invitation = self.json(&["hub", "invite", "--name", &format!("Sample {}", employer.name)]);
+        employer.json(&["hub", "join", &text(&invitation["link"])]);
+    }
+
+    /// A member of this hub states an organisation, which the operator confirms.
+    #[track_caller]
+    pub fn confirm_member(&self, member: &Knack, name: &str) {
+        member.json(&["inquiry", "organisation", "--name", name, "--contact", "jobs@example.org"]);
+        self.json(&["hub", "organisation", &member.did(), "--confirm", "--name", name]);
+        member.json(&["hub", "directory"]);
+    }
+
+    /// A new, running employer that this hub has confirmed.
+    #[track_caller]
+    pub fn reader(&self) -> Knack {
+        let mut reader = Knack::new("reader");
+        reader.json(&["node", "config", "set", "network.upnp", "false"]);
+        reader.json(&["node", "config", "set", "fetch.allow_loopback", "true"]);
+        reader.up(&[]);
+        self.confirm(&reader);
+        reader
+    }
+
+    /// Waits until this hub holds `count` profiles for employers.
+    #[track_caller]
+    pub fn offers(&self, count: u64) {
+        until(&format!("{} holds {count} profiles", self.name), || (self.profiles() == count).then_some(()));
+    }
+
+    /// How many profiles this hub holds for employers.
+    #[track_caller]
+    pub fn profiles(&self) -> u64 {
+        self.json(&["hub", "status"])["profiles"].as_u64().expect("a count")
+    }
+
+    /// Publishes a member's profile for everybody. Her later publications keep that audience.
+    #[track_caller]
+    pub fn publish_openly(&self, options: &[&str]) -> Value {
+        self.json(&[&["publish", "--audience", "everybody"], options].concat())
+    }
+
     /// The network's answer to a query, reached or not.
     #[track_caller]
     pub fn query(&self, query: &str) -> Value {

@@ -142,6 +142,7 @@ class Hub(Case):
         employer.up()
         employer.run("join", f"https://{self.domain}")
         self.assertEqual(employer.json("hub", "list")["hubs"], [], "a link without a code makes nobody a member")
+        self.hub.run("hub", "organisation", employer.json("status")["did"], "--confirm", "--name", "Sample Clinic")
         found = until("the employer finds her", lambda: employer.json("query", '"wound care"')["results"])
 
         found_by_doctor = checks(self.hub)
@@ -152,7 +153,6 @@ class Hub(Case):
         settings = [(self.hub.path / name).read_text() for name in ["hub.toml", "config.toml"]]
         again = self.hub.json("hub", "set-up", self.domain)
         self.assertEqual((again["peer_id"], again["invitation"], again["needs_restart"]), (report["peer_id"], None, True))
-        self.hub.run("hub", "set-up", self.domain, "--members-only", code=2)
         self.assertEqual([(self.hub.path / name).read_text() for name in ["hub.toml", "config.toml"]], settings)
 
         backup, passphrase = self.folder / "hub.age", self.folder / "passphrase"
@@ -229,7 +229,7 @@ class Hub(Case):
 
         self.assertIn("Guild &lt;of&gt; nurses", site.page("/"))
         self.assertIn("Sie sind eingeladen", site.page("/join", "fr, de-CH;q=0.9, en;q=0.8"))
-        self.assertIn("Only members and invited employers", site.page("/privacy"))
+        self.assertIn("Only confirmed employers", site.page("/privacy"))
         self.assertNotIn("Your e-mail address", site.page("/privacy"))
         self.assertIn("the hub keeps your sign-in key", site.page("/privacy"))
         self.assertIn("verwahrt der Hub Ihren Anmeldeschlüssel", site.page("/privacy", "de"))

@@ -107,7 +107,7 @@ class Notifications(Case):
         member.run("profile", "--claim", "wound care=4")
         member.run("hub", "use", self.link, "--mail", address)
         member.run("hub", "confirm", found(r"\b\d{8}\b", relay.mail_to(address)))
-        member.run("publish")
+        member.run("publish", "--audience", "everybody")
         return member
 
     def unread(self) -> list[Path]:
@@ -216,7 +216,7 @@ class Notifications(Case):
         until("both refusals count", lambda: self.hub.json("hub", "status")["mail_failures"] == {"address_refused": 2})
         self.assertIn("2 address_refused", checks(self.hub)["mail"]["found"])
         for member, state in (gone, ", refused by the mail server"), (tired, " was unsubscribed"):
-            member.run("publish")
+            member.run("publish", "--audience", "everybody")
             self.assertIn(f"{member.name}@example.org{state}", member.run("hub", "list").stdout)
         self.assertEqual([relay.asked.count(f"{name}@example.org") for name in ("typo", "gone")], [1, 2])
 
@@ -230,7 +230,7 @@ class Notifications(Case):
         self.assertNotIn("/hide/", text(confirmation))
         member.run("hub", "confirm", "0", code=5)
         member.run("hub", "confirm", found(r"\b\d{8}\b", confirmation))
-        member.run("publish")
+        member.run("publish", "--audience", "everybody")
 
         employer = Home(self, "employer").init()
         employer.up("--bootstrap", site.description()["addresses"][-1])

@@ -84,12 +84,12 @@ class Office(Case):
         https = f'[https]\nlisten = "127.0.0.1:{self.site_port}"\nbehind_proxy = true\n'
         return self.start_hub("Guild", f'url = "https://{DOMAIN}"\n{settings}{https}')
 
-    def member(self, name: str, invitation: str) -> Home:
+    def member(self, name: str, invitation: str, audience: str = "employers") -> Home:
         member = Home(self, name).init()
         member.run("profile", *CLAIMS)
         member.up()
         member.run("hub", "use", invitation)
-        member.run("publish")
+        member.run("publish", "--audience", audience)
         return member
 
     def search(self, employer: Home, people: int) -> dict[str, Any]:
@@ -113,12 +113,13 @@ class Office(Case):
         hub, address = self.start_site('members = "invited"\n')
         _, other = self.start_hub("Union", "", "--bootstrap", address)
         ada = self.member("ada", f"{address}#{hub.json('hub', 'invite')['code']}")
-        ben = self.member("ben", other)
+        ben = self.member("ben", other, "everybody")
         row = ada.json("hub", "status")["hubs"][0]
         self.assertEqual((row["name"], row["label"].split(":")[0]), ("Guild", DOMAIN))
 
         employer = Home(self, "employer").init()
         self.assertTrue(employer.json("join", f"{DOMAIN}:443")["https_only"])
+        hub.run("hub", "organisation", employer.json("status")["did"], "--confirm", "--name", "Sample Clinic")
         self.search(employer, 2)
         employer.up()
         until("it counts as connected", lambda: employer.json("status")["peers"] == 1)
@@ -147,7 +148,7 @@ class Office(Case):
         ada = self.member("ada", f"{address}#{hub.json('hub', 'invite')['code']}")
         employer = Home(self, "employer").init()
         employer.up()
-        employer.run("join", hub.json("hub", "invite", "--employer")["link"])
+        employer.run("join", hub.json("hub", "invite", "--name", "Sample Clinic")["link"])
         self.converse(employer, ada, self.search(employer, 1), 1)
         self.assertEqual(json.loads(employer.run("--json", "node", "peers").stdout), [])
 

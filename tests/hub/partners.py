@@ -56,7 +56,10 @@ class Partners(Case):
         until("she recognises both schools", lambda: {north.school, coast.school} <= recognised(member))
         member.run("profile", "--claim", "welder")
         member.run("publish")
-        until("her profile reaches the partner", lambda: coast.json("status")["index"]["summaries"] == 1)
+        employer = Home(self, "employer").init(coast.ca)
+        employer.run("join", coast.json("hub", "invite", "--name", "Sample Shipyard")["link"])
+        employer.up()
+        until("the partner's employer finds her", lambda: len(employer.json("query", "welder")["results"]) == 1)
 
     def test_a_hub_under_a_name_that_its_certificate_lacks_is_no_partner(self) -> None:
         self.assertIn("certificate", self.north.run("hub", "partner", f"valley.localhost:{self.coast.port}", code=6).stderr)

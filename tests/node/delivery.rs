@@ -99,11 +99,11 @@ fn check(condition: Condition) {
     }
 }
 
-/// Publishes the candidate at a hub, lets the firm find her there, and leaves both offline.
+/// Publishes the candidate at a hub for everybody, lets the firm find her there, and leaves both offline.
 fn publish_at(hub: &Knack, firm: &mut Knack, candidate: &mut Knack) {
     fixture::start_member(candidate);
     candidate.json(&["hub", "use", &fixture::address(hub)]);
-    candidate.json(&["publish"]);
+    candidate.publish_openly(&[]);
     candidate.stop();
     fixture::start_employer(firm, hub);
     until("the firm finds the candidate", || firm.finds("rust").pop());

@@ -193,7 +193,8 @@ fn a_restored_home_withdraws_a_later_profile_and_repeats_no_pseudonym() {
     let lost = add(&ann);
     ann.json(&["--profile", "evenings", "profile", "--claim", "java=3"]);
     ann.json(&["--profile", "evenings", "publish"]);
-    until("the later profile is found", || hub.finds("java").pop());
+    let reader = hub.reader();
+    until("the later profile is found", || reader.finds("java").pop());
     fs::write(ann.file("words"), text(&ann.json(&["node", "backup", "--recovery-words"])["recovery_words"]))
         .expect("written");
     ann.kill();
@@ -201,8 +202,8 @@ fn a_restored_home_withdraws_a_later_profile_and_repeats_no_pseudonym() {
     copy.json(&["node", "restore", &ann.file("backup"), "--passphrase-file", &ann.file("phrase")]);
     let rows = copy.json(&["profile", "list"]);
     assert_eq!((&rows[1]["view"], &rows[1]["recovered"]), (&json!(lost), &json!(true)), "{rows:#}");
-    until("it is withdrawn", || hub.finds("java").is_empty().then_some(()));
-    assert_eq!(hub.finds("rust").len(), 1);
+    until("it is withdrawn", || reader.finds("java").is_empty().then_some(()));
+    assert_eq!(reader.finds("rust").len(), 1);
     assert_ne!(add(&copy), lost);
 
     finish(

@@ -225,7 +225,7 @@ impl Association {
     }
 
     fn findable(&self) -> u64 {
-        self.hub.status()["index"]["summaries"].as_u64().expect("a count")
+        self.hub.profiles()
     }
 
     fn days_of(&self, to: &str, subject: &str) -> Vec<u32> {

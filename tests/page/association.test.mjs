@@ -127,6 +127,8 @@ before(async () => {
   const [session, context] = [await operator(setting, guild), await fresh()];
   await context.addCookies([...session.cookies].map(([name, value]) => ({ name, value, url: guild.work, secure: true })));
   homes = { nurse: await (await setting.nurse(guild)).up(), hospital: setting.home(), impostor: setting.home() };
+  // Only then does an impostor find her.
+  await homes.nurse.ask("publish", "--audience", "everybody");
   pages = { olga: await context.newPage(), maren: await enter(chromium, homes.nurse), visitor: await (await fresh()).newPage() };
   await pages.olga.goto(guild.work);
   await pages.visitor.goto(guild.origin);

@@ -89,13 +89,13 @@ async function region(place, shift) {
  * @param {string} job
  * @param {string} skill
  */
-async function graduate(home, firstName, job, skill) {
+async function graduate(home, firstName, job, skill, audience = "employers") {
   const [name, email] = [`${firstName} Sample`, `${firstName.toLowerCase()}@example.org`];
   await home.teacher.api("/pickups", { certificates: [{ name, email, achievement: "Sample Course", skills: [skill], level: 3 }] });
   const { code } = await home.teacher.api(`/pickups/${(await home.teacher.api("/pickups")).rows.length}`);
   const { link } = await home.hub.ask("hub", "invite");
   let device;
-  if (process.env.KNACK_APP_DIR) {
+  if (process.env.KNACK_APP_DIR && audience === "employers") {
     device = await Phone.open(chromium, link);
     await device.follow("Create my profile");
     await device.signIn(email, setting.codes(email));
@@ -111,7 +111,7 @@ async function graduate(home, firstName, job, skill) {
     await node.ask("profile", "--town", "Leeds, GB", "--claim", job);
     await setting.collect(await node.up(), code, email);
     await eventually(async () => (await node.ask("credential", "list", "--fetch"))[0]?.verified);
-    await node.ask("publish", "--proofs-from", "all");
+    await node.ask("publish", "--audience", audience, "--proofs-from", "all");
     device = new Computer(await enter(chromium, node));
   }
   return { home, name, email, job, skill, device };
@@ -222,7 +222,7 @@ step("each hub joins the first in at most six actions of both operators", async 
 step("a recruiter at each hub finds a verified member of each other, and gets her CV", async () => {
   for (const member of members) {
     for (const from of regions.filter((one) => one !== member.home)) await reach(from, member);
-    await plainNodeFinds(member);
+    assert.deepEqual((await plain.ask("query", member.skill)).results, []);
   }
 });
 
@@ -253,7 +253,7 @@ step("the other two restart, and find each other without it", async () => {
     await hub.up();
     await eventually(() => teacher.api("/pickups").catch(() => false));
   }
-  const cora = await graduate(valley, "Cora", "Cook", "use cooking techniques");
+  const cora = await graduate(valley, "Cora", "Cook", "use cooking techniques", "everybody");
   const path = await reach(coast, cora);
   await barEmployer(coast);
   await sheReads(cora, path, `barred by ${coast.name}`);

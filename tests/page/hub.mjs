@@ -101,6 +101,24 @@ export class Hub extends Home {
     return `${this.origin}/join#${this.run("hub", "invite").code}`;
   }
 
+  /**
+   * Confirms an employer, which then reads the members' profiles.
+   * @param {Home} employer
+   */
+  async confirm(employer, name = "Sample Clinic") {
+    await employer.ask("inquiry", "organisation", "--name", name, "--contact", "jobs@clinic.example");
+    await this.ask("hub", "organisation", (await employer.ask("status")).did, "--confirm", "--name", name);
+  }
+
+  /**
+   * Invites an employer by name. It joins, and is then confirmed.
+   * @param {Home} employer
+   */
+  async admit(employer, name = "Sample Clinic") {
+    employer.run("node", "config", "set", "fetch.allow_loopback", "true");
+    await employer.ask("hub", "join", `${this.origin}/join#${(await this.ask("hub", "invite", "--name", name)).code}`);
+  }
+
   async end() {
     await super.end();
     this.#proxy.close();

@@ -17,6 +17,7 @@ before(async () => {
   nurse.run("node", "config", "set", "fetch.allow_loopback", "true");
   nurse.run("profile", "--claim", "carry out wound care=4");
   [chromium] = await Promise.all([browser(), guild.serve(), nurse.up()]);
+  await guild.admit(clinic);
   await clinic.up(guild.listen[0]);
 });
 
@@ -97,10 +98,8 @@ test("a pasted link makes a member, who is found while her computer is off", asy
 });
 
 test("an employer gets an e-mail about a reply while her computer is off", async () => {
-  clinic.run("node", "config", "set", "fetch.allow_loopback", "true");
   await clinic.down();
   await clinic.up(guild.listen[0]);
-  await clinic.ask("hub", "join", `${guild.origin}/join#${guild.run("hub", "invite", "--employer").code}`);
   await clinic.ask("query", "carry out wound care");
   await clinic.ask("inquiry", "send", "1", "--role", "Ward nurse", "--contact", "jobs@clinic.example");
   rmSync(guild.mails);

@@ -24,6 +24,7 @@ test("the licence has the first column, no row is cut off, and further people fo
     home.run("node", "config", "set", "fetch.allow_loopback", "true");
     await home.ask("join", guild.invite());
   }
+  await guild.confirm(firm, "Sample Firm");
   await accountant.ask("profile", "--town", "Columbus, Ohio", "--claim", "accountant", "--claim", "CPA", "--title", TITLE);
   await cook.ask("profile", "--town", "Columbus, Ohio", "--claim", "cook", "--claim", "Microsoft Excel=3");
   for (const home of [accountant, cook]) await home.ask("publish");

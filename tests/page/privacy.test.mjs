@@ -123,6 +123,7 @@ before(async () => {
   nurse.run("node", "config", "set", "fetch.allow_loopback", "true");
   await nurse.ask("hub", "use", guild.invite());
   clinic.run("inquiry", "organisation", "--name", "Sample Clinic", "--contact", "jobs@clinic.example");
+  await guild.admit(clinic);
   await Promise.all([nurse.up(), clinic.up(guild.listen[0])]);
   [own, recruiter] = [await enter(chromium, nurse), await enter(chromium, clinic)];
   await go(recruiter, "/welcome");

@@ -24,6 +24,7 @@ before(async () => {
     home.run("node", "config", "set", "fetch.allow_loopback", "true");
     await home.ask("join", home === clinic ? guild.origin : guild.invite());
   }
+  await guild.confirm(clinic);
   for (const home of [student, rival, cheat]) {
     await home.ask("profile", "--claim", "nurse", "--claim", "infection control=3");
     // The hub then vouches for her address, so no code is sent.

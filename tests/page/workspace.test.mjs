@@ -79,6 +79,7 @@ test("from the invitation to a posted job in at most 12 actions", async (t) => {
   const board = new Visitor(setting, guild.origin);
   const address = await eventually(async () => (await board.get("/jobs")).text.match(/href="(\/jobs\/[^"]+)"/)?.[1]);
   assert.match((await board.get(address)).text, /mailto:marta@example.org".*The people who run localhost host this employer/s);
+  await guild.ask("hub", "organisation", "Sample Hospital", "--confirm");
 });
 
 test("a named invitation fills in its organisation, and offers a school its own button first", async () => {

@@ -164,7 +164,6 @@ impl Peer {
             matched: count(found.matched),
             held: count(self.summaries()),
             reconciled: self.reconciled(),
-            // A members-only hub has nothing of the network at large.
             replica: self.stated_replica(now),
             cell,
         };

@@ -110,6 +110,7 @@ pub(super) fn print_others(WholeReport { report, through_hub, .. }: &WholeReport
             growth.who
         ),
         format!("{} was found and contacted while her computer was off, and replied later.", through_hub.who),
+        format!("She hides from her employer, {}, whose search did not find her.", through_hub.hidden_from),
     ];
     columns(lines.map(|line| ["-".to_owned(), line]));
 }

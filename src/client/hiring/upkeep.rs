@@ -90,7 +90,8 @@ impl Hiring<'_> {
             if activity.open_jobs.is_empty() { None } else { self.client.call(GetReadable {}).await? };
         let count = |count: usize| u32::try_from(count).unwrap_or(u32::MAX);
         schedule.reading = readable.map_or((0, 0), |readable| {
-            (count(readable.hubs.joined.len() + readable.partners.len()), count(activity.open_jobs.len()))
+            let own = readable.hubs.joined.len() + readable.hubs.memberships.len();
+            (count(own + readable.partners.len()), count(activity.open_jobs.len()))
         });
         let scope = schedule.due(&activity, Instant::now());
         pass.again_at(activity.next_expiry);

@@ -96,12 +96,10 @@ impl Hubs<'_> {
     /// `connected` are the peer ids to which the node has a connection.
     pub(super) fn reader(&self, readable: Readable, connected: Vec<String>) -> Result<Reader, Error> {
         let Readable { hubs, partners, silent } = readable;
-        let mut sources = Vec::new();
-        for joined in &hubs.joined {
-            let was_silent = silent.contains(&joined.hub.node);
-            sources.push(Source { hub: joined.hub.clone(), label: joined.label(), via: None, was_silent });
+        let (mut sources, gateways) = (Vec::new(), Gateway::all(hubs));
+        for Gateway { hub, label, .. } in gateways.iter().cloned() {
+            sources.push(Source { was_silent: silent.contains(&hub.node), hub, label, via: None });
         }
-        let gateways = Gateway::all(hubs);
         for partner in partners {
             let via = gateways.iter().find(|own| own.hub.node == partner.via).cloned();
             let was_silent = silent.contains(&partner.node);

@@ -2,7 +2,7 @@
 //!
 //! The visitor acts for a nurse, a recruiter, the school and the association. Everybody else replies automatically.
 
-mod association;
+pub(super) mod association;
 pub(crate) mod data;
 mod replies;
 mod setup;
@@ -118,7 +118,13 @@ impl SampleNetwork {
         let parts = early.len();
         for (done, (actor, person)) in early.into_iter().enumerate() {
             report(Progress { step: Step::Profiles, done, parts });
-            setup::profile(actor, person, recruiter).await?;
+            if person.answer == Answer::Visitor {
+                let hers = others.iter().zip(&employers[1..]).find(|(_, one)| one.employs_visitor);
+                let (hers, _) = hers.ok_or_else(|| data::invalid("the visitor has no employer"))?;
+                setup::member(actor, person, recruiter, hers).await?;
+            } else {
+                setup::profile(actor, person, recruiter).await?;
+            }
         }
         report(Progress { step: Step::Jobs, done: 0, parts: 2 });
         for (actor, employer) in others.iter().zip(&employers[1..]) {

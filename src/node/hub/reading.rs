@@ -40,15 +40,25 @@ pub(crate) fn held_among<'a>(summaries: impl IntoIterator<Item = &'a Signed<Summ
 
 #[knackmesh_macros::operations]
 impl OpenHome {
-    /// `None` unless a hub has admitted this home as an employer. Nobody else's searches show the root key to a hub.
+    /// `None` unless this home is an employer: a hub has admitted it as one, or has confirmed it. Nobody else's searches show
+    /// the root key to a hub.
     #[operation(name = GetReadable)]
     pub(crate) fn readable(&self) -> Result<Option<Readable>, Error> {
-        let hubs = self.own_hubs()?;
-        if hubs.joined.iter().all(|joined| joined.is_guest) {
+        let mut hubs = self.own_hubs()?;
+        let is_confirmed = self.vouching().confirmed(self.identity.root.did().as_str()).is_some();
+        // Otherwise a hub could confirm a DID that it has guessed, and see which member's search is signed with it.
+        let is_organisation = is_confirmed && self.read_organisation(false)?.is_some();
+        let is_admitted = hubs.joined.iter().any(|joined| !joined.is_guest);
+        let is_confirmed_guest = is_confirmed && hubs.memberships.is_empty();
+        hubs.memberships.retain(|one| is_organisation && one.is_used());
+        if !is_admitted && !is_organisation && !is_confirmed_guest {
             return Ok(None);
         }
         let mut partners = self.partner_hubs()?;
-        let is_joined = |hub: &NodeId| hubs.joined.iter().any(|joined| joined.hub.node == *hub);
+        let is_joined = |hub: &NodeId| {
+            hubs.joined.iter().any(|joined| joined.hub.node == *hub)
+                || hubs.memberships.iter().any(|one| one.hub.node == *hub)
+        };
         let mut named = BTreeSet::new();
         partners.retain(|one| is_joined(&one.via) && !is_joined(&one.node) && named.insert(one.node.clone()));
         let silent = self.silent_hubs()?.into_iter().map(|(hub, _)| hub).collect();

@@ -21,6 +21,7 @@ fn a_script_takes_profiles_from_their_creation_to_their_erasure() {
     school.award(&ann, "first aid", 4);
     ann.json(&["profile", "--claim", "nurse", "--town", "Bremen"]);
     ann.json(&["hub", "use", &hub.listen()[0]]);
+    hub.confirm(&employer);
     let (mut own, mut theirs) = (Script::of(&ann), Script::of(&employer));
 
     assert_eq!(own.get("exposure")["facts"], json!([{"kind": "issuers"}, {"kind": "area"}]));

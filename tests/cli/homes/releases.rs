@@ -458,8 +458,8 @@ fn the_latest_releases_commands_take_all_their_flags() {
             line.split(' ').skip(1).partition(|word| word.starts_with("--"));
         let help = finish(knack().args(&words).arg("--help")).ok().stdout;
         let mentioned = Vec::from_iter(help.split(|c: char| !c.is_ascii_alphanumeric() && c != '-'));
-        // It served only employers with 0.2.0.
-        for flag in flags.into_iter().filter(|flag| *flag != "--unsealed") {
+        // The first served only employers with 0.2.0, and the second counted profiles that strangers could read.
+        for flag in flags.into_iter().filter(|flag| !["--unsealed", "--count"].contains(flag)) {
             assert!(mentioned.contains(&flag), "{words:?} has lost {flag}");
         }
     }
@@ -509,7 +509,8 @@ fn the_latest_releases_http_api_keeps_every_route_permission_field_and_value() {
     let now = all(&Script::of(&home).description);
     let then =
         all(&finish(Command::new("gzip").args(["-dc", &LATEST.fixture("openapi.json.gz")])).ok().json());
-    let lost = Vec::from_iter(then.difference(&now).filter(|line| !is_for_old_peers(line)).take(20));
+    let is_dropped = |line: &str| is_for_old_peers(line) || line.contains("/exposure/count");
+    let lost = Vec::from_iter(then.difference(&now).filter(|line| !is_dropped(line)).take(20));
     assert!(lost.is_empty() && then.len() > 10_000, "{lost:#?}");
 }
 

@@ -23,8 +23,8 @@ fn contact(sender: &Knack, member: &Knack, job: &str) -> Vec<String> {
 #[test]
 #[virtual_time]
 fn reports_tell_an_employer_from_its_impostor_whose_requests_end_with_the_bar() {
-    let Cast { hub, mut member, employer } = fixture::cast();
-    let impostor = fixture::employer("impostor", &hub);
+    let Cast { hub, mut member, employer } = fixture::open_cast();
+    let impostor = fixture::stranger("impostor", &hub);
     member.stop();
     let did = |home: &Knack| text(&home.status()["did"]);
     hub.json(&["hub", "organisation", &did(&employer), "--confirm", "--name", "Sample Foundry"]);

@@ -208,14 +208,15 @@ fn the_web_ui_posts_to_the_board_and_says_when_the_hub_lacks_a_job() {
 }
 
 #[test]
-fn a_members_only_hub_says_that_it_has_no_board() {
+fn a_members_only_hub_has_no_board_until_its_operator_turns_it_on() {
     let site = Site::start("audience = \"members\"");
     let link = text(&site.hub.json(&["hub", "invite"])["link"]);
     let employer = site.employer(link.split_once('#').expect("a code").1);
     let refused = publish(&employer, &["--board"]);
-    assert!(refused.code == Some(5) && refused.stderr.contains("members-only"), "{}", refused.stderr);
+    assert!(refused.code == Some(5) && refused.stderr.contains("has no job board"), "{}", refused.stderr);
     let (status, page) = site.get("/jobs", "en");
     assert!(status == 404 && page.contains("no public job board"));
+    assert_eq!(Site::start("audience = \"members\"\nboard = true").get("/jobs", "en").0, 200);
 }
 
 #[test]

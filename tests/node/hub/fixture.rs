@@ -47,10 +47,17 @@ pub fn start_member(member: &mut Knack) {
     member.up(&[]);
 }
 
-/// A running node that is connected to the hub, and no member of it.
+/// A running node that is connected to the hub, which knows nothing else of it.
+pub fn stranger(name: &str, hub: &Knack) -> Knack {
+    let mut stranger = Knack::new(name);
+    start_employer(&mut stranger, hub);
+    stranger
+}
+
+/// A running employer that the hub has confirmed.
 pub fn employer(name: &str, hub: &Knack) -> Knack {
-    let mut employer = Knack::new(name);
-    start_employer(&mut employer, hub);
+    let employer = stranger(name, hub);
+    hub.confirm(&employer);
     employer
 }
 
@@ -67,11 +74,20 @@ pub struct Cast {
     pub employer: Knack,
 }
 
-/// A member who has published through a hub, and an employer whose last search, for Rust, found that member.
+/// A member who has published through a hub, and a confirmed employer whose last search, for Rust, found that member.
 pub fn cast() -> Cast {
     let hub = hub("hub");
     let (member, employer) = (member("member", &hub), employer("employer", &hub));
     member.json(&["publish"]);
+    until("the employer finds the member", || employer.finds("rust").pop());
+    Cast { hub, member, employer }
+}
+
+/// The same on the open network: the member has published for everybody, and the employer is a stranger to the hub.
+pub fn open_cast() -> Cast {
+    let hub = hub("hub");
+    let (member, employer) = (member("member", &hub), stranger("employer", &hub));
+    member.publish_openly(&[]);
     until("the employer finds the member", || employer.finds("rust").pop());
     Cast { hub, member, employer }
 }

@@ -56,7 +56,7 @@ fn a_laptop_asks_two_index_hubs_and_says_so_and_that_it_is_partial_without_them(
     let mut nurses = guild("nurses", &north);
     let coders = guild("coders", &south);
     let ada = member("ada", &nurses);
-    ada.json(&["publish"]);
+    ada.publish_openly(&[]);
     holds(&north, 1);
     holds(&south, 1);
 
@@ -87,7 +87,7 @@ fn an_index_hub_that_was_killed_or_restored_catches_up_with_new_and_withdrawn_me
     let mut index = index_hub("index", &[]);
     let mut hub = guild("hub", &index);
     let (ada, ben) = (member("ada", &hub), member("ben", &hub));
-    ada.json(&["publish"]);
+    ada.publish_openly(&[]);
     holds(&index, 1);
     index.stop();
     let earlier = index.file("earlier");
@@ -99,7 +99,7 @@ fn an_index_hub_that_was_killed_or_restored_catches_up_with_new_and_withdrawn_me
     copy(&store, &earlier);
 
     ada.json(&["withdraw"]);
-    ben.json(&["publish"]);
+    ben.publish_openly(&[]);
     hub.stop();
     fixture::start_hub(&mut hub);
     for _ in 0..2 {
@@ -120,7 +120,7 @@ fn a_hub_is_told_that_it_is_over_its_quota_and_is_pulled_once_that_is_raised() {
     let mut neighbour = home("neighbour", &[]);
     fixture::start_employer(&mut neighbour, &hub);
     for name in ["ada", "ben"] {
-        member(name, &hub).json(&["publish"]);
+        member(name, &hub).publish_openly(&[]);
     }
     until("both are announced", || (neighbour.status()["index"]["summaries"] == 2).then_some(()));
     neighbour.stop();
@@ -158,6 +158,7 @@ fn a_saved_job_keeps_its_matches_when_the_hub_only_confirms_them_and_gets_the_ne
         nurse
     };
     let (ada, clinic) = (nurse("ada"), member("clinic", &hub));
+    hub.confirm_member(&clinic, "Sample Clinic");
     let advert = clinic.file("advert.txt");
     std::fs::write(&advert, "Registered Nurse\n\nYour profile\n- Carry out wound care\n").expect("written");
     clinic.json(&["job", "save", &advert]);
@@ -186,9 +187,10 @@ fn a_saved_job_at_a_laptop_that_stores_nobody_has_somebody_who_withdrew_and_publ
     let advert = clinic.file("advert.txt");
     std::fs::write(&advert, "Registered Nurse\n\nYour profile\n- Carry out wound care\n").expect("written");
     clinic.json(&["job", "save", &advert]);
-    for (command, matches) in [("publish", 1), ("withdraw", 0), ("publish", 1)] {
-        ada.json(&[command]);
-        until(&format!("{matches} after {command}"), || {
+    let publish = ["publish", "--audience", "everybody"];
+    for (command, matches) in [(&publish[..], 1), (&["withdraw"], 0), (&publish, 1)] {
+        ada.json(command);
+        until(&format!("{matches} after {command:?}"), || {
             (clinic.json(&["job", "candidates", "1", "--search"])["total"] == matches).then_some(())
         });
     }

@@ -61,6 +61,7 @@ fn a_member_connects_to_nobody_but_its_hub() {
     Knack::new("school").award(&bystander, "haskell", 3);
     bystander.json(&["publish", "--present", "anyone"]);
     post_job(&employer);
+    hub.confirm(&employer);
 
     // Without a running node, and with a bootstrap node that must be ignored from then on.
     member.json(&["profile", "--claim", "rust=4"]);
@@ -132,7 +133,7 @@ fn a_running_node_becomes_a_client_and_a_peer_again() {
 
 #[test]
 fn a_member_moves_to_its_standby_while_the_old_hub_is_off() {
-    let Cast { hub: mut old, member, employer } = fixture::cast();
+    let Cast { hub: mut old, member, employer } = fixture::open_cast();
     let mut new = Knack::new("new");
     fixture::start_hub_with(&mut new, &["--bootstrap", &employer.listen()[0]]);
     assert_eq!(member.json(&["hub", "use", &fixture::address(&new)])["hub"]["role"], "standby");
@@ -145,7 +146,7 @@ fn a_member_moves_to_its_standby_while_the_old_hub_is_off() {
     member.json(&["hub", "leave", &old_id]);
     assert_eq!(roles(&member), ["first", "left"]);
 
-    let employer = fixture::employer("later employer", &new);
+    let employer = fixture::stranger("later employer", &new);
     until("the employer finds the member at the new hub", || {
         employer.finds("rust").pop()?;
         let record = new.json(&["node", "lookup", &member.view()]);

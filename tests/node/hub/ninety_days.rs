@@ -52,7 +52,7 @@ fn start_from(hub: &mut Knack, name: &str, clock: &Clock) {
 #[test]
 fn a_series_of_tombstones_reaches_a_neighbour_and_outlasts_its_restart() {
     let later = shifted_clock("+18d");
-    let fixture::Cast { mut hub, mut member, mut employer } = fixture::cast();
+    let fixture::Cast { mut hub, mut member, mut employer } = fixture::open_cast();
     let confirmed = employer.query("rust")["results"][0]["explanation"].to_string();
     assert!(confirmed.contains("confirmed today ("), "{confirmed}");
     hub.stop();
@@ -117,7 +117,7 @@ fn a_member_is_found_for_ninety_days_and_only_a_series_of_tombstones_ends_that()
 fn ninety_days() {
     let mut hub = fixture::hub("hub");
     let mut member = fixture::member("member", &hub);
-    member.json(&["publish", "--for", "90d"]);
+    member.publish_openly(&["--for", "90d"]);
     member.stop();
     hub.stop();
     // From this copy, the hub never learns of the withdrawal.

@@ -171,7 +171,18 @@ impl Story {
         Story::with_sites(column, column == Column::HttpsOnly).await
     }
 
+    /// The person's hub confirms the organisation, if that is its member. Otherwise she publishes for everybody.
     async fn with_sites(column: Column, has_sites: bool) -> Story {
+        let is_open = matches!(column, Column::OrganisationWithoutHub | Column::TwoHubs);
+        Story::of(column, has_sites, is_open).await
+    }
+
+    /// The person publishes for everybody, and no hub has confirmed the organisation.
+    async fn open(column: Column) -> Story {
+        Story::of(column, column == Column::HttpsOnly, true).await
+    }
+
+    async fn of(column: Column, has_sites: bool, is_open: bool) -> Story {
         let mut hubs = vec![Party::hub_with(None, column == Column::Journaled).await];
         let address = hubs[0].address.clone().expect("an address");
         let mut parties = [Party::new(), Party::new()];
@@ -188,6 +199,11 @@ impl Story {
                 }
                 _ => party.join(&first).await,
             }
+        }
+        if is_open {
+            choose_everybody(&parties[PERSON].client()).await.expect("chosen");
+        } else if column != Column::PersonWithoutHub {
+            hubs[0].confirm(&parties[ORGANISATION].client()).await.expect("confirmed");
         }
         if matches!(column, Column::Restored | Column::Replayed) {
             let backup = hubs[0].dir.path().join("hub.age");
@@ -270,6 +286,12 @@ impl Story {
         let is_served = self.parties[who].address.is_none() || self.hubs[0].has_nothing_for(client).await?;
         Ok(is_carried && is_fetched && !is_queued && is_served)
     }
+}
+
+async fn choose_everybody(person: &Client) -> Result<(), Error> {
+    let mut visibility = person.publication().visibility().await?;
+    visibility.readers = knackmesh_protocol::consent::Readers::Everybody;
+    person.publication().set_visibility(visibility).await.map(drop)
 }
 
 fn reply(cv: &[u8]) -> Acceptance {

@@ -74,6 +74,7 @@ fn members_join_in_one_visit_agree_to_a_result_and_prove_their_awards() {
 
     // What she has presented stays proven, and the sponsor knows its own signature.
     ada.json(&["publish"]);
+    hub.confirm_member(&sponsor, "Sample Works");
     sponsor.up(&[]);
     until("the sponsor finds her", || sponsor.finds("kubernetes").pop());
     sponsor.json(&INQUIRE);

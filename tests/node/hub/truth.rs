@@ -80,8 +80,9 @@ fn with_its_log_a_restored_hub_announces_those_who_stayed_while_they_are_away() 
     let (mut hub, members) = lost_hub();
     assert!(restore(&hub, &hub, &[]).contains("its log of endings was replayed"));
     fixture::start_hub(&mut hub);
-    finds(&hub, "rust", 2);
-    let found = hub.finds("rust");
+    let reader = hub.reader();
+    finds(&reader, "rust", 2);
+    let found = reader.finds("rust");
     assert!([0, 3].iter().all(|at| found.contains(&members[*at].view())), "{found:?}");
     members.iter().for_each(|member| drop(member.json(&["inquiry", "inbox"])));
     let status = hub.json(&["hub", "status"]);
@@ -163,7 +164,7 @@ fn a_node_that_missed_a_withdrawal_learns_of_it_from_the_restored_hub() {
     fs::write(hub.file("phrase"), "insecure passphrase for tests").expect("written");
     fixture::start_hub(&mut hub);
     let (mut member, mut employer) = (fixture::member("withdraws", &hub), Knack::new("employer"));
-    member.json(&["publish"]);
+    member.publish_openly(&[]);
     fixture::start_employer(&mut employer, &hub);
     employer.knows(1);
     employer.stop();
@@ -220,7 +221,8 @@ fn without_its_log_a_restored_hub_announces_only_members_who_confirm_again() {
     // The inbox has a stopped member contact the hub.
     members.iter().for_each(|member| drop(member.json(&["inquiry", "inbox"])));
     assert_eq!(hub.json(&["hub", "status"])["series"], 1);
-    assert_eq!(until("one is found", || hub.finds("rust").pop()), members[0].view());
+    let reader = hub.reader();
+    assert_eq!(until("one is found", || reader.finds("rust").pop()), members[0].view());
     assert!(members[2].status()["published_until"].is_null());
     assert_eq!(members[3].status()["obstacle"]["reason"], "hub_restored");
     assert!(members[3].run(&["status"]).stdout.contains("visible    no: "));
@@ -228,7 +230,7 @@ fn without_its_log_a_restored_hub_announces_only_members_who_confirm_again() {
     assert!(Visitor::of(&members[3]).get("/home").contains("Your hub has lost your profile"));
     assert_eq!(members[3].json(&["hub", "list"])["hubs"][0]["mail"], "");
     assert_eq!(members[3].json(&["publish"])["hubs"][0]["confirmed"], true);
-    finds(&hub, "rust", 2);
+    finds(&reader, "rust", 2);
 }
 
 #[test]
@@ -430,12 +432,12 @@ fn two_computers_with_one_identity_are_both_told() {
 #[test]
 fn a_hub_whose_clock_jumps_a_year_deletes_nothing_and_says_so() {
     let year = shifted_clock("+365d");
-    let Cast { mut hub, mut member, mut employer } = fixture::cast();
+    let Cast { mut hub, mut member, mut employer } = fixture::open_cast();
     let mut gone = fixture::member("gone", &hub);
     member.stop();
     employer.json(&INQUIRE);
     sees(&employer, &["inquiry", "list"], "/0/delivery/state", "at_hub");
-    gone.json(&["publish", "--for", "90d"]);
+    gone.publish_openly(&["--for", "90d"]);
     finds(&employer, "rust", 2);
     employer.stop();
     gone.json(&["withdraw"]);

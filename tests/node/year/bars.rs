@@ -99,7 +99,7 @@ fn a_profile_is_hidden_and_reports_cross_without_their_reporter() {
     let mut phone = south.join(COOK);
     settle();
     let matches = save_job(&mut desk).follow("Jobs").target(TITLE);
-    let view = north.hub.finds("cook").remove(0);
+    let view = text(&north.run_at(AGENCY, &["query", "cook"]).ok().json()["results"][0]["view"]);
     let number = knackmesh_node::api::search::number::person(&view);
     let mut finds_her = || {
         settle();

@@ -292,12 +292,12 @@ fn a_move_that_was_not_hers_is_mailed_and_its_reference_has_the_profile_erased()
 
     let reference = mail.text.split_whitespace().find(|word| word.starts_with("R-")).expect("a reference");
     assert_eq!(guild.hub.json(&["hub", "member", reference])["phone_app"]["moved_to_computer"], true);
-    guild.hub.knows(1);
+    guild.hub.offers(1);
     guild.hub.json(&["hub", "remove", reference]);
-    guild.hub.knows(0);
+    guild.hub.offers(0);
     guild.mail.read(&address(4), "Sample Guild");
     guild.join(4);
-    guild.hub.knows(1);
+    guild.hub.offers(1);
 }
 
 #[test]

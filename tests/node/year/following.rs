@@ -165,6 +165,8 @@ fn a_recruiter_reads_why_another_hubs_licence_does_not_count() {
     south.hub.json(&["join", &north.url("")]);
     let dana = north.computer("dana", &[]);
     dana.json(&["profile", "--town", "Leeds, GB", "--claim", "forklift operator"]);
+    // The hubs are no partners yet, so the depot finds only a public profile.
+    dana.publish_openly(&[]);
     settle();
     north.certify("Sample College", &dana, &["--skill", "forklift licence"]);
 

@@ -33,7 +33,8 @@ fn a_certificate_outlives_the_hub_of_its_school() {
     guild.open_workspace(&mut console, "Sample Hospital", RECRUITER, false);
     guild.partner_with(&mut console, &first, &mut first_console);
     let course = ["--achievement", COURSE, "--skill", SKILL, "--level", "3"];
-    let [dana, mut employer] = [guild.computer("dana", &[]), guild.computer("employer", &["--employer"])];
+    let [dana, mut employer] =
+        [guild.computer("dana", &[]), guild.computer("employer", &["--name", "Sample Agency"])];
     first.certify(SCHOOL, &dana, &course);
 
     let (mut phone, out) = (guild.join(0), dana.file("certificates"));

@@ -65,8 +65,8 @@ fn assert_whole(guild: &Association) {
     Browser::open(&guild.url("/c/Y96D-Z41E-W0HQ-1A41-AX3M")).sees("Revoked");
     let agency = &guild.hub.json(&["hub", "organisation"])["organisations"][0];
     assert_eq!([&agency["name"], &agency["status"]].map(text), ["Sample Agency", "barred"]);
-    let found = guild.hub.finds("wound care");
-    assert_eq!([ADA, BEN].map(|view| found.iter().any(|one| one == view)), [true, false]);
+    let found = guild.run_at("Sample Works", &["query", "wound care"]).stdout;
+    assert_eq!([ADA, BEN].map(|view| found.contains(view)), [true, false]);
 
     let mut marta = guild.sign_in_at_work(&guild.work("/hire"), RECRUITER);
     marta.go(&guild.work("/inbox/1")).sees("Eva Sample").follow("Download CV").sees("Ten years of practice.");
@@ -140,14 +140,15 @@ fn what_waits_at_a_hub_arrives_and_absent_members_and_postings_stay() {
         board.sees("Part time").sees("17 February 2027").sees("This is a sample advert.");
     };
     assert_baker_is_whole();
-    assert_eq!(chamber.finds("baker").len(), 2);
+    let reader = chamber.reader();
+    assert_eq!(reader.finds("baker").len(), 2);
     for (query, is_found) in [
         ("baker Leeds + 20 km hours:part-time", true),
         ("baker Bremen + 20 km", false),
         ("baker hours:full-time", false),
         ("\"Night Baker\"", true),
     ] {
-        assert_eq!(chamber.finds(query).iter().any(|view| view == INES), is_found, "{query}");
+        assert_eq!(reader.finds(query).iter().any(|view| view == INES), is_found, "{query}");
     }
 
     let jon = running(HOMES, "jon");

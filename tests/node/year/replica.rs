@@ -249,13 +249,13 @@ fn after_a_lost_tail_phones_that_are_ahead_go_on_and_nothing_is_given_out_twice(
 
     // Her phone repeats the withdrawal, and its version replaces the hub's.
     has_no_notice(phones[0].go(&format!("{APP}/home")));
-    guild.hub.knows(1);
+    guild.hub.offers(1);
     let mut other = guild.sign_in(&format!("{APP}/home"), 1);
     assert!(!has_no_notice(&mut other).text().contains("You can be found until"));
     // Here an empty browser comes first, and the phone follows it.
     has_no_notice(&mut guild.sign_in(&format!("{APP}/home"), 2)).sees("You can be found until");
     has_no_notice(phones[1].go(&format!("{APP}/home"))).press("Visible");
-    guild.hub.knows(0);
+    guild.hub.offers(0);
 }
 
 #[test]
@@ -279,7 +279,7 @@ fn a_late_restore_without_the_journal_keeps_members_and_bars_and_serves_no_old_s
     ]);
 
     let _lost = restore_without_journal(&mut guild);
-    guild.hub.knows(1);
+    guild.hub.offers(1);
     assert!(guild.hub.json(&["hub", "organisation"]).to_string().contains(r#""status":"barred""#));
     world::sleep(MINUTE);
     Browser::open(&award.link).sees("Status unknown");

@@ -84,6 +84,7 @@ fn a_node_that_holds_no_profiles_shows_only_the_people_whom_its_hub_still_finds(
     }
     // A member's node asks its hub, and holds nobody else's profile.
     let mut seeker = guild.computer("seeker", &[]);
+    guild.hub.confirm_member(&seeker, "Sample Works");
     seeker.up(&[]);
     settle();
     let desk = Visitor::of(&seeker);
@@ -141,7 +142,8 @@ fn an_unreadable_status_of_an_ended_link_is_not_taken_for_none() {
 fn an_employers_own_node_shows_the_verdict_of_now_or_its_time() {
     let (guild, mut console) = Association::found();
     guild.open_workspace(&mut console, SCHOOL, TEACHER, true);
-    let (ada, mut employer) = (guild.electrician("ada"), guild.computer("employer", &["--employer"]));
+    let (ada, mut employer) =
+        (guild.electrician("ada"), guild.computer("employer", &["--name", "Sample Agency"]));
     guild.certify(SCHOOL, &ada, &COURSE);
     employer.up(&[]);
     settle();
@@ -183,7 +185,7 @@ fn an_employers_own_node_shows_the_verdict_of_now_or_its_time() {
 fn a_shortlist_entry_without_its_credentials_is_judged_by_the_profile_of_now() {
     let (guild, mut console) = Association::found();
     guild.open_workspace(&mut console, SCHOOL, TEACHER, true);
-    let mut employer = guild.computer("employer", &["--employer"]);
+    let mut employer = guild.computer("employer", &["--name", "Sample Agency"]);
     let [ada, bea] = ["ada", "bea"].map(|name| guild.electrician(name));
     for member in [&ada, &bea] {
         guild.certify(SCHOOL, member, &COURSE);
@@ -396,7 +398,7 @@ fn no_licence_follows_from_a_confirmation_whose_holder_was_not_checked() {
 fn only_a_method_that_checks_the_holder_verifies_a_licence() {
     let (site, (guild, mut console)) = (BadgeSite::start(), Association::found());
     let mut desk = guild.open_workspace(&mut console, "Sample Works", RECRUITER, false);
-    let mut employer = guild.computer("employer", &["--employer"]);
+    let mut employer = guild.computer("employer", &["--name", "Sample Agency"]);
     employer.up(&[]);
     let badge = site.award("Registered Nurse licence (RN)", "Sample Board", "lender@example.org", None);
     for (number, method) in (1..).zip(["photo", "badge", "person"]) {
@@ -462,7 +464,7 @@ fn remove_a_confirmed_member(is_reported: bool) {
         guild.run_at("Sample Guild", &["issuer", "pickup", "list"]).ok().json()[0]["check"]["url"].clone();
     assert!(!page(&link).1.contains("<h1>Revoked"));
     if is_reported {
-        dana.json(&["publish"]);
+        dana.publish_openly(&[]);
         settle();
         let reporter = guild.electrician("eva");
         assert_eq!(reporter.finds("electrician"), [dana.view()]);

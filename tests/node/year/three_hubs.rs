@@ -116,7 +116,10 @@ fn recruiters_reach_the_members_of_all_hubs_and_go_on_without_the_first() {
     coast.join(&mut north);
     valley.join(&mut north);
     valley.graduate(2);
-    plain.knows(3);
+    let public = valley.guild.computer("public", &[]);
+    public.json(&["profile", "--claim", "beekeeper"]);
+    public.publish_openly(&[]);
+    plain.knows(1);
 
     coast.contact(0, &north);
     valley.contact(0, &north);
@@ -136,7 +139,11 @@ fn recruiters_reach_the_members_of_all_hubs_and_go_on_without_the_first() {
     coast.guild.resume();
     valley.graduate(3);
     let mut phone = coast.reach(3, &valley);
-    assert_eq!(plain.finds(JOBS[3].1).len(), 1);
+    let later = valley.guild.computer("later", &[]);
+    later.json(&["profile", "--claim", "beekeeper"]);
+    later.publish_openly(&[]);
+    plain.knows(2);
+    assert_eq!((plain.finds("beekeeper").len(), plain.finds(JOBS[3].1).len()), (2, 0));
     drop(plain);
 
     let mut islands = Region::new(3);

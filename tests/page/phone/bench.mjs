@@ -67,6 +67,7 @@ async function measure(name, work, phone) {
 
 try {
   await guild.serve();
+  await guild.admit(clinic);
   await clinic.up(guild.listen[0]);
   const printer = await chromium.newPage();
   await printer.setContent(CV);

@@ -21,6 +21,7 @@ let link = "";
 
 before(async () => {
   [chromium] = await Promise.all([browser(), guild.serve()]);
+  await guild.admit(clinic);
   await clinic.up(guild.listen[0]);
   phone = await Phone.open(chromium, guild.invite());
   await phone.follow("Create my profile");
@@ -239,6 +240,7 @@ test("a further profile is found, and after erasing nothing is left at the emplo
   await phone.press("Add the profile");
   await phone.go("/start/cv");
   await phone.publishAs("cook");
+  await other.admit(clinic);
   await found(clinic, "cook", 1);
 
   await phone.go("/erase");

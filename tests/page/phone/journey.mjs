@@ -40,6 +40,7 @@ before(async () => {
   clinic.run("inquiry", "organisation", "--name", "Sample Clinic", "--contact", "jobs@clinic.example");
   school.run("node", "config", "set", "issuer.name", "Sample College");
   for (const home of [clinic, school]) await home.ask("hub", "use", guild.invite());
+  await guild.confirm(clinic);
 });
 
 after(async () => {

@@ -29,7 +29,7 @@ test("the reminder's button renews a profile in one press, for the period that s
   await colleague.ask("hub", "use", guild.run("hub", "invite").link, "--mail", "ben@example.org");
   await colleague.ask("hub", "confirm", found(await setting.mail("ben@example.org"), /^(\d{8})$/m));
   await colleague.ask("profile", "--claim", "cook");
-  await colleague.ask("publish", "--for", `${WEEK_S + 30}s`);
+  await colleague.ask("publish", "--audience", "everybody", "--for", `${WEEK_S + 30}s`);
 
   const first = await Phone.open(chromium, guild.run("hub", "invite").link);
   await first.follow("Create my profile");

@@ -248,7 +248,12 @@ impl Hub {
         require(key == signer && *hub == self.id && introduction.is_legal(), Denial::Illegal)?;
         let did = root.did();
         if self.has_mailbox(storage, signer)? || admission::has_joined(storage, &NodeId::of(signer))? {
-            return Ok(self.register(storage, now, signer, &did, [name, website, contact])?);
+            let is_expected = storage.contains(&self.mark("named", &[&node_key(&NodeId::of(signer))]))?;
+            // Nobody could tell whose a record without a name is.
+            if !name.is_empty() || is_expected || load(storage, &did)?.is_some() {
+                self.register(storage, now, signer, &did, [name, website, contact])?;
+            }
+            return Ok(());
         }
         if self.lists(storage, &did)? || bars::covers(storage, &did)? {
             let allowance =

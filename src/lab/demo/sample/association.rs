@@ -42,7 +42,11 @@ pub(super) async fn set_up(hub: &Actor) -> Result<(), Error> {
 }
 
 /// Invites an organisation. The invitation confirms it, if `confirmed` says whether it is a school.
-pub(super) async fn admit(hub: &Actor, organisation: &Actor, confirmed: Option<bool>) -> Result<(), Error> {
+pub(in crate::demo) async fn admit(
+    hub: &Actor,
+    organisation: &Actor,
+    confirmed: Option<bool>,
+) -> Result<(), Error> {
     let name = confirmed.map(|is_school| named(&organisation.name, is_school)).transpose()?;
     let invitation = hub.client.console(OPERATOR).invite(1, INVITATION_TIME, true, name).await?;
     retrying(|| async { organisation.named(organisation.client.hub().join(&invitation.link).await) }).await?;

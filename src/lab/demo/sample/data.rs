@@ -66,6 +66,9 @@ pub struct Employer {
     /// The name of a credential that the recruiter adds to the first job.
     pub credential: Option<String>,
     pub standing: Standing,
+    /// Whether the nurse works there, and hides from it.
+    #[serde(default)]
+    pub employs_visitor: bool,
 }
 
 /// What the association knows of an employer.

@@ -5,6 +5,7 @@ use std::time::{Duration, Instant};
 use knackmesh_protocol::{
     consent::Present,
     credential::Format,
+    hub::audience::Hidden,
     key::PublicKey,
     limits::LEASE_MAX_MS,
     role::Cost,
@@ -18,7 +19,7 @@ use super::{
     replies,
 };
 use crate::{
-    api::{Error, InquiryState, ProfileOrder, ProofsOrder, hiring::MarkSeen, place::Place},
+    api::{Error, Exit, InquiryState, ProfileOrder, ProofsOrder, hiring::MarkSeen, place::Place},
     client::{
         hiring::Contact,
         inquiry::OrganisationProfile,
@@ -28,7 +29,7 @@ use crate::{
         readers::catalogue::file::{GainLine, OfferFile, OfferLine},
         wallet::profile::ProfileEdit,
     },
-    demo::{Actor, PATIENCE, broken, inquiries},
+    demo::{Actor, PATIENCE, broken, inquiries, offline::retrying, question},
 };
 
 const TRAVEL_KM: u32 = 30;
@@ -105,8 +106,8 @@ async fn collect(student: &Actor, code: &str) -> Result<(), Error> {
     }
 }
 
-/// Fills in a person's profile, and publishes it until the recruiter has it.
-pub(super) async fn profile(actor: &Actor, person: &Person, recruiter: &Actor) -> Result<(), Error> {
+/// Fills in a person's profile, and returns how she publishes it.
+async fn describe(actor: &Actor, person: &Person) -> Result<Publish, Error> {
     let level = data::level(person.level)?;
     let names = person.skills().chain([person.occupation.as_str()]);
     let claim = names.map(|name| (name.to_owned(), Some(level))).collect();
@@ -129,7 +130,33 @@ pub(super) async fn profile(actor: &Actor, person: &Person, recruiter: &Actor) -
     let present = if person.is_contacted() { Present::Ask } else { Present::Anyone };
     let has_proofs = person.publishes_proofs() && actor.client.admin().status().await?.credentials > 0;
     let proofs = ProofsOrder { attach: has_proofs, linkable: has_proofs };
-    let publish = Publish { lease_ms: LEASE_MAX_MS, present: Some(present), proofs, ..Publish::default() };
+    Ok(Publish { lease_ms: LEASE_MAX_MS, present: Some(present), proofs, ..Publish::default() })
+}
+
+/// The association's member hides from her employer, and publishes for the other confirmed ones.
+pub(super) async fn member(
+    actor: &Actor,
+    person: &Person,
+    recruiter: &Actor,
+    hers: &Actor,
+) -> Result<(), Error> {
+    let (publish, publication) = (describe(actor, person).await?, actor.client.publication());
+    let hidden = Hidden::Organisation { did: hers.did.clone(), name: hers.name.clone() };
+    actor.named(publication.hide_from(hidden).await)?;
+    actor.named(publication.announce(publish).await)?;
+    retrying(|| async {
+        let found = recruiter.query(question(format!("\"{}\"", person.occupation))).await?;
+        let is_found = found.results.iter().any(|row| row.view == actor.view);
+        is_found
+            .then_some(())
+            .ok_or_else(|| Error::new(Exit::Network, "the nurse was not found", "try again"))
+    })
+    .await
+}
+
+/// Publishes the profile of somebody without a hub, until the recruiter has it.
+pub(super) async fn profile(actor: &Actor, person: &Person, recruiter: &Actor) -> Result<(), Error> {
+    let publish = describe(actor, person).await?;
     let mut summaries = recruiter.node.summaries.clone();
     let (before, until) = (*summaries.borrow(), Instant::now() + PATIENCE);
     while Instant::now() < until {

@@ -157,7 +157,7 @@ pub struct PartnerHub {
 /// Where an employer reads profiles.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Readable {
-    /// At the joined ones.
+    /// The joined hubs, and those of a member that is a confirmed organisation.
     pub hubs: OwnHubs,
     pub partners: Vec<PartnerHub>,
     /// The hubs that have failed in the last minute.

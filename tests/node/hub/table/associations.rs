@@ -23,7 +23,7 @@ async fn has_decision(client: &Client, outcome: Outcome, reason: &str) -> Result
 }
 
 pub(super) async fn decisions_arrive(column: Column) -> Result<(), Error> {
-    let mut story = Box::pin(Story::new(column)).await;
+    let mut story = Box::pin(Story::open(column)).await;
     let (person, level) =
         (story.begin(PERSON).await, knackmesh_protocol::skill::Level::try_from(3).expect("a level"));
     let claim = vec![("rust".to_owned(), level)];
@@ -84,7 +84,7 @@ pub(super) async fn decisions_arrive(column: Column) -> Result<(), Error> {
 
 /// The hubs are no partners, and the second is down at first.
 pub(super) async fn referrals_arrive(column: Column) -> Result<(), Error> {
-    let mut story = Box::pin(Story::new(column)).await;
+    let mut story = Box::pin(Story::open(column)).await;
     let (person, level) =
         (story.begin(PERSON).await, knackmesh_protocol::skill::Level::try_from(3).expect("a level"));
     let (claim, view) = (vec![("rust".to_owned(), level)], person.home()?.keys()?.view.public());

@@ -5,7 +5,7 @@ use super::*;
 const ROWS: [&str; 2] = ["profile at an index hub", "withdrawn profile at an index hub"];
 
 pub(super) async fn members_arrive(column: Column) -> Result<(), Error> {
-    let mut story = Box::pin(Story::new(column)).await;
+    let mut story = Box::pin(Story::open(column)).await;
     let (mut index, mut settings) = (Party::new(), HubSettings::default());
     settings.index.serve = true;
     index.client().hub().serve(&settings).await?;

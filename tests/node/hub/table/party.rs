@@ -2,6 +2,7 @@
 
 use super::*;
 use knackmesh_node::api::{hub::GetReplica, share::GetHostedStatusList};
+use knackmesh_protocol::hub::moderation::Measure;
 
 pub(super) struct Party {
     pub dir: TempDir,
@@ -67,6 +68,18 @@ impl Party {
     pub async fn join(&self, hub: &str) {
         let joined = Box::pin(self.client().hub().use_hub(&UseHub::new(hub))).await.expect("joined");
         assert!(joined.problems.is_empty(), "{:?}", joined.problems);
+    }
+
+    /// This hub confirms an organisation as an employer.
+    pub async fn confirm(&self, organisation: &Client) -> Result<(), Error> {
+        let mut profile = OrganisationProfile::default();
+        (profile.name, profile.contact) = ("Sample Works".to_owned(), "jobs@example.org".to_owned());
+        organisation.inquiry().set_organisation(profile).await?;
+        let named = knackmesh_client::console::named("Sample Works", false)?;
+        let measure = Measure::Confirm(organisation.home()?.keys()?.root.did(), named);
+        self.client().console("Olga").decide(measure, "", "", None).await?;
+        organisation.associations().refresh().await;
+        Ok(())
     }
 
     /// Whether no request waits at this hub for a party's node.

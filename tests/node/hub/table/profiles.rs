@@ -70,6 +70,11 @@ pub(super) async fn profiles_arrive(column: Column) -> Result<(), Error> {
     let kubernetes = award(&person, &school, "kubernetes").await?;
     person.profiles().create(named("second", &kubernetes)).await?;
     person.profiles().create(named("third", &kubernetes)).await?;
+    if matches!(column, Column::OrganisationWithoutHub | Column::TwoHubs) {
+        for name in ["second", "third"] {
+            choose_everybody(&person.profiles().open(name)?).await?;
+        }
+    }
     person.call(ForgetCredentials { names: vec![kubernetes] }).await?;
     award(&person, &school, "rust").await?;
     drop(person);

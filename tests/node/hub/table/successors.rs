@@ -15,7 +15,7 @@ columns! {
 }
 
 async fn new_keys_arrive(column: Column) -> Result<(), Error> {
-    let mut story = Box::pin(Story::with_sites(Column::BothMembers, true)).await;
+    let mut story = Box::pin(Story::of(Column::BothMembers, true, true)).await;
     let link = Box::pin(certify(&mut story)).await?;
     // Each restore returns to before the replacement.
     story.hubs[0].client().admin().backup(story.hubs[0].dir.path().join("hub.age"), PHRASE).await?;

@@ -93,18 +93,18 @@ fn fifty_damaged_pages_in_all_stores_are_reported_or_harmless_and_never_restored
             let (found, expected) = (rows(store), expected.expect("counts"));
             assert!(found[0] >= expected[0] && found[1..] == expected[1..], "seed {seed}: {found:?}");
         } else {
-            let search = |hub: &mut Knack| {
-                hub.up(&[]);
+            let search = |guild: &mut Association| {
+                guild.hub.up(&[]);
                 world::sleep(MINUTE);
-                let found = hub.run(&["query", "nurse", "--json"]).json()["results"].as_array().map(Vec::len);
-                let store = check(hub, "store");
-                hub.stop();
+                let found = guild.run_at(HOSPITAL, &["query", "nurse"]).json();
+                let (found, store) = (found["results"].as_array().map(Vec::len), check(&guild.hub, "store"));
+                guild.hub.stop();
                 (found, store)
             };
-            let (mut found, store) = search(&mut guild.hub);
+            let (mut found, store) = search(&mut guild);
             if store["state"] == "wrong" {
                 assert!(text(&store["try"]).contains("restart the hub"), "seed {seed}: {store}");
-                found = search(&mut guild.hub).0;
+                found = search(&mut guild).0;
             }
             assert_eq!(found, Some(1), "seed {seed}");
         }
