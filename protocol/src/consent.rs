@@ -85,7 +85,8 @@ pub enum Purpose {
 }
 
 /// Who may see the published content.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(from = "Scope", into = "Scope")]
 pub enum Audience {
     /// Every node of the network.
     Everybody,
@@ -139,6 +140,26 @@ pub(crate) enum Scope {
     Members(NodeId),
     /// Those of its partners too.
     Partners(NodeId),
+}
+
+impl From<Scope> for Audience {
+    fn from(scope: Scope) -> Self {
+        match scope {
+            Scope::Network => Audience::Everybody,
+            Scope::Members(hub) => Audience::Employers { hub, partners: false },
+            Scope::Partners(hub) => Audience::Employers { hub, partners: true },
+        }
+    }
+}
+
+impl From<Audience> for Scope {
+    fn from(audience: Audience) -> Self {
+        match audience {
+            Audience::Everybody => Scope::Network,
+            Audience::Employers { hub, partners: false } => Scope::Members(hub),
+            Audience::Employers { hub, partners: true } => Scope::Partners(hub),
+        }
+    }
 }
 
 /// A consent record, signed by the view's key.
@@ -208,8 +229,7 @@ impl Consent {
     /// # Errors
     /// When the record would be too large to be signed.
     pub fn for_employers_of(self, hub: NodeId, partners: bool) -> Result<Self, ConsentError> {
-        let audience = if partners { Scope::Partners(hub) } else { Scope::Members(hub) };
-        Consent { audience, ..self }.within_bound()
+        Consent { audience: Audience::Employers { hub, partners }.into(), ..self }.within_bound()
     }
 
     fn within_bound(self) -> Result<Self, ConsentError> {
@@ -233,11 +253,7 @@ impl Consent {
 
     /// To whom.
     pub fn audience(&self) -> Audience {
-        match &self.audience {
-            Scope::Network => Audience::Everybody,
-            Scope::Members(hub) => Audience::Employers { hub: hub.clone(), partners: false },
-            Scope::Partners(hub) => Audience::Employers { hub: hub.clone(), partners: true },
-        }
+        self.audience.clone().into()
     }
 
     /// Everything that may be published.

@@ -46,6 +46,7 @@ mod outbox;
 mod phone;
 mod planning;
 mod precedence;
+mod profiles;
 mod projects;
 mod readers;
 mod register;

@@ -22,10 +22,10 @@ const MARTAS_SESSION: &str = "__Host-session=zbZZURt79Ii0CqiJMvDRqA";
 const MARTAS_TOKEN: &str =
     "knack_b6ea92569a_41fbc5e198bfce02f07acf71d40c81b8d981ad351f87cb65e1c5da5d91d5ce80";
 const OPEN_CODE: &str = "KNACK1-384mCoVsUbQcphTEPNssJYqeeLF8B6t2u52AU7Yt2EYGCqJDNEhh9k7aCRY7WpBbjofEJ1JTaiKXFJoUpGZ1UxvB8iqDNo23AKDU9FoHnktRWBwQ2n4vgjCzNWsWN";
-const ADA: &str = "did:key:z6MkkC68eRqoYmgFeD1od4Det8AzfoA9HiPcsqaSAZ94YksF";
+pub const ADA: &str = "did:key:z6MkkC68eRqoYmgFeD1od4Det8AzfoA9HiPcsqaSAZ94YksF";
 const BEN: &str = "did:key:z6MkfFbyTrTkS4Tst7jP6TTmEP6AJDmHNkyNxD4JdnAbzwmG";
 const INES: &str = "did:key:z6Mki9Qc3AtebFmV4bapupy4qEz3PRZ2pZ5tw2F8YkvqQD13";
-const FAY: &str = "fay@example.org";
+pub const FAY: &str = "fay@example.org";
 
 /// A folder of an archive, as a home.
 pub fn unpacked(archive: &str, name: &str) -> Knack {
@@ -45,7 +45,7 @@ fn running(archive: &str, name: &str) -> Knack {
 }
 
 /// Starts the association without the certificate, the mail relay and the backup folder of its day.
-fn start(mut hub: Knack) -> Association {
+pub fn start(mut hub: Knack) -> Association {
     let (file, mail) = (hub.home().join("hub.toml"), Relay::start());
     let mut settings: toml::Table = fs::read_to_string(&file).expect("settings").parse().expect("TOML");
     settings.retain(|section, _| !["https", "mail", "backup"].contains(&section));

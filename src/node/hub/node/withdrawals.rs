@@ -287,7 +287,7 @@ impl Node {
             before.clone_from(last);
             if is_closed {
                 let mut ids = page.iter().filter_map(|(id, _)| id.parse::<Id>().ok());
-                let removed = ids.try_for_each(|id| self.own.store.remove(&WITHDRAWALS.at(&id)));
+                let removed = ids.try_for_each(|id| self.own.store.remove(&WITHDRAWALS.at(id)));
                 self.own.commit(removed.map_err(Error::from))?;
                 continue;
             }
