@@ -220,14 +220,14 @@ impl Hiring<'_> {
                 .parse::<PublicKey>()
                 .ok()
                 .and_then(|view| Some((view, findings.read.get(&view)?.clone())));
-            if let Some((view, hub)) = kept.filter(|_| presence != Presence::Ended) {
+            if let Some((view, hub)) = kept.filter(|_| presence != Presence::Erased) {
                 read.extend((is_due || self.client.hub().is_host(&hub)).then_some((view, hub)));
                 continue;
             }
             match presence {
                 Presence::Held => {}
                 Presence::Unknown if !held.contains(&view) => _ = elsewhere.insert(view),
-                Presence::Unknown | Presence::Ended => _ = gone.insert(view),
+                Presence::Unknown | Presence::Ended | Presence::Erased => _ = gone.insert(view),
             }
         }
         let checked = self.client.hub().check_profiles(read).await?;

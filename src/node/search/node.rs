@@ -69,7 +69,7 @@ impl Node {
         let presence = |(at, view): (usize, &String)| -> Result<Presence, Error> {
             let Ok(view) = view.parse::<PublicKey>() else { return Ok(Presence::Unknown) };
             Ok(match at_host.get(at) {
-                _ if self.own.knowledge.is_erased(&view) => Presence::Ended,
+                _ if self.own.knowledge.is_erased(&view) => Presence::Erased,
                 Some(presence) => *presence,
                 None if self.peer.has_withdrawn(&view) => Presence::Ended,
                 None if items.summary_id(&view)?.is_some() => Presence::Held,

@@ -316,6 +316,7 @@ fn search_state(language: Language, job: &SavedJob) -> Markup {
                 @if job.partial { " " (hubs::missing(language, &job.hubs).unwrap_or_else(|| language.say("found-partial"))) }
                 @if job.has_more { " " (language.with("hire-has-more", [("people", job.counts.matches.into())])) }
                 @if job.distance_km.is_some() { " " (language.say("desk-no-area")) }
+                @if !job.hubs.is_empty() { " " a href="/employer-hubs" { (language.say("hire-hubs-see")) } }
                 @if job.counts.matches > 0 && job.farther_away > 0 {
                     " " (language.with("hire-farther", [("people", job.farther_away.into())]))
                 }

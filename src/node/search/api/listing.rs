@@ -38,8 +38,10 @@ impl Listing {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Presence {
     Held,
-    /// It was withdrawn, or its holder has asked for erasure.
+    /// What she published for everybody was withdrawn. She may still have a profile for employers.
     Ended,
+    /// Its holder has asked for erasure.
+    Erased,
     Unknown,
 }
 

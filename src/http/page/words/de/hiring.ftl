@@ -368,6 +368,7 @@ found-cards-at = { $hub }: { $cards ->
     [one] 1 Karte
    *[other] { $cards } Karten
 }
+hire-hubs-see = Die durchsuchten Hubs sehen Ihren Namen und diese Stelle.
 find-show-more = Mehr anzeigen
 employer-hubs-title = Hubs, die Sie durchsuchen
 employer-hubs-partners = Suchen fragen auch deren Partner: { $hubs }.

@@ -368,6 +368,7 @@ found-cards-at = { $hub }: { $cards ->
     [one] 1 card
    *[other] { $cards } cards
 }
+hire-hubs-see = The hubs that are searched see your name and this job.
 find-show-more = Show more
 employer-hubs-title = Hubs that you search
 employer-hubs-partners = Searches also ask their partners: { $hubs }.
