@@ -42,6 +42,7 @@ mod mirror;
 mod moves;
 mod names;
 mod news;
+mod one_search;
 mod outbox;
 mod phone;
 mod planning;

@@ -1,0 +1,239 @@
+//! One search of an employer's hubs and their partners: who is found, which hubs are named, and who leaves the lists.
+
+use std::collections::BTreeSet;
+
+use knackmesh::Client;
+use serde_json::{Value, json};
+
+use super::{licensing::settle, *};
+
+const ADVERT: &str = "Senior .NET Developer\nLocation: Leeds, United Kingdom\n\nRequirements:\n- C#\n- ASP.NET\n- SQL\n- Azure\n";
+const SENIOR: [&str; 14] = [
+    "--claim",
+    "software developer",
+    "--claim",
+    "C#=5",
+    "--claim",
+    "ASP.NET=5",
+    "--claim",
+    "SQL=4",
+    "--title",
+    "Senior .NET Developer",
+    "--keyword",
+    ".NET,Azure,Entity Framework",
+    "--career",
+    "senior",
+];
+const LEEDS: [&str; 2] = ["--town", "Leeds, GB"];
+
+fn link(hub: &Knack, options: &[&str]) -> String {
+    text(&hub.json(&[&["hub", "invite"], options].concat())["link"])
+}
+
+fn joining(link: &str) -> Knack {
+    let home = Knack::new("home");
+    home.json(&["node", "config", "set", "network.upnp", "false"]);
+    home.json(&["node", "config", "set", "fetch.allow_loopback", "true"]);
+    home.json(&["join", link]);
+    home
+}
+
+fn employer(hub: &Knack, name: &str) -> Knack {
+    joining(&link(hub, &["--name", name]))
+}
+
+fn member(hub: &Knack, profile: &[&str]) -> Knack {
+    let home = joining(&link(hub, &[]));
+    home.json(&[&["profile"], profile].concat());
+    home.json(&["publish"]);
+    home
+}
+
+fn become_partners(one: (&Knack, u16), other: (&Knack, u16)) {
+    one.0.json(&["hub", "partner", &hubs::domain(other.1), "--follow-partners", "no"]);
+    other.0.json(&["hub", "partner", &hubs::domain(one.1), "--follow-partners", "no"]);
+}
+
+fn column(rows: &Value, field: &str) -> Vec<Value> {
+    rows.as_array().expect("rows").iter().map(|row| row[field].clone()).collect()
+}
+
+fn place_of(person: &Knack, rows: &Value) -> Option<usize> {
+    let view = json!(person.view());
+    column(rows, "view").iter().position(|one| *one == view)
+}
+
+fn was_seen(member: &Knack) -> bool {
+    let client = Client::open(member.home()).expect("a home");
+    !world::block_on(client.publication().seen_by()).expect("a list").is_empty()
+}
+
+fn save_job(employer: &Knack) {
+    let advert = employer.file("advert.txt");
+    fs::write(&advert, ADVERT).expect("written");
+    employer.json(&["job", "save", &advert]);
+}
+
+/// The first job's matches after a new search.
+fn matches(employer: &Knack) -> Value {
+    let client = Client::open(employer.home()).expect("a home");
+    world::block_on(client.hiring().search(1)).expect("searched");
+    json!(world::block_on(client.hiring().candidates(1, &Default::default())).expect("listed"))
+}
+
+#[test]
+#[virtual_time]
+fn twelve_hubs_give_the_best_of_all_and_name_the_silent_and_the_refusing_one() {
+    const QUERY: &str = "rust OR python OR sql";
+    knackmesh::descriptors::raise();
+    let mut all =
+        Vec::from_iter((0..12).map(|number| hubs::plain(number, &format!("Sample Guild {number}"))));
+    (1..).zip(&all[1..]).for_each(|(number, hub)| become_partners((&all[0], 0), (hub, number)));
+    let members = Vec::from_iter((0..54).map(|at| {
+        let levels = [
+            format!("rust={}", 1 + at % 5),
+            format!("python={}", 1 + at / 5 % 5),
+            format!("sql={}", 1 + at / 25),
+        ];
+        member(&all[at % 10], &Vec::from_iter(levels.iter().flat_map(|claim| ["--claim", claim])))
+    }));
+    let best = ["--claim", "rust=5", "--claim", "python=5", "--claim", "sql=5"];
+    let (_unheard, refused) = (member(&all[10], &best), member(&all[11], &best));
+    let works = employer(&all[0], "Sample Works");
+    settle();
+    all[11].json(&["hub", "readers", "--partner", "Sample Guild 0", "--reads", "no"]);
+    all[10].kill();
+
+    let began = now();
+    let outcome = works.run(&["query", QUERY, "--top", "20", "--json"]).ok();
+    assert!(now().since_ms(began) <= 5000, "it took {} ms", now().since_ms(began));
+    let report = outcome.json();
+    let rows = column(&report["hubs"], "label").into_iter().zip(column(&report["hubs"], "profiles"));
+    let mut missing = Vec::from_iter(rows.filter(|(_, outcome)| outcome != "complete"));
+    missing.sort_by_key(|(label, _)| text(label));
+    assert_eq!(json!(missing), json!([["Sample Guild 10", "unreachable"], ["Sample Guild 11", "refused"]]));
+    assert_eq!((&report["partial"], &report["more_profiles"]), (&json!(true), &json!(true)));
+    assert_eq!(report["first_reading"], true);
+    let seen = BTreeSet::from_iter(members.iter().filter(|one| was_seen(one)).map(Knack::view));
+    assert_eq!((seen.len(), was_seen(&refused)), (50, false), "only the best 50 were delivered");
+
+    let began = now();
+    let again = works.run(&["query", QUERY]).ok().stderr;
+    assert!(now().since_ms(began) <= 2000, "a hub that has just failed is not waited for");
+    for words in
+        ["Searched 10 of 12 hubs.", "Sample Guild 10 did not answer.", "Sample Guild 11 does not show you"]
+    {
+        assert!(again.contains(words), "{again}");
+    }
+    assert!(!again.contains("see your organisation's name"), "that is said once: {again}");
+
+    // With all 54 in hand, the searcher ranks them as one index does.
+    let whole = works.json(&["query", QUERY, "--top", "200"]);
+    let (scores, views) = (column(&whole["results"], "score"), column(&whole["results"], "view"));
+    assert_eq!((views.len(), &scores[..20]), (54, &column(&report["results"], "score")[..]));
+    let undisputed = scores.iter().take_while(|score| **score != scores[19]).count();
+    assert!(views[..undisputed].iter().all(|view| column(&report["results"], "view").contains(view)));
+    let delivered = views.iter().zip(&scores).filter(|(view, _)| seen.contains(&text(view)));
+    assert!(delivered.map(|(_, score)| score).eq(&scores[..50]));
+}
+
+#[test]
+#[virtual_time]
+fn she_hides_from_her_employer_and_others_find_her_first_until_she_withdraws() {
+    let hub = hubs::plain(0, "Sample Guild");
+    let _others = ["Java", "Python", "PHP", "Ruby", "C#=2"].map(|skill| {
+        member(&hub, &[&LEEDS[..], &["--claim", "software developer", "--claim", skill]].concat())
+    });
+    let far = member(&hub, &[&["--town", "London, GB"], &SENIOR[..]].concat());
+    let senior = member(&hub, &[&LEEDS[..], &SENIOR].concat());
+    let (boss, other) = (employer(&hub, "Sample Lakeside"), employer(&hub, "Sample Works"));
+    let by_town = |home: &Knack| home.json(&["query", "C#", "--near", "Leeds, GB"]);
+    save_job(&boss);
+    assert_eq!(place_of(&senior, &matches(&boss)["candidates"]), Some(0));
+
+    senior.json(&["publish", "--hide-from", "Sample Lakeside"]);
+    assert_eq!(place_of(&senior, &matches(&boss)["candidates"]), None);
+    assert_eq!(place_of(&senior, &by_town(&boss)["results"]), None);
+    save_job(&other);
+    assert_eq!(place_of(&senior, &matches(&other)["candidates"]), Some(0));
+    assert_eq!(place_of(&senior, &by_town(&other)["results"]), Some(0));
+    assert!(!was_seen(&far), "a distant match is not fetched");
+
+    // A close match without a town comes before the partial ones.
+    let townless = member(&hub, &SENIOR);
+    assert!(place_of(&townless, &matches(&other)["candidates"]).is_some_and(|place| place < 2));
+
+    senior.json(&["withdraw", "--yes"]);
+    let report = by_town(&other);
+    assert_eq!((place_of(&senior, &report["results"]), &report["partial"]), (None, &json!(false)));
+    assert_eq!(place_of(&senior, &matches(&other)["candidates"]), None);
+}
+
+#[test]
+#[virtual_time]
+fn a_home_that_is_off_forgets_a_public_member_whom_her_hub_has_lost() {
+    let hub = hubs::plain(0, "Sample Guild");
+    let senior = member(&hub, &SENIOR);
+    senior.json(&["publish", "--readers", "everybody"]);
+    let mut stranger = joining(&hubs::domain(0));
+    stranger.up_with(&[]);
+    stranger.knows(1);
+    stranger.stop();
+    assert_eq!(stranger.finds("C#"), [senior.view()]);
+    senior.json(&["withdraw", "--yes"]);
+    assert!(stranger.finds("C#").is_empty());
+}
+
+#[test]
+#[virtual_time]
+fn cards_are_no_results_and_only_an_unconfirmed_searcher_gets_them() {
+    let hub = hubs::plain(0, "Sample Guild");
+    let _nurses = [(); 5].map(|()| member(&hub, &[&LEEDS[..], &["--claim", "nurse"]].concat()));
+    settle();
+    for home in [joining(&hubs::domain(0)), joining(&link(&hub, &["--employer"]))] {
+        let outcome = home.run(&["query", "nurse", "--json"]).ok();
+        let report = outcome.json();
+        assert_eq!((&report["results"], &report["unconfirmed"]), (&json!([]), &json!(true)));
+        assert_eq!(column(&report["cards"], "label"), ["Sample Guild"]);
+        assert_eq!(column(&report["cards"][0]["cards"], "region"), ["GB"; 5]);
+        assert!(home.run(&["query", "nurse"]).stderr.contains("no hub has confirmed you"));
+    }
+    let report = employer(&hub, "Sample Works").json(&["query", "nurse"]);
+    assert_eq!((column(&report["results"], "view").len(), &report["cards"]), (5, &json!([])));
+}
+
+#[test]
+#[virtual_time]
+fn a_workspace_reads_at_a_partner_and_a_joined_hub_and_keeps_a_silent_hubs_matches() {
+    let (guild, mut console) = Association::found();
+    let (mut union, chamber) = (hubs::plain(1, "Sample Union"), hubs::plain(2, "Sample Chamber"));
+    become_partners((&guild.hub, 0), (&union, 1));
+    let profile = [&LEEDS[..], &SENIOR].concat();
+    let [at_home, at_partner, _at_chamber] = [&guild.hub, &union, &chamber].map(|hub| member(hub, &profile));
+    let mut desk = guild.open_workspace(&mut console, "Sample Works", RECRUITER, false);
+    settle();
+    desk.go(&guild.work("/employer-hubs")).sees("Searches also ask their partners: Sample Union.");
+    desk.fill("Invitation for employers", &link(&chamber, &["--name", "Sample Works"]));
+    desk.press("Join the hub").sees("Sample Chamber");
+
+    let job = guild.work("/hire/1?tab=matches");
+    desk.go(&guild.work("/hire/new")).fill("Job advert", ADVERT).press("Read the advert");
+    desk.press("Save and find matches");
+    desk.go(&job).sees("Matches 3");
+
+    at_home.json(&["publish", "--hide-from", "Sample Works"]);
+    settle();
+    // She goes without a search.
+    desk.go(&job).sees("Matches 2");
+
+    union.stop();
+    desk.press("Search now").sees("Searched 2 of 3 hubs. Sample Union did not answer.");
+    desk.sees("Matches 2");
+
+    union.up_with(&[]);
+    at_partner.json(&["withdraw", "--yes"]);
+    world::sleep(Duration::from_secs(2 * 3600));
+    // Partners are asked hourly.
+    desk.go(&job).sees("Matches 1");
+    assert!(!desk.text().contains("did not answer"));
+}
