@@ -35,7 +35,15 @@ fn others_get_the_preview_under_a_lasting_pseudonym_and_only_a_recognised_organi
     employer.knows(1);
     holder.json(&["withdraw"]);
     employer.knows(0);
-    holder.json(&["publish", "--present", "verified_org", "--hide-from", "example.com"]);
+    holder.json(&[
+        "publish",
+        "--present",
+        "verified_org",
+        "--audience",
+        "everybody",
+        "--hide-from",
+        "example.com",
+    ]);
     employer.knows(1);
     let record = until("the record is in the DHT", || {
         Some(employer.json(&["node", "lookup", &holder.view()])).filter(|found| found["record"] == "summary")
@@ -88,7 +96,11 @@ fn an_erasure_can_be_repeated_after_the_recipient_restores_a_backup() {
 fn a_hidden_domain_still_gets_an_automatic_presentation() {
     let [school, mut firm, mut candidate] = Knack::cast(["school", "firm", "candidate"]);
     school.award(&candidate, "rust", 4);
-    publish(&mut firm, &mut candidate, &["--present", "anyone", "--hide-from", "example.com"]);
+    publish(
+        &mut firm,
+        &mut candidate,
+        &["--present", "anyone", "--audience", "everybody", "--hide-from", "example.com"],
+    );
     let found = firm.json(&["query", "rust", "--contact", "jobs@example.com", "--deadline", "20s"]);
     assert!(found.to_string().contains(&candidate.did()), "{found:#}");
     sees(&candidate, &["consent", "recipients"], "/0/contact", "jobs@example.com");

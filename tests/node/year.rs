@@ -28,6 +28,7 @@ mod first_steps;
 mod following;
 mod forms;
 mod health;
+mod hiding;
 mod hiring;
 mod hubs;
 mod integrations;
