@@ -22,9 +22,6 @@ use crate::{
     home::Home,
 };
 
-pub(super) const NEW_NUMBER: &str =
-    "this pseudonym was public, and others may have kept a copy: `knack profile renew` gives you a fresh one";
-
 /// Show or change who may read your profile, and whom you hide from
 ///
 /// The hide list, and any choice that shows less, reach your hubs at once. A choice that shows more applies from your next
@@ -203,6 +200,16 @@ pub(super) fn withheld(one: &Withheld) -> String {
     }
 }
 
+/// What has followed from hiding.
+pub(super) fn tell_changes(was_narrowed: bool, offers_new_number: bool, screen: &Screen) {
+    if was_narrowed {
+        screen.say("a profile for everybody cannot be hidden, so yours is now for confirmed employers");
+    }
+    if offers_new_number {
+        screen.say("this pseudonym was public, and others may have kept a copy: `knack profile renew` gives you a fresh one");
+    }
+}
+
 /// What a member with a hide list should know of the discreet switch.
 pub(super) async fn tell_discretion(session: &Client, screen: &Screen) -> Result<(), Error> {
     let visibility = session.publication().visibility().await?;
@@ -242,12 +249,7 @@ impl Args {
             print(&report.visibility);
             lease::print_receipts(&report.hubs, "has confirmed");
         });
-        if report.was_narrowed {
-            screen.say("a profile for everybody cannot be hidden, so yours is now for confirmed employers");
-        }
-        if report.offers_new_number {
-            screen.say(NEW_NUMBER);
-        }
+        tell_changes(report.was_narrowed, report.offers_new_number, screen);
         if let Some(notice) = lease::draft_notice(&session, &session.call(GetPublication).await?).await {
             screen.say(notice);
         }

@@ -152,15 +152,10 @@ impl Args {
         for fact in facts.iter().filter(|fact| fact.links_profiles()) {
             screen.say(&format!("you have published {}", super::exposure::fact(fact)));
         }
-        if earlier.readers == Readers::Everybody
+        let was_narrowed = earlier.readers == Readers::Everybody
             && preview.readers != Readers::Everybody
-            && !preview.hidden.is_empty()
-        {
-            screen.say("a profile for everybody cannot be hidden, so yours is now for confirmed employers");
-        }
-        if offers_new_number {
-            screen.say(audience::NEW_NUMBER);
-        }
+            && !preview.hidden.is_empty();
+        audience::tell_changes(was_narrowed, offers_new_number, screen);
         audience::tell_discretion(&session, screen).await?;
         preview.withheld.iter().for_each(|one| screen.say(&audience::withheld(one)));
         if preview.readers == Readers::Everybody {

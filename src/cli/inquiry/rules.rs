@@ -6,9 +6,7 @@ use clap::ValueEnum;
 
 use super::print_rules;
 use crate::{
-    Outcome, Screen,
-    api::publication::GetPublication,
-    client,
+    Outcome, Screen, audience, client,
     client::inquiry::{Askers, Rules},
     home::Home,
 };
@@ -50,18 +48,18 @@ impl Args {
             From::Organisations => Askers::Organisations,
             From::Nobody => Askers::Nobody,
         });
-        let change = Rules { from, a_day: self.a_day, hide_from: self.hide_from, show_to: self.show_to };
-        let (session, hides) = (client(home), !change.hide_from.is_empty());
-        let rules = session.inquiry().rules(change).await?;
-        if hides {
-            let visibility = session.publication().visibility().await?;
-            crate::audience::hiding(visibility.readers, &visibility.hidden)
-                .iter()
-                .for_each(|line| screen.say(line));
-            for hub in session.call(GetPublication).await?.hiding_pending_at {
-                screen.say(&format!("{hub} has not confirmed that yet; `knack up` keeps trying"));
+        let session = client(home);
+        if !self.hide_from.is_empty() || !self.show_to.is_empty() {
+            let visibility = session.publication().visibility_with(&self.hide_from, &self.show_to).await?;
+            let report = session.publication().apply_visibility(visibility).await?;
+            let hiding = audience::hiding(report.visibility.readers, &report.visibility.hidden);
+            hiding.iter().for_each(|line| screen.say(line));
+            audience::tell_changes(report.was_narrowed, report.offers_new_number, screen);
+            for hub in report.hubs.iter().filter(|hub| !hub.confirmed) {
+                screen.say(&format!("hub {} has not confirmed that yet; `knack up` keeps trying", hub.label));
             }
         }
+        let rules = session.inquiry().rules(Rules { from, a_day: self.a_day, ..Rules::default() }).await?;
         screen.show(&rules, || print_rules(&rules));
         Ok(ExitCode::SUCCESS)
     }
