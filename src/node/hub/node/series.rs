@@ -560,7 +560,7 @@ impl Node {
                         .to_owned(),
                 );
             }
-            if grant.readers == Readers::Everybody && series.first().is_restricted() {
+            if grant.readers == Readers::Everybody && series.consent.body().audience().hub().is_some() {
                 notes.push("from now on only confirmed employers can read your profile".to_owned());
             }
         }
