@@ -74,7 +74,7 @@ fn a_badge_that_is_bound_to_an_address_is_kept_and_its_title_is_self_declared() 
         .collect();
     assert!(suggested.contains(&("Kubernetes".into(), "description".into())), "{suggested:?}");
     let said = home.run(&["import", &file, "--email", ADA]).ok().stdout;
-    assert!(said.contains("knack profile --claim 'Kubernetes=LEVEL'"), "{said}");
+    assert!(said.contains("knack profile --claim 'Kubernetes'"), "{said}");
     assert_eq!(home.json(&["profile"])["claims"], json!([]));
     assert_eq!(home.json(&["credential", "list"])[0]["labels"], json!(["holder-not-proven"]));
     assert_eq!(only_claim(&home), "urn:knackmesh:credential:containers");

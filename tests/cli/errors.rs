@@ -33,7 +33,7 @@ fn usage_errors_exit_2_and_say_what_was_expected() {
     check(&home, &["issue", "--to", SOMEBODY, "--skill", "rust", "--level", "9"], 2, "1 to 5");
     check(&home, &["issue", "--to", "Ada", "--skill", "rust", "--level", "3"], 2, "Ada");
     check(&home, &["issue", "--to", SOMEBODY, "--skill", "ruzt", "--level", "3"], 2, "did you mean Rust");
-    check(&home, &["profile", "--claim", "rust"], 2, "SKILL=LEVEL");
+    check(&home, &["profile", "--claim", "rust=6"], 2, "1 to 5");
     check(&home, &["profile", "--region", "Atlantis"], 2, "DE-BE");
     check(&home, &["query", "rust AND"], 2, "rust AND\n");
     check(&home, &["query", "((rust)"], 2, "try:");

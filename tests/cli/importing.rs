@@ -278,10 +278,7 @@ fn of_a_curriculum_only_confirmed_skills_are_claimed() {
     let file = write(&home, "resume.json", resume.to_string());
     let said = home.run(&["import", &file]).ok().stdout;
     assert!(said.contains("knack profile --claim 'Rust=5'"), "{said}");
-    assert!(
-        said.contains("knack profile --claim 'Kubernetes=LEVEL'") && said.contains("--claim-all"),
-        "{said}"
-    );
+    assert!(said.contains("knack profile --claim 'Kubernetes'") && said.contains("--claim-all"), "{said}");
     assert!(said.contains("Juggling with fire") && said.contains("basics, work"), "{said}");
     assert_eq!(home.json(&["profile"])["claims"], json!([]), "nothing is claimed by itself");
     let (code, rows) = import(&home, &[&file, "--claim-all"]);
