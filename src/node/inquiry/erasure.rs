@@ -158,6 +158,11 @@ impl OpenHome {
                 later.extend(found.filter(|one| one.summary.body().sequence() > *ceiling).map(|_| *view));
             }
         }
+        // A shortlist entry has no sequence. Whether a profile for employers stands is asked separately.
+        if !withdrawn.is_empty() {
+            let listed = self.store.shortlist.all(now())?.into_iter();
+            later.extend(listed.filter_map(|(_, listed)| listed.hub.map(|_| listed.view)));
+        }
         withdrawn.retain(|(view, _)| !later.contains(view));
         self.forget_withdrawn(&withdrawn)
     }
