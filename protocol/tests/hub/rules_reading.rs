@@ -195,3 +195,15 @@ fn a_standby_shows_her_only_while_her_first_hub_is_silent() {
         assert_eq!(scores(&mut bench, CLINIC).held, held);
     }
 }
+
+#[test]
+fn public_leases_that_are_deposited_for_employers_are_not_announced() {
+    let mut bench = hub_of(&[]);
+    let mut action = deposit(&series(&key(11), bench.now, 7));
+    let Action::Deposit { partners, .. } = &mut action else { panic!() };
+    *partners = true;
+    bench.order(&key(11), opening(&key(11), ""));
+    bench.order(&key(11), action);
+    assert_eq!(bench.announcements(), []);
+    assert_eq!(views(&found(&mut bench, profiles(0, 5))), [view(1)]);
+}

@@ -183,11 +183,11 @@ fn deposit(view: &SecretKey, series: &Series, hidden: Option<HideList>) -> Actio
     let leases = series.leases[0].clone();
     Action::Deposit {
         card: Card::sign(view, &leases, &ESCO).filter(|_| leases.all()[0].is_restricted()),
+        partners: leases.all()[0].is_restricted(),
         leases,
         tombstones: series.tombstones.clone(),
         standby_for: None,
         standby: None,
-        partners: true,
         hidden: hidden.map(|list| Signed::sign(list, view)),
     }
 }

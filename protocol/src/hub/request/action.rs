@@ -147,7 +147,8 @@ pub enum Action {
         /// The standby, if this one is the first hub. It is told when restricted leases are withdrawn here.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         standby: Option<HubAddress>,
-        /// Whether the employers of the hubs that this one follows may read restricted leases.
+        /// Whether the employers of the hubs that this one follows may read the leases. Public leases with it are not
+        /// announced.
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         partners: bool,
         /// Whom she hides from, which may be nobody. `None` if she has not confirmed who reads her.

@@ -395,10 +395,8 @@ impl Hub {
         let growth = bytes.saturating_sub(old.as_ref().map_or(0, |old| old.bytes));
         require(growth == 0 || self.has_room(storage, growth)?, Denial::Full)?;
 
-        // Handing a narrowed series in again does not make it public.
-        let is_narrowed =
-            |old: &Deposit| old.sequence == first.sequence() && old.shown != Some(Shown::Everybody);
-        let is_public = !is_restricted && !old.as_ref().is_some_and(is_narrowed);
+        // Leases that 0.6.0 signed for everybody come with `partners`, also to a restored hub that has lost them.
+        let is_public = !is_restricted && !partners;
         let mut effects = vec![Effect::LeasesDue];
         if is_restricted && old.is_some_and(|old| !old.is_restricted) {
             // What was public is withdrawn at once, whether or not she says so.
