@@ -44,8 +44,15 @@ fn site_of(hub: &Knack) -> Site {
     ] {
         until(&format!("{path} says {words}"), || site.page(path, &[]).contains(words).then_some(()));
     }
-    let found = hub.finds("wound care");
-    assert_eq!([ADA, BEN].map(|view| found.iter().any(|one| one == view)), [true, false]);
+    // Only the employer's workspace reads profiles.
+    let folders = std::fs::read_dir(hub.home().join("workspaces")).expect("a folder").flatten();
+    let search = |home: std::path::PathBuf| {
+        let mut query = crate::harness::knack();
+        query.envs(hub.environment.clone()).arg("--home").arg(home).args(["query", "wound care", "--json"]);
+        crate::harness::finish(&mut query).stdout
+    };
+    let found: String = folders.map(|one| one.path()).filter(|path| path.is_dir()).map(search).collect();
+    assert_eq!([ADA, BEN].map(|view| found.contains(view)), [true, false]);
     site
 }
 
