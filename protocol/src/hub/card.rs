@@ -108,7 +108,8 @@ impl Card {
     /// Whether it is a card of these leases: it says nothing that they do not, outlasts none, and has none of their times.
     pub fn is_for(&self, profile: &Leases) -> bool {
         let group = self.leases.first().content().card_group();
-        let country = region(profile.first().content());
+        // Another version may place an area at a border in the other country.
+        let region = profile.first().content().terms().region.as_ref();
         let fits =
             |((lease, tombstone), covered): ((&Signed<Summary>, &Signed<Tombstone>), &Signed<Summary>)| {
                 let (card, covered) = (lease.body(), covered.body());
@@ -129,7 +130,7 @@ impl Card {
         let leases = self.leases.all();
         self.key() != profile.first().view()
             && self.leases.first().reach() == profile.first().reach()
-            && group.map(|(_, stated)| stated.as_str()) == country.as_ref().map(Region::country)
+            && group.is_some_and(|(_, country)| region.is_none_or(|region| country.contains(region)))
             && leases.len() == self.tombstones.len()
             && leases.len() <= profile.all().len()
             && leases.iter().zip(&self.tombstones).zip(profile.all()).all(fits)
