@@ -168,13 +168,14 @@ impl Hubs<'_> {
         wanted: usize,
         time: Duration,
     ) -> Reading {
-        let (end, mut asked, mut reading) = (Instant::now() + time, Vec::new(), Reading::default());
+        let (end, mut reading) = (Instant::now() + time, Reading::default());
         // One score more than is wanted shows whether there are more.
         let searches = Vec::from_iter(
             searches
                 .iter()
                 .map(|one| Search::new(one.query.clone(), wanted.saturating_add(1), one.deadline_ms)),
         );
+        let mut asked = Vec::new();
         for search in &searches {
             asked.push(self.scores(reader, search, time * 3 / 5));
         }

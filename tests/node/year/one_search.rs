@@ -174,7 +174,7 @@ fn she_hides_from_her_employer_and_others_find_her_first_until_she_withdraws() {
 fn a_home_that_is_off_forgets_a_public_member_whom_her_hub_has_lost() {
     let hub = hubs::plain(0, "Sample Guild");
     let senior = member(&hub, &SENIOR);
-    senior.json(&["publish", "--readers", "everybody"]);
+    senior.json(&["publish", "--audience", "everybody"]);
     let mut stranger = joining(&hubs::domain(0));
     stranger.up_with(&[]);
     stranger.knows(1);
