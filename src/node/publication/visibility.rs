@@ -6,7 +6,7 @@ use knackmesh_protocol::{
     consent::Readers,
     hub::audience::{Hidden, HideList},
     id::NodeId,
-    limits::{CLOCK_SKEW_MAX_MS, HIDDEN_MAX},
+    limits::HIDDEN_MAX,
     peer::Publication,
     signed::Signed,
     time::Timestamp,
@@ -27,6 +27,9 @@ use crate::{
 };
 
 const VISIBILITY: Key<Kept> = records::VISIBILITY.of();
+
+/// How far ahead of its own clock a hub lets a hide list be dated.
+const AHEAD_MAX_MS: u64 = 24 * 3600 * 1000;
 
 /// What is stored from the owner's first choice on.
 #[derive(Serialize, Deserialize)]
@@ -205,12 +208,17 @@ impl OpenHome {
     pub(crate) fn note_hide_list(&self, hub: &NodeId, held: Option<Timestamp>) -> Result<(), StoreError> {
         let Some(mut kept) = self.store.get(VISIBILITY)? else { return Ok(()) };
         let mut list = kept.list.clone();
+        let latest = now().plus_ms(AHEAD_MAX_MS);
+        // It was dated by a wrong clock, and no hub takes it.
+        if list.issued > latest.plus_ms(AHEAD_MAX_MS) {
+            list = ListState { issued: now().minus_ms(self.clock_ahead_ms), confirmed: Vec::new() };
+        }
         let was_confirmed = list.confirmed.contains(hub);
         let is_confirmed = match held {
             None => kept.visibility.hidden.is_empty(),
             // Another copy of this home has signed that one. Only a change that was made here replaces it.
             Some(later) if later > list.issued => {
-                if !was_confirmed && later <= now().plus_ms(2 * CLOCK_SKEW_MAX_MS) {
+                if !was_confirmed && later <= latest {
                     list = ListState { issued: later.plus_ms(1), confirmed: Vec::new() };
                 }
                 was_confirmed
