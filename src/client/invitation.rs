@@ -1,6 +1,6 @@
 //! The kinds of text that people are handed to join something, told apart without asking anybody.
 
-use knackmesh_protocol::pickup::has_code;
+use knackmesh_protocol::{pickup::has_code, wire};
 
 use crate::{
     api::SurveyCode,
@@ -33,12 +33,28 @@ pub enum InvitationKind<'t> {
 /// What separates an invitation from the collection code in the link that an association sends to its members.
 pub const BEFORE_CODE: char = '~';
 
+/// What separates the invitation in such a link from the address that it was sent to, which follows in hex.
+const BEFORE_ADDRESS: char = '.';
+
+/// An invitation's code with the address that it is sent to, so that the app need not ask for it.
+pub(crate) fn with_address(invitation: &str, address: &str) -> String {
+    format!("{invitation}{BEFORE_ADDRESS}{}", wire::hex(address.as_bytes()))
+}
+
+/// The code alone, and the address if it has one.
+pub fn without_address(invitation: &str) -> (&str, Option<String>) {
+    match invitation.split_once(BEFORE_ADDRESS) {
+        Some((code, hex)) => (code, wire::unhex(hex).and_then(|bytes| String::from_utf8(bytes).ok())),
+        None => (invitation, None),
+    }
+}
+
 /// The hub's invitation link that such a link holds.
 pub fn beside_code(text: &str) -> Option<String> {
     let marker = format!("{}/collect#", knackmesh_protocol::vault::APP_PATH);
     let (before, fragment) = text.split_whitespace().find_map(|word| word.split_once(&marker))?;
     let origin = &before[before.find("http")?..];
-    Some(format!("{origin}{}#{}", crate::api::hub::site::JOIN_PATH, fragment.split_once(BEFORE_CODE)?.0))
+    Some(format!("{origin}{}#{}", crate::api::hub::site::JOIN_PATH, without_address(fragment.split_once(BEFORE_CODE)?.0).0))
 }
 
 impl<'t> InvitationKind<'t> {

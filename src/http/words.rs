@@ -23,7 +23,7 @@ static WEB_UI: Catalogue = Catalogue::new(|language| {
 static WEB_UI: Catalogue = catalogue!("page/words": "frame" "common" "errors" "columns" "places" "profile" "privacy" "inquiry"
     "jobs" "trends" "hiring" "issuer" "wallets" "tools" "admin" "sample" "app" "workspace" "association" "console"
     "server"
-    "staff" "projects");
+    "staff" "projects" "member");
 
 tokio::task_local! {
     /// Whether the screen is a workspace's, which runs on a server and not on its reader's computer.

@@ -79,7 +79,7 @@ let offlineFiles = [];
 function keepFiles() {
   if (!offlineFiles.length) return;
   const ofPage = [...[...document.scripts].map((one) => one.src), ...[...document.styleSheets].map((one) => one.href)];
-  navigator.serviceWorker?.controller?.postMessage({ build: import.meta.url, files: [...ofPage.filter(Boolean), ...offlineFiles] });
+  navigator.serviceWorker?.controller?.postMessage({ build: import.meta.url, files: [...ofPage.filter((url) => url?.includes(`${BASE}/files/`)), ...offlineFiles] });
 }
 document.addEventListener("visibilitychange", () => document.hidden && keepFiles());
 addEventListener("pagehide", keepFiles);
@@ -197,6 +197,7 @@ function show(answer) {
   shown = inApp(location);
   showStorage();
   const target = document.querySelector("[autofocus]") ?? document.getElementById(location.hash.slice(1));
+  target?.closest("details")?.setAttribute("open", "");
   const focused = target ?? document.querySelector("h1");
   scrollTo(0, 0);
   if (focused instanceof HTMLElement) {
@@ -317,7 +318,7 @@ document.addEventListener("click", (event) => {
 async function addSecret(form, fields) {
   isBusy = true;
   document.querySelector("main")?.setAttribute("aria-busy", "true");
-  const secret = await (form.hasAttribute("data-passkey") ? usePasskey() : createPasskey(fields.get("address") || "Knack")).catch(() => "");
+  const secret = await (form.hasAttribute("data-passkey") ? usePasskey() : createPasskey(fields.get("address") || location.hostname)).catch(() => "");
   fields.set("secret", secret);
   if (secret) return true;
   isBusy = false;

@@ -157,7 +157,8 @@ impl Issuer<'_> {
                 MailPermit::Granted(token) => {
                     papers.relayed = Some((token, self.reply_address(&papers).await?));
                     if pickup.row.collected.is_none() && pickup.row.has_code() {
-                        papers.invitation = self.invitation_of(number).await?;
+                        let invitation = self.invitation_of(number).await?;
+papers.invitation = invitation.map(|code| crate::invitation::with_address(&code, &pickup.row.email));
                     }
                 }
                 MailPermit::Later(why) => return Ok(moved(Queued, Queued, Some(&why))),

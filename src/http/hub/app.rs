@@ -127,18 +127,19 @@ async fn shell(extract::State(state): extract::State<State>, Accepted(language):
         link rel="apple-touch-icon" href=(app.url("icon-192.png"));
         link rel="manifest" href={ (APP_PATH) "/manifest.json" };
         link rel="stylesheet" href=(app.url("style.css"));
+        link rel="stylesheet" href="/brand.css";
         script src=(app.url("page.js")) defer {}
         script type="module" src=(app.url("app.js")) {}
     };
     let body = html! {
-        body.plain {
+        body.plain.member {
             main #main {
                 div.head { h1 { (hub) } p { (language.say("shell-starting")) } }
                 noscript { p.note { (language.say("shell-needs-script")) } }
             }
         }
     };
-    let document = markup::document(language, &format!("Knack – {hub}"), head, body);
+    let document = markup::document(language, &hub, head, body);
     let headers = [(header::CONTENT_SECURITY_POLICY, POLICY), (header::VARY, "Accept-Language")];
     (headers, [("cross-origin-opener-policy", "same-origin")], Html(document)).into_response()
 }
@@ -251,13 +252,13 @@ async fn manifest(extract::State(state): extract::State<State>) -> Response {
     let icon = |size: u32| json!({ "src": app.url(&format!("icon-{size}.png")), "sizes": format!("{size}x{size}"), "type": "image/png" });
     let start = format!("{APP_PATH}/");
     Json(json!({
-        "name": format!("Knack – {}", name(&state)),
-        "short_name": "Knack",
+        "name": name(&state),
+        "short_name": name(&state),
         "start_url": start,
         "scope": start,
         "display": "standalone",
-        "background_color": "#f2f5f4",
-        "theme_color": "#14252b",
+        "background_color": "#ffffff",
+        "theme_color": "#ffffff",
         "icons": [icon(192), icon(512)],
     }))
     .into_response()

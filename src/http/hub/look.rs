@@ -73,6 +73,20 @@ pub(super) async fn stylesheet(extract::State(state): extract::State<State>) -> 
         .into_response()
 }
 
+/// What the phone app takes from the association: one colour, and the logo.
+pub(super) async fn brand(extract::State(state): extract::State<State>) -> Response {
+    let look = state.looks.get();
+    let mut rules = String::new();
+    if !look.appearance.colour.is_empty() {
+        rules = format!("--brand: {}; ", look.appearance.colour);
+    }
+    if !look.appearance.logo.is_empty() {
+        rules.push_str("--logo: url(\"/logo.png\"); --has-logo: \"\"; ");
+    }
+    let headers = [(header::CONTENT_TYPE, "text/css; charset=utf-8"), (header::CACHE_CONTROL, "max-age=60")];
+    (headers, format!(":root {{ {rules}}}\n")).into_response()
+}
+
 pub(super) async fn logo(extract::State(state): extract::State<State>) -> Response {
     match STANDARD.decode(&state.looks.get().appearance.logo).ok().filter(|png| !png.is_empty()) {
         Some(png) => ([(header::CONTENT_TYPE, "image/png"), (header::CACHE_CONTROL, "max-age=60")], png)

@@ -164,6 +164,7 @@ fn router(client: Client, settings: Arc<HubSettings>, banner: Option<Banner>) ->
         .route("/imprint", get(pages::imprint))
         .route("/rules", get(pages::rules))
         .route("/style.css", get(look::stylesheet))
+        .route("/brand.css", get(look::brand))
         .route("/logo.png", get(look::logo))
         .merge(listing::routes())
         .merge(board::routes())

@@ -71,7 +71,7 @@ pub(super) async fn removal(site: &Site, language: Language) -> Result<Option<(S
     let removals: Option<Vec<Markup>> =
         all.iter().map(|(_, known)| Some(sentences(language, known, known.removal()?))).collect();
     Ok(removals.filter(|removals| !removals.is_empty()).map(|removals| {
-        let window = html! { section.window #window aria-labelledby="state" { div.flow { h1 #state { (title) } @for one in removals { (one) } } } };
+        let window = html! { section.standing #window aria-labelledby="state" { div { h1 #state { (title) } @for one in removals { (one) } } } };
         (title, window)
     }))
 }

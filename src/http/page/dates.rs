@@ -8,9 +8,6 @@ use knackmesh_protocol::time::Timestamp;
 use super::words::{Language, Translate};
 use crate::clock::now;
 
-/// Days that the window on the first page has: nothing is published for longer.
-pub(super) const PANES: usize = 7;
-
 /// Within this time, a weekday names one day alone.
 const CLEAR_MS: u64 = 6 * 24 * 60 * 60 * 1000;
 
@@ -112,21 +109,6 @@ pub(super) fn short(language: Language, at: Timestamp) -> (String, String) {
         day_and_month(language, &zoned)
     };
     (day, clock(&zoned))
-}
-
-/// The coming days, each with the quarters of it for which something that ends at `until` lasts.
-pub(super) fn panes(language: Language, until: Option<Timestamp>) -> Vec<(String, u64)> {
-    const DAY_MS: u64 = 24 * 60 * 60 * 1000;
-    let today = now();
-    let midnight = |at: &ZonedDateTime| at.start_of_day().map_or(0, |day| day.timestamp().as_millisecond());
-    (0..PANES as u64)
-        .map(|ahead| {
-            let at = local(today.plus_ms(ahead * DAY_MS));
-            let begins = Timestamp::from_unix_ms(u64::try_from(midnight(&at)).unwrap_or_default());
-            let lasts = until.map_or(0, |until| until.since_ms(begins).min(DAY_MS));
-            (short_weekday(language, &at), (lasts * 4).div_ceil(DAY_MS))
-        })
-        .collect()
 }
 
 fn short_weekday(language: Language, at: &ZonedDateTime) -> String {

@@ -21,6 +21,7 @@ use crate::{
 };
 
 const STYLE: &str = concat!(
+    include_str!("assets/tokens.css"),
     include_str!("assets/style.css"),
     include_str!("assets/frame.css"),
     include_str!("assets/profile.css"),
@@ -30,13 +31,19 @@ const STYLE: &str = concat!(
     include_str!("assets/desk.css"),
     include_str!("assets/issuer.css"),
     include_str!("assets/console.css"),
+    include_str!("assets/member.css"),
     include_str!("assets/app.css"),
 );
 const SAMPLE_STYLE: &str = include_str!("assets/sample.css");
 
 /// What a phone shows at the bottom to somebody who looks for work.
 const TABS: [(&str, &str); 4] =
-    [("/home", "home"), ("/jobs", "jobs"), ("/inbox", "messages"), ("/profile", "profile")];
+    [("/jobs", "jobs"), ("/inbox", "messages"), ("/seen", "seen"), ("/profile", "profile")];
+
+tokio::task_local! {
+    /// In the phone app, the name of its hub. It stands where the program's name would.
+    pub(super) static OWNER: String;
+}
 
 /// Pictures that several places of a screen use.
 const ICONS: &str = include_str!("assets/icons.svg");
@@ -110,9 +117,11 @@ impl Frame<'_> {
         let count = self.state.map_or(0, |state| state.news);
         let title = if count == 0 { screen.title.clone() } else { format!("({count}) {}", screen.title) };
         let main = html! { main #main { (self.banner) (screen.body) } };
+        let is_member = self.seat.is_none() && self.is_of_job_seeker();
         if screen.place == Screen::NO_MENU {
+            let class = if is_browser() { "plain member" } else { "plain" };
             let body = html! { header.top { (brand(is_visible)) div.bar { (self.languages()) } } (main) };
-            return document(language, &title, ["plain", self.foot], is_visible, &body);
+            return document(language, &title, [class, self.foot], is_visible, &body);
         }
         let entry =
             self.seat.filter(|_| !is_browser()).map_or(screen.place, |seat| seat.entry_of(screen.place));
@@ -148,7 +157,7 @@ impl Frame<'_> {
                 (self.bar())
             }
             (main)
-            @if self.seat.is_none() && self.is_of_job_seeker() {
+            @if is_member {
                 nav.tabs aria-label=(language.say("menu-tabs")) {
                     @for (address, name) in TABS {
                         a href=(address) aria-current=[(address == screen.place).then_some("page")] {
@@ -160,7 +169,7 @@ impl Frame<'_> {
                 }
             }
         };
-        document(language, &title, ["framed", self.foot], is_visible, &body)
+        document(language, &title, [if is_member { "framed member" } else { "framed" }, self.foot], is_visible, &body)
     }
 
     /// The connection, and the profile's visibility for anybody who has or wants one.
@@ -169,7 +178,7 @@ impl Frame<'_> {
         html! {
             @match state.peers {
                 0 => { a.connection.off href="/settings#join" { (language.say("nav-not-connected")) } }
-                _ => { span.connection { (language.say("nav-connected")) } }
+                _ => { span.connection { @if !is_browser() { (language.say("nav-connected")) } } }
             }
             @match state.published_until {
                 Some(_) if state.peers == 0 => {}
@@ -325,6 +334,9 @@ pub(super) fn sentence(text: &str) -> String {
 }
 
 fn brand(is_visible: bool) -> Markup {
+    if let Ok(owner) = OWNER.try_with(String::clone) {
+        return html! { a.brand.owner href="/" { span { (owner) } } };
+    }
     let pane = if is_visible { "#ffcb3d" } else { "#5b727a" };
     html! {
         a.brand href="/" {
@@ -359,5 +371,6 @@ fn document(
             (PreEscaped(ICONS))
         }
     };
-    Html(markup::document(language, &format!("{title} - Knack"), head, body))
+    let owner = OWNER.try_with(String::clone).unwrap_or_else(|_| "Knack".to_owned());
+    Html(markup::document(language, &format!("{title} - {owner}"), head, body))
 }

@@ -58,7 +58,7 @@ impl Role {
         }
     }
 
-    /// At most five entries: an address and the name of its message. The first is the role's first screen.
+    /// At most six entries: an address and the name of its message. The first is the role's first screen.
     pub const fn menu(self) -> &'static [(&'static str, &'static str)] {
         match self {
             Role::Work => &[
@@ -66,6 +66,7 @@ impl Role {
                 ("/profile", "nav-profile"),
                 ("/jobs", "nav-jobs"),
                 ("/inbox", "nav-messages"),
+                ("/seen", "tab-seen"),
                 ("/seen-by", "nav-privacy"),
             ],
             Role::Hire => &[

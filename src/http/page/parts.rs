@@ -23,6 +23,11 @@ pub(super) fn icon(name: &str) -> Markup {
     html! { svg.i aria-hidden="true" { use href={ "#" (name) } {} } }
 }
 
+/// One that is drawn in lines.
+pub(super) fn line_icon(name: &str) -> Markup {
+    html! { svg.line-icon aria-hidden="true" { use href={ "#" (name) } {} } }
+}
+
 /// A word about a thing, with its picture.
 pub(super) fn tag(kind: &str, text: &str) -> Markup {
     html! { span class={ "tag " (kind) } { (icon(kind)) (text) } }

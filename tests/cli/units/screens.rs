@@ -177,7 +177,7 @@ fn a_list_keeps_names_with_commas_whole_and_marks_an_unknown_one() {
 
 #[test]
 fn a_screen_shows_the_chosen_menu_unless_it_belongs_to_another() {
-    assert!(Role::ALL.iter().all(|role| role.menu().len() <= 5));
+    assert!(Role::ALL.iter().all(|role| role.menu().len() <= 6));
     assert_eq!(Role::of_screen(Some(Role::Hire), "/inbox"), Role::Hire);
     assert_eq!(Role::of_screen(Some(Role::Issue), "/settings"), Role::Issue);
     assert_eq!(Role::of_screen(Some(Role::Work), "/find"), Role::Hire);

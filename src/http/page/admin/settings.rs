@@ -101,14 +101,21 @@ pub(super) async fn show(site: &Site, form: Form) -> Outcome {
 /// The phone app has no network, disk or program to look after.
 async fn on_phone(site: &Site, form: &Form, status: &StatusReport) -> Outcome {
     let (language, title) = (form.language, form.language.say("nav-settings"));
+    let entries = [
+        ("hubs-title", hubs::section(form, &site.client().hub().list().await?)),
+        ("recovery", app::sign_in_section(site, language)),
+        ("rules", answering::rules(site, language).await?),
+        ("backup", backup::section(form, status)),
+        ("app-move", app::move_section(language)),
+        ("data-title", privacy::section(language)),
+    ];
     let body = html! {
         div.head { h1 { (title) } }
         (form.summary())
-        (hubs::section(form, &site.client().hub().list().await?))
-        (app::settings_section(site, language))
-        (answering::rules(site, language).await?)
-        (backup::section(form, status))
-        (privacy::section(language))
+        div.entries.narrow {
+            @for (name, section) in entries { details open[form.has_faults()] { summary { (language.say(name)) } (section) } }
+        }
+        form method="post" action="/sign-out" { button { (language.say("app-sign-out")) } }
     };
     Screen::with_form(title, "/settings", form, body)
 }

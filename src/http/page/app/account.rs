@@ -66,6 +66,7 @@ impl App {
             "/collect" if pickup::has_code(&fragment) => {
                 let (invitation, code) =
                     fragment.split_once(client::invitation::BEFORE_CODE).unwrap_or(("", &fragment));
+                let (invitation, address) = client::invitation::without_address(invitation);
                 if !invitation.is_empty() {
                     invitation.clone_into(&mut self.device.invitation);
                 }
@@ -74,6 +75,7 @@ impl App {
                 }
                 self.forget_destination();
                 code.clone_into(&mut self.device.collection);
+                self.device.listed_address = address.filter(|_| is_new).unwrap_or_default();
                 return Ok(go("/"));
             }
             CONSENT_PATH if !fragment.is_empty() => return Ok(self.open_staff_link(&fragment)),
@@ -294,6 +296,7 @@ impl App {
         let offers_mail = info.as_ref().is_none_or(|info| info.mail);
         let name = info.as_ref().map(|info| info.name.as_str()).filter(|name| !name.is_empty());
         let purpose = match (self.device.collection.is_empty(), self.device.next.starts_with("/job/apply")) {
+            (false, _) if !self.device.listed_address.is_empty() => "app-purpose-member",
             (false, _) => "app-purpose-collect",
             (true, true) => "app-purpose-apply",
             (true, false) if self.device.next.starts_with(CONSENT_PATH) => "app-purpose-staff",
@@ -360,7 +363,7 @@ impl App {
         let is_by_link =
             passkey.is_none() && self.device.entrance.found().is_none_or(|found| !found.keys.contains(&key));
         (self.device.entered_key, self.device.held) = (is_by_link.then_some(key), None);
-        (self.device.kept, self.knows_ways) = Default::default();
+        (self.device.kept, self.knows_ways, self.device.listed_address) = Default::default();
         let first_step = std::mem::take(&mut self.device.entrance).first_step;
         match form.sent.local_path("next") {
             Some(next) if stage == Stage::New => Ok(go(next)),
@@ -373,7 +376,8 @@ impl App {
     pub(super) async fn sign_out(&mut self) -> Result<(), Error> {
         self.gate.set_vault(None);
         (self.escrow, self.knows_ways) = (None, false);
-        self.device = Device { language: std::mem::take(&mut self.device.language), ..Device::default() };
+        let Device { language, hub_name, .. } = std::mem::take(&mut self.device);
+        self.device = Device { language, hub_name, ..Device::default() };
         self.empty_home().await
     }
 }

@@ -20,6 +20,7 @@ use serde::{Deserialize, Serialize};
 use super::{App, Form, Language, Visit, account::Answer, go, screens};
 use crate::{
     api::{Error, ProfileOrder},
+    client::issuer::CollectionState,
     clock::now,
     page::preferences::{Preferences, Recovery},
     words::Translate,
@@ -116,6 +117,7 @@ impl App {
     /// What she entered before, for another try.
     pub(super) fn address_form(&self, language: Language) -> Form {
         let (entrance, mut form) = (&self.device.entrance, Form::new(language));
+        form.sent.set("address", &self.device.listed_address);
         if entrance.is_under_way() && entrance.found.is_none() {
             form.sent.set("address", &entrance.address);
             form.sent.set("withhold", if entrance.withholds_key { "yes" } else { "" });
@@ -126,6 +128,7 @@ impl App {
     /// The link that she opened last decides where she goes.
     pub(super) fn forget_destination(&mut self) {
         (self.device.collection, self.device.next, self.device.entrance.first_step) = Default::default();
+        self.device.listed_address.clear();
     }
 
     pub(super) fn hold(&mut self, visit: &Visit) {
@@ -230,8 +233,25 @@ impl App {
         let (language, first_step) = (form.language, self.device.entrance.first_step.clone());
         match self.create(form).await? {
             Some(refusal) => Ok(refusal),
+            None if !std::mem::take(&mut self.device.listed_address).is_empty() => {
+                Box::pin(self.collect_membership(language)).await
+            }
             None => Box::pin(self.resume(first_step, language)).await,
         }
+    }
+
+    /// Somebody from the member list has made her account for this certificate, so she is not asked again whether she wants it.
+    async fn collect_membership(&mut self, language: Language) -> Answer {
+        let code = self.device.collection.clone();
+        let body = form_urlencoded::Serializer::new(String::new()).append_pair("code", &code).finish();
+        let (path, content_type) = ("/collect".to_owned(), "application/x-www-form-urlencoded".to_owned());
+        let form = HeldForm { path, content_type, body: body.into_bytes().into() };
+        // If the connection breaks, the first screen offers to collect it.
+        let response = self.run(&form.visit(language)).await.inspect_err(|_| self.device.collection = code)?;
+        let collections = self.client()?.wallet().collections().await?;
+        let is_under_way =
+            collections.iter().any(|one| matches!(one.state, CollectionState::Collected | CollectionState::Waiting));
+        Ok(if is_under_way && self.ways_in().any() { go("/start/cv") } else { response })
     }
 
     /// Gives a new account the address whose code she has entered, and has that address open it.

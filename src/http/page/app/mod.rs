@@ -28,7 +28,7 @@ use knackmesh_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
-pub(super) use self::screens::{newcomer, settings_section};
+pub(super) use self::screens::{move_section, sign_in_section};
 use self::{gate::Gate, session::Session};
 use super::{
     form::Form,
@@ -88,6 +88,10 @@ struct Device {
     invitation: String,
     /// A school's collection code that waits for her to sign in.
     collection: String,
+    /// The address to which the member list's link was sent.
+    listed_address: String,
+    /// What the hub calls itself.
+    hub_name: String,
     /// The screen that she came for.
     next: String,
     /// How far she has come with signing in.
@@ -172,6 +176,20 @@ impl App {
 
     /// Answers a link or a form. A response in plain text is an alert: the screen stays, with what was entered.
     pub async fn serve(&mut self, request: Request<Vec<u8>>) -> Response<Vec<u8>> {
+        if self.device.hub_name.is_empty() && request.uri().path() == "/open" {
+            self.device.hub_name = self.gate.info().map(|info| info.name).unwrap_or_default();
+        }
+        frame::OWNER.scope(self.hub_name(), Box::pin(self.answer(request))).await
+    }
+
+    fn hub_name(&self) -> String {
+        match self.device.hub_name.as_str() {
+            "" => screens::host(self.gate.origin()).to_owned(),
+            name => name.to_owned(),
+        }
+    }
+
+    async fn answer(&mut self, request: Request<Vec<u8>>) -> Response<Vec<u8>> {
         let language =
             Language::of_tag(&self.device.language).unwrap_or_else(|| routes::language(request.headers()));
         let mut request = request.map(Bytes::from);

@@ -79,24 +79,8 @@ pub(super) fn welcome(form: &Form) -> Response<Body> {
     page(form, "/start", title, body)
 }
 
-fn trust(language: Language, origin: &str) -> Markup {
-    html! {
-        p.hint {
-            (language.with("app-trust", [("hub", host(origin).into())])) " "
-            a href={ (origin) "/privacy#app" } { (language.say("app-trust-more")) }
-        }
-    }
-}
-
-/// Below a newcomer's first form: whom she trusts, and the way in for a member.
-pub(in crate::page) fn newcomer(site: &Site, language: Language) -> Markup {
-    let origin = site.profile().newcomer_at.clone();
-    html! {
-        @if let Some(origin) = origin {
-            (trust(language, &origin))
-            p { a href="/sign-in" { (language.say("app-have-key")) } }
-        }
-    }
+fn trust(language: Language, origin: &str, message: &str) -> Markup {
+    html! { p.hint { (language.say(message)) " " a href={ (origin) "/privacy#app" } { (language.say("nav-privacy")) } } }
 }
 
 pub(super) fn restore(form: &Form, arrival: Arrival, caveats: &Markup) -> Response<Body> {
@@ -116,9 +100,10 @@ pub(super) fn restore(form: &Form, arrival: Arrival, caveats: &Markup) -> Respon
     page(form, "/restore", title, body)
 }
 
-/// A password manager saves the key under the name of the app.
+/// A password manager saves the key under the name of the hub.
 fn user_name() -> Markup {
-    html! { input hidden type="text" name="user" value="Knack" autocomplete="username"; }
+    let hub = crate::page::frame::OWNER.try_with(String::clone).unwrap_or_default();
+    html! { input hidden type="text" name="user" value=(hub) autocomplete="username"; }
 }
 
 /// Why a form waits for her link.
@@ -218,49 +203,50 @@ pub(super) fn sign_in(
         };
         return page(form, "/sign-in", title, body);
     }
+    let withholds = !form.sent.get("withhold").is_empty();
+    let anonymous = html! {
+        @if may_register {
+            form #anonymous method="post" action="/sign-in/new" {
+                button.main-action[!offers_mail].as-link[offers_mail] name="anonymous" value="yes" {
+                    (language.say(if offers_mail { "app-register-anonymous" } else { "app-no-key" }))
+                }
+            }
+        } @else { p { a href="/start" { (language.say("app-no-key")) } } }
+    };
     let body = html! {
         div.head {
             h1 { (title) }
-            @if may_register { p { b { (purpose) } } p { (language.say(if offers_mail { "app-register-how" } else { "app-register-without-mail" })) } }
+            @if may_register { p { (purpose) @if !offers_mail { " " (language.say("app-register-without-mail")) } } }
         }
         (form.summary())
         @if may_register { (caveats) }
-        @if offers_mail { (address_form(form, may_register)) }
-        @if let Some(origin) = registers_at {
-            form.flow.narrow #anonymous method="post" action="/sign-in/new" {
-                p { button.main-action[!offers_mail].as-link[offers_mail] name="anonymous" value="yes" {
-                    (language.say(if offers_mail { "app-register-anonymous" } else { "app-no-key" }))
-                } }
-                (trust(language, origin))
+        @if offers_mail {
+            form.flow.narrow #by-mail method="post" action="/sign-in/mail" {
+                (form.field("address", "hubs-mail").kind("email").complete("email").required())
+                p.actions { button.main-action { (language.say("hubs-mail-send")) } }
+                @if let Some(origin) = registers_at { (trust(language, origin, "app-trust")) }
             }
-        }
-        @if offers_mail { h2 { (language.say("app-other-ways")) } }
-        (other_ways(form, !offers_mail && !may_register))
-        @if !may_register { p { a href="/start" { (language.say("app-no-key")) } } }
-    };
-    page(form, "/sign-in", title, body)
-}
-
-fn address_form(form: &Form, may_register: bool) -> Markup {
-    let (language, withholds) = (form.language, !form.sent.get("withhold").is_empty());
-    html! {
-        form.flow.narrow method="post" action="/sign-in/mail" {
-            (form.field("address", "hubs-mail").kind("email").complete("email").required())
-            p.actions {
-                button.main-action { (language.say("hubs-mail-send")) }
-                button.as-link name="has-code" value="yes" { (language.say("app-code-have")) }
-            }
-            @if may_register {
-                details open[withholds] {
-                    summary { (language.say("recovery-mail-what")) }
-                    label.choice {
-                        input type="checkbox" name="withhold" value="yes" checked[withholds];
-                        span { b { (language.say("app-withhold")) } small { (language.say("app-withhold-what")) } }
+            details open[withholds || form.is_faulty("key") || form.is_faulty("")] {
+                summary { (language.say("app-other-ways")) }
+                div.flow.narrow {
+                    @if may_register {
+                        label.choice {
+                            input form="by-mail" type="checkbox" name="withhold" value="yes" checked[withholds];
+                            span { b { (language.say("app-withhold")) } small { (language.say("app-withhold-what")) } }
+                        }
                     }
+                    p { button.as-link form="by-mail" name="has-code" value="yes" { (language.say("app-code-have")) } }
+                    (other_ways(form, false))
+                    (anonymous)
                 }
             }
+        } @else {
+            @if let Some(origin) = registers_at { (anonymous) (trust(language, origin, "app-trust-without-mail")) }
+            (other_ways(form, !may_register))
+            @if !may_register { (anonymous) }
         }
-    }
+    };
+    page(form, "/sign-in", title, body)
 }
 
 /// Signing in by a passkey or a link.
@@ -354,7 +340,7 @@ pub(super) fn lost(form: &Form, arrival: Arrival) -> Response<Body> {
 }
 
 /// For Settings.
-pub(in crate::page) fn settings_section(site: &Site, language: Language) -> Markup {
+pub(in crate::page) fn sign_in_section(site: &Site, language: Language) -> Markup {
     let ways = site.profile().ways_in.list(language);
     html! {
         section #sign-in {
@@ -365,15 +351,18 @@ pub(in crate::page) fn settings_section(site: &Site, language: Language) -> Mark
                 // The page's script shows the sentence that is true of this browser.
                 p data-storage="lasting" hidden { (language.say("app-storage-lasting")) }
                 p data-storage="evictable" { (language.say("app-storage-evictable")) }
-                form.actions method="post" action="/sign-out" {
-                    a.button href="/key" { (language.say("app-key-show")) }
-                    button { (language.say("app-sign-out")) }
-                }
+                p { a.button href="/key" { (language.say("app-key-show")) } }
                 p { (language.say("devices-why")) }
                 form method="post" action="/devices" { button { (language.say("devices-title")) } }
                 p.hint { (language.say("app-home-screen")) }
             }
         }
+    }
+}
+
+/// For Settings.
+pub(in crate::page) fn move_section(language: Language) -> Markup {
+    html! {
         section #move {
             h2 { (language.say("app-move")) }
             div.panel.flow { p { (language.say("app-move-how")) } p { (language.say("app-move-then")) } }

@@ -42,13 +42,13 @@ use crate::{
 /// How often a request is run, while other devices save first.
 const ATTEMPTS: usize = 4;
 /// Changes that are run again even if a part of them was saved. `*` stands for one segment.
-const REPEATABLE: [&str; 5] = ["/collect", "/collect/*/code", "/hide", "/others-see", "/stay"];
+const REPEATABLE: [&str; 7] = ["/collect", "/collect/*/code", "/hide", "/seen", "/start/hide", "/others-see", "/stay"];
 /// A screen that only reads may show what was loaded, or fetched, this long ago.
 const FRESH: Duration = Duration::from_secs(5);
 /// The same for the status of her certificates, which costs her hub a request for each list.
 const STATUS_FRESH: Duration = Duration::from_secs(20);
 /// Screens that say whether she is visible, or show other news.
-const NEWS: [&str; 6] = ["/home", "/inbox", "/collect/", "/projects", "/stay", "/settings"];
+const NEWS: [&str; 8] = ["/home", "/seen", "/start/cv", "/inbox", "/collect/", "/projects", "/stay", "/settings"];
 /// Screens that also say which of her certificates are verified.
 const VERDICTS: [&str; 3] = ["/profile", "/others-see", "/seen-by"];
 /// Between two passes while an erasure waits for confirmations.
@@ -410,10 +410,10 @@ impl App {
 
     /// Tells the screens whether she has a vault, and what opens it.
     pub(super) fn note_stage(&self) -> Result<(), Error> {
-        let origin = (self.device.stage == Stage::New).then(|| self.gate.origin().to_owned());
         let site = self.site()?;
         let mut memory = site.profile();
-        (memory.newcomer_at, memory.ways_in) = (origin, self.ways_in());
+        (memory.is_newcomer, memory.ways_in) = (self.device.stage == Stage::New, self.ways_in());
+        memory.hub_name = self.hub_name();
         memory.is_publishing = self.held_control() == Some(super::last_way::Control::Publish);
         Ok(())
     }
@@ -452,6 +452,9 @@ impl App {
         obstacle.map_or(Ok(()), Err)?;
         self.exchange(true).await?;
         self.keep_escrow_or_defer().await;
+        if let Some(hub) = self.main_site()?.client().hub().list().await?.used().next() {
+            self.device.hub_name.clone_from(&hub.name);
+        }
         Ok((StatusCode::OK, axum::Json(self.client()?.admin().status().await?.news)).into_response())
     }
 

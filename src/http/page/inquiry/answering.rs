@@ -30,10 +30,6 @@ pub(super) fn asked(site: &Site, conversation: &Conversation<'_>) -> Markup {
         || tracking.details.website_check.as_ref().is_some_and(|check| check.verified().is_some());
     let employer = html! {
         @if !website.is_empty() { (names.check_website(language, &row.with, &website, &format!("/inbox/{}", row.number))) }
-        @if let Some(host) = &tracking.details.hosted_by {
-            @let who = if is_suspect { language.say("hosted-sender") } else { conversation.other.clone() };
-            p { (language.with("hosted-notice", [("who", who.into()), ("host", host.into())])) }
-        }
         @if party.standing == PartyStanding::Confirmed { p { (super::names::badge(language, &party, &row.with)) } }
         @else if row.known_as.is_some() { p { (language.say("asks-known")) } }
         @if !is_backed { p { (language.say("asks-unknown")) } }
@@ -42,6 +38,8 @@ pub(super) fn asked(site: &Site, conversation: &Conversation<'_>) -> Markup {
             p { (language.with("promises-kept", [("kept", promises.kept.into()), ("all", all.into())])) }
         }
     };
+    let is_waiting = row.state == InquiryState::Waiting;
+    let job = html! { section.panel aria-label=(language.say("request-job")) { (conversation.job()) } };
     let is_just_sent = tracking.details.status == Some(ApplicationStatus::Applied)
         && matches!(tracking.letters[..], [Some(Delivery::Delivered { .. } | Delivery::AtHub { .. })]);
     html! {
@@ -59,20 +57,29 @@ pub(super) fn asked(site: &Site, conversation: &Conversation<'_>) -> Markup {
                         p { a.button.main-action href={ "/report?request=" (row.number) } { (language.say("report-request")) } }
                     }
                 }
-                section.panel aria-label=(language.say("request-job")) { (conversation.job()) }
+                @if is_waiting { (job) } @else { p.soft { (conversation.other) } }
                 @if tracking.details.unsealed {
                     p.note.care { strong { (language.say("unsealed-mark")) } " " (language.say("unsealed-why")) }
                 }
-                @if row.state == InquiryState::Waiting { (choices(conversation, is_suspect, party.standing)) }
+                @if is_waiting { (employer) (choices(conversation, is_suspect, party.standing)) }
                 @if row.state == InquiryState::Declined && report.letters.is_empty() { p.note { (language.say("said-no")) } }
                 (conversation.messages(&Markup::default()))
                 @if tracking.details.erasure_requested { p.note { (language.say("answer-erasure-requested")) } }
                 (conversation.ending())
             }
             div.flow {
-                section.stays { h2 { (language.say("request-about")) } (employer) }
-                details { summary { (language.say("request-terms")) } (conversation.terms(labels)) }
-                details { summary { (language.say("specialists")) } p.raw { (row.with) } }
+                @if !is_waiting { details data-wide { summary { (language.say("request-job")) } div.flow { (job) (employer) } } }
+                details {
+                    summary { (language.say("request-terms")) }
+                    div.flow {
+                        @if let Some(host) = &tracking.details.hosted_by {
+                            @let who = if is_suspect { language.say("hosted-sender") } else { conversation.other.clone() };
+                            p { (language.with("hosted-notice", [("who", who.into()), ("host", host.into())])) }
+                        }
+                        (conversation.terms(labels))
+                        details { summary { (language.say("specialists")) } p.raw { (row.with) } }
+                    }
+                }
                 @if !is_suspect { (crate::page::association::report_link(language, "request", row.number)) }
             }
         }
@@ -90,9 +97,8 @@ fn choices(conversation: &Conversation<'_>, is_suspect: bool, standing: PartySta
                     a.button.main-action[!is_suspect] href={ "/inbox/" (number) "/reply" } { (language.say("request-yes")) }
                 }
                 button name="do" value="decline" { (language.say("request-no")) }
-                button.as-link name="do" value="block" { (language.say("request-block")) }
+                span.hint { (language.say("request-no-hint")) }
             }
-            p.hint { (language.say("request-no-hint")) }
         }
         details open[!form.sent.get("reason").is_empty()] {
             summary { (language.say("request-reason")) }
@@ -100,6 +106,10 @@ fn choices(conversation: &Conversation<'_>, is_suspect: bool, standing: PartySta
                 (conversation.hidden(Action::Decline))
                 (form.field("reason", "request-reason-text").required())
                 button name="do" value="decline" { (language.say("request-reason-send")) }
+            }
+            form method="post" action="/inbox" {
+                (conversation.hidden(Action::Decline))
+                button.as-link name="do" value="block" { (language.say("request-block")) }
             }
         }
     }
@@ -153,9 +163,9 @@ async fn reply_screen(site: &Site, number: u64, form: &Form) -> Outcome {
     let checked = site.client().call(ListOwnNames {}).await?;
     let hosted = reply::hosted(site, form, other, tracking.details.hosted_by.as_deref(), &caution).await?;
     let body = html! {
-        div.head { h1 { (title) } p { (language.say("reply-how")) } }
+        div.head { h1 { (title) } }
         (form.summary())
-        form.split method="post" action="/inbox" enctype="multipart/form-data" data-draft {
+        form.flow.narrow method="post" action="/inbox" enctype="multipart/form-data" data-draft {
             (conversation.hidden(Action::Accept))
             div.flow {
                 section.shown aria-labelledby="shown" {
@@ -163,18 +173,18 @@ async fn reply_screen(site: &Site, number: u64, form: &Form) -> Outcome {
                     (reply::fields(form, &report.showable, &checked, names, &caution))
                     @if let Some(job) = &tracking.details.stated_job { (super::screening::fields(form, &job.questions)) }
                 }
-                (hosted)
+                @if caution.applies() { (hosted) }
+                p.hint { (conversation.promise()) }
                 p.actions {
                     button.main-action name="do" value="accept" { (language.say("reply-send")) }
                     (back)
                 }
             }
-            section.stays {
-                h2 { (language.say("reply-then")) }
-                ul {
-                    li { (conversation.promise()) }
-                    li { (language.say("reply-sooner")) }
-                    li { (language.say("reply-copies")) }
+            details {
+                summary { (language.say("reply-then")) }
+                div.flow {
+                    ul { @for name in ["reply-how", "reply-sooner", "reply-copies"] { li { (language.say(name)) } } }
+                    @if !caution.applies() { (hosted) }
                 }
             }
         }

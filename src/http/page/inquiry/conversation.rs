@@ -30,8 +30,8 @@ use crate::{
     system::is_browser,
 };
 
-/// A longer request would push the buttons and the messages far below a phone's screen.
-const UNFOLDED_BYTES: usize = 800;
+/// More of a request's message would push the buttons below a phone's screen.
+const UNFOLDED_BYTES: usize = 400;
 
 /// What the screen of a conversation is made from.
 pub(super) struct Conversation<'c> {
@@ -143,9 +143,9 @@ impl Conversation<'_> {
                     }
                 }
             }
-            @if !row.sent && message.len() > UNFOLDED_BYTES {
-                details { summary { (language.say("request-advert")) } (written(message)) }
-            } @else if !message.is_empty() { hr; (written(message)) }
+            @let (opening, rest) = if row.sent { (message, "") } else { opening_of(message) };
+            @if !message.is_empty() { hr; (written(opening)) }
+            @if !rest.is_empty() { details { summary { (language.say("request-advert")) } (written(rest)) } }
             @if let Some(project) = &self.report.project { (invitations::card(language, project, row.sent, self.may_write)) }
         }
     }
@@ -201,6 +201,8 @@ impl Conversation<'_> {
         let (language, letters) = (self.form.language, &self.report.letters);
         let acceptance = letters.iter().rposition(|letter| letter.kind == "accepted");
         html! {
+            // What waits for a candidate's answer comes first.
+            @if !self.report.row.sent { (interview::card(self)) (retention::card(self)) }
             div.flow #letters data-live="news" data-closed[self.may_write && !self.is_open()] role="log" {
                 @if !letters.is_empty() {
                     h2 { (language.say("letters")) }
@@ -211,8 +213,7 @@ impl Conversation<'_> {
                     }
                 }
             }
-            @if !self.report.row.sent { (retention::card(self)) }
-            (interview::card(self))
+            @if self.report.row.sent { (interview::card(self)) }
             @if self.form.has_faults() && !self.is_open() && self.report.row.state != InquiryState::Waiting { (unsent(self.form, &["text", "reason", "where"])) }
             // A draft must survive an incoming message, so the box is live only while it is absent.
             div #write data-live=[(!self.is_open()).then_some("news")] {
@@ -333,6 +334,19 @@ pub(crate) fn unsent(form: &Form, fields: &[&str]) -> Markup {
                 @for text in typed { div.written { @for line in text.lines() { p { (line) } } } }
             }
         }
+    }
+}
+
+/// The beginning of a long message, up to the end of a line or a word, and its rest.
+fn opening_of(message: &str) -> (&str, &str) {
+    let last = |is_end: fn(char) -> bool| {
+        let ends = message.char_indices().take_while(|(at, _)| *at <= UNFOLDED_BYTES);
+        ends.filter(|(_, letter)| is_end(*letter)).map(|(at, _)| at).last()
+    };
+    let line = last(|letter| letter == '\n').filter(|at| *at > UNFOLDED_BYTES / 4);
+    match line.or_else(|| last(char::is_whitespace)).filter(|_| message.len() > 2 * UNFOLDED_BYTES) {
+        Some(at) => (message[..at].trim_end(), message[at..].trim_start()),
+        None => (message, ""),
     }
 }
 

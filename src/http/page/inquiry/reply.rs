@@ -15,13 +15,13 @@ use crate::{
         Error, ShowableRow,
         hub::confirmations::origin,
         inquiry::{GetKeptReply, KeepReply, details::CvFault},
-        wallet::versions::OwnName,
+        wallet::{ListOwnNames, versions::OwnName},
     },
     client::{
         inquiry::{Acceptance, Attachment},
         privacy::Caution,
     },
-    page::{profiles::called, site::Site},
+    page::{profile::notifying, profiles::called, site::Site},
 };
 
 /// A reply with the details of her last one and the certificates that were asked for, unless these could give the owner away.
@@ -36,8 +36,16 @@ pub(crate) async fn prefilled(
     let cv = kept.cv.filter(|cv| cv.cv_fault().is_none());
     form.sent.set("kept-cv", cv.map(|cv| cv.name).unwrap_or_default());
     if !caution.applies() {
-        form.sent.set("name", kept.name);
-        form.sent.set("contact", kept.contact);
+        let name = match kept.name {
+            name if name.is_empty() => known_name(site).await?,
+            name => name,
+        };
+        let contact = match kept.contact {
+            contact if contact.is_empty() => notifying::confirmed_address(site).await?,
+            contact => contact,
+        };
+        form.sent.set("name", name);
+        form.sent.set("contact", contact);
         form.sent.set("attach", "yes");
         form.sent.set("checked-name", "yes");
     }
@@ -46,6 +54,12 @@ pub(crate) async fn prefilled(
         .filter(|row| row.asked && !caution.applies())
         .for_each(|row| form.sent.push("share", row.skill.to_string()));
     Ok(form)
+}
+
+/// The name under which her certificates were issued, if they agree. Empty otherwise.
+pub(crate) async fn known_name(site: &Site) -> Result<String, Error> {
+    let mut names = BTreeSet::from_iter(site.client().call(ListOwnNames {}).await?.into_iter().map(|own| own.name));
+    Ok(names.pop_first().filter(|_| names.is_empty()).unwrap_or_default())
 }
 
 fn is_same_certificate(a: &ShowableRow, b: &ShowableRow) -> bool {
@@ -83,6 +97,9 @@ pub(crate) fn fields(
     let language = form.language;
     let rows = offered(showable);
     let has_several = rows.iter().any(|a| rows.iter().any(|b| is_same_certificate(a, b)));
+    let is_ticked = |row: &&ShowableRow| form.sent.all("share").any(|one| one == row.skill.as_str());
+    let attached = BTreeSet::from_iter(showable.iter().filter(is_ticked).map(|row| row.credential.as_str()));
+    let attached = Vec::from_iter(attached);
     html! {
         div.flow {
             @if caution.discreet { p.note.care { (language.say("caution-discreet")) } }
@@ -98,8 +115,14 @@ pub(crate) fn fields(
                     (language.with("reply-kept-cv", [("name", kept.into())]))
                 }
             }
-            (form.field("cv", "reply-cv").kind("file").hint(if kept.is_empty() { "reply-cv-hint" } else { "reply-other-cv" }))
-            @if !showable.is_empty() {
+            @if kept.is_empty() { (form.field("cv", "reply-cv").kind("file").hint("reply-cv-hint")) } @else {
+                details open[form.is_faulty("cv")] {
+                    summary { (language.say("reply-cv-other")) }
+                    (form.field("cv", "reply-cv").kind("file").hint("reply-other-cv"))
+                }
+            }
+            @if !showable.is_empty() { details open[caution.applies() || form.is_faulty("share")] data-wide {
+                summary { (language.with("reply-certificates-sent", [("titles", attached.join(", ").into()), ("n", attached.len().into())])) }
                 fieldset.certificates #share {
                     legend { (language.say("reply-certificates")) }
                     p.hint { (language.say("reply-certificates-hint")) }
@@ -119,7 +142,7 @@ pub(crate) fn fields(
                     }
                 }
                 (checked_name(form, showable, checked))
-            }
+            } }
         }
     }
 }

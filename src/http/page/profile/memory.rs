@@ -14,8 +14,10 @@ pub(crate) struct Memory {
     pub draft: Option<ProfileDraft>,
     /// The licences that the last saved CV mentions.
     pub(super) licences: Vec<DraftSkill>,
-    /// In the phone app, for somebody who has no vault yet: the hub's origin.
-    pub newcomer_at: Option<String>,
+    /// In the phone app: whether she has no vault yet.
+    pub is_newcomer: bool,
+    /// In the phone app.
+    pub hub_name: String,
     /// In the phone app.
     pub ways_in: crate::page::ways_in::WaysIn,
     /// In the phone app: whether her profile is published as soon as a way in has worked.

@@ -16,7 +16,7 @@ const LIT: [u16; 3] = [0b10_1110_1101, 0b11_1001_1110, 0b01_0111_1011];
 pub(super) fn show(language: Language) -> Outcome {
     let say = |role: Role, part: &str| language.say(&format!("tour-{}-{part}", role.name()));
     let body = html! {
-        div.window.tour {
+        div.tour {
             h1 { (language.say("tour-what")) " " span { (language.say("tour-how")) } }
             figure.street {
                 svg viewBox="0 0 286 107" aria-hidden="true" {
