@@ -15,6 +15,8 @@ pub mod source;
 mod status;
 pub mod title;
 mod versions;
+#[doc(hidden)]
+pub mod wish;
 
 use knackmesh_protocol::{
     credential::Credential,

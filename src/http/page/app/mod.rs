@@ -96,7 +96,7 @@ struct Device {
     next: String,
     /// How far she has come with signing in.
     entrance: entrance::Entrance,
-    /// What a CV or a job title proposes, until it is saved.
+    /// What a CV or a job title proposes, until it is published.
     draft: Option<ProfileDraft>,
 }
 

@@ -298,7 +298,7 @@ impl App {
         }
         let is_current = self.session.as_ref().is_some_and(|session| is_fresh(session.loaded));
         let needs_no_vault =
-            ["/suggest", "/places", "/prepare"].contains(&visit.path()) && self.session.is_some();
+            ["/suggest", "/places", "/prepare", "/start/hide/names"].contains(&visit.path()) && self.session.is_some();
         if needs_no_vault {
             return Ok(self.screen(visit).await?.map(Body::from));
         }

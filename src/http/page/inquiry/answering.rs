@@ -162,6 +162,11 @@ async fn reply_screen(site: &Site, number: u64, form: &Form) -> Outcome {
     let caution = site.client().privacy().caution(&report.row.with).await?;
     let checked = site.client().call(ListOwnNames {}).await?;
     let hosted = reply::hosted(site, form, other, tracking.details.hosted_by.as_deref(), &caution).await?;
+    // She was told that her own hub can read her data when she joined it.
+    let is_said = match tracking.details.hosted_by.as_deref() {
+        Some(host) if crate::system::is_browser() && !caution.applies() => site.client().hub().uses_domain(host).await?,
+        _ => false,
+    };
     let body = html! {
         div.head { h1 { (title) } }
         (form.summary())
@@ -173,7 +178,7 @@ async fn reply_screen(site: &Site, number: u64, form: &Form) -> Outcome {
                     (reply::fields(form, &report.showable, &checked, names, &caution))
                     @if let Some(job) = &tracking.details.stated_job { (super::screening::fields(form, &job.questions)) }
                 }
-                @if caution.applies() { (hosted) }
+                @if !is_said { (hosted) }
                 p.hint { (conversation.promise()) }
                 p.actions {
                     button.main-action name="do" value="accept" { (language.say("reply-send")) }
@@ -184,7 +189,7 @@ async fn reply_screen(site: &Site, number: u64, form: &Form) -> Outcome {
                 summary { (language.say("reply-then")) }
                 div.flow {
                     ul { @for name in ["reply-how", "reply-sooner", "reply-copies"] { li { (language.say(name)) } } }
-                    @if !caution.applies() { (hosted) }
+                    @if is_said { (hosted) }
                 }
             }
         }

@@ -1,4 +1,4 @@
-//! The profile's form, for "Is this right?" and My profile.
+//! The profile's form, for her wishes in the first steps and for My profile.
 //!
 //! The form carries its own list of skills: `offer` for each line, with `from:ID`, `level:ID` and the tick `skill`. So an
 //! error returns it as it was sent, and a stale tab removes only what it listed.
@@ -8,6 +8,7 @@ use knackmesh_protocol::{
     place::Within,
     skill::{Level, SkillId},
     summary::Terms,
+    role::Pay,
     terms::WorkMode,
     vocabulary::{licence, namesakes::has_words},
 };
@@ -20,6 +21,7 @@ use super::{
     labels::{self, Labels, Wanted},
     own_words, parts, places,
     site::Site,
+    wishes,
     words::{Language, Translate},
 };
 use crate::{
@@ -43,13 +45,12 @@ const DISTANCES: [u32; 6] = [10, 20, 30, 50, 100, 200];
 
 /// Certificates that are searched for a licence before it is offered.
 const CERTIFICATES_READ: usize = 20;
-/// Skills that a narrow screen shows unfolded.
-const SKILLS_SHOWN: usize = 2;
-/// The fields behind the form's fold that can have a fault.
-const FOLDED: [&str; 7] =
-    ["hours", "languages", "region", "available", "own-words", "introduction", "career"];
+/// The fields behind the form's fold that can have a fault, besides those of the career.
+const FOLDED: [&str; 10] =
+    ["word", "add", "can", "level", "languages", "region", "available", "own-words", "introduction", "career"];
 /// The fields that are merged when another device has saved meanwhile.
-pub(super) const MERGED: [&str; 14] = [
+pub(super) const MERGED: [&str; 24] = [
+    "experience", "latest-role", "education", "wanted", "pay", "per", "start", "sponsor", "would-move", "contract",
     "title",
     "was-title",
     "read-title",
@@ -92,6 +93,7 @@ pub(super) async fn filled(
         form.sent.set("discreet", "yes");
     }
     own_words::fill(&mut form, labels, &words, &declined, draft);
+    wishes::fill(&mut form, labels, &profile.particulars, &declined, draft);
     introduction::fill(&mut form, &site.client().call(GetIntroduction {}).await?);
 
     let (terms, sent) = (&profile.terms, &mut form.sent);
@@ -124,12 +126,8 @@ fn fill_skills(form: &mut Form, labels: Labels<'_>, saved: &Saved<'_>, draft: &P
     let (title, sent) = (main.as_ref(), &mut form.sent);
     let claims = draft.claims_beside(held.iter().map(|row| (row.skill.clone(), row.level)));
     let claimed = |id: &SkillId| claims.iter().find(|(known, _)| known == id).map(|(_, level)| *level);
-    let levels = || held.iter().filter_map(SkillRow::shown_level);
-    let usual = || levels().max_by_key(|level| levels().filter(|other| other == level).count());
-    let chosen = held.iter().find(|row| Some(&row.skill) == title).and_then(|row| row.level).or_else(usual);
-    let general = chosen.or_else(|| claimed(title?)?).or(Some(Level::UNSTATED));
     // An apprentice's lower level is that of the occupation alone.
-    let unstated = Some(Level::UNSTATED).filter(|level| chosen.is_none() && general != Some(*level));
+    let general = held.iter().find(|row| Some(&row.skill) == title).map_or_else(|| claimed(title?)?, |row| row.level);
     draft.skills.iter().filter(|one| one.is_guess).for_each(|one| sent.push("guess", one.skill.as_str()));
     if let Some(level) = general {
         sent.set("level", level.get().to_string());
@@ -138,14 +136,15 @@ fn fill_skills(form: &mut Form, labels: Labels<'_>, saved: &Saved<'_>, draft: &P
     saved.sort_by_cached_key(|row| labels.of(&row.skill).to_lowercase());
     // A new main occupation must outrank the saved ones.
     let is_new = title.is_some_and(|id| held.iter().all(|row| row.skill != *id));
+    let line = |id: &SkillId| draft.skills.iter().find(|one| one.skill == *id).map_or("", |one| one.words.as_str());
     let saved = saved.into_iter().map(|row| match is_new && row.skill.is_occupation() {
-        true => (&row.skill, row.level.min(Some(jobs::below(general))), "", true),
-        false => (&row.skill, row.level.filter(|_| row.level != general), "", true),
+        true => (&row.skill, Some(Level::counted(row.level).min(jobs::below(general))), "", true),
+        false => (&row.skill, row.level, line(&row.skill), true),
     });
     let proposed = draft.skills.iter().filter(|new| held.iter().all(|row| row.skill != new.skill));
     let proposed = proposed.map(|new| {
         let is_ticked = claimed(&new.skill).is_some() && !declined.has(new.skill.as_str());
-        (&new.skill, new.level.or(unstated), new.words.as_str(), is_ticked)
+        (&new.skill, new.level, new.words.as_str(), is_ticked)
     });
     for (at, (skill, level, words, is_ticked)) in saved.chain(proposed).enumerate() {
         if at == LINES_MAX {
@@ -185,87 +184,80 @@ pub(super) fn hidden(form: &Form, name: &str) -> Markup {
     html! { @for value in form.sent.all(name) { input type="hidden" name=(name) value=(value); } }
 }
 
-/// The fields, without the form's element and its button.
-pub(super) fn fields(site: &Site, form: &Form) -> Markup {
-    let (language, sent) = (form.language, &form.sent);
-    let offered = ids(form, "offer");
-    let optional = ids(form, "optional");
+/// The form's fields, without its element and its button.
+pub(super) struct Fields {
+    /// Her job, and what she wishes for.
+    pub wishes: Markup,
+    /// Career, skills and words, which a CV fills in.
+    pub rest: Markup,
+    /// Whether one of the latter has a fault.
+    pub is_rest_faulty: bool,
+}
+
+/// With `is_step`, a job title that raises no question counts among the rest.
+pub(super) fn fields(site: &Site, form: &Form, is_step: bool, median: Option<&Pay>) -> Fields {
+    let (language, sent, labels) = (form.language, &form.sent, Labels::new(site, form.language));
+    let (offered, optional) = (ids(form, "offer"), ids(form, "optional"));
     let (licences, others): (Vec<&SkillId>, Vec<&SkillId>) =
         offered.iter().partition(|id| licence::is_exact(id));
     let (more, own): (Vec<&SkillId>, Vec<&SkillId>) =
         others.into_iter().partition(|id| optional.contains(id));
-    let labels = Labels::new(site, language);
-    let is_open = FOLDED.iter().any(|name| form.is_faulty(name));
-    // On a phone, what needs an answer takes the room of what is ticked already.
-    let shown =
-        if sent.get("asks-words").is_empty() { SKILLS_SHOWN.saturating_sub(licences.len()) } else { 0 };
-    let asks_town = !sent.get("asks-town").is_empty() && sent.get("town").is_empty();
-    html! {
-        (form.summary())
+    let is_settled = is_step && jobs::is_settled(form);
+    let wishes = html! {
         (revision::hidden(form))
-        section.shown aria-labelledby="card" {
-            h2 #card { (language.say("profile-card")) }
-            div.flow {
-                (jobs::title(form, labels))
-                fieldset #level {
-                    legend.label { (language.say("profile-level")) }
-                    (form.at("level"))
-                    div.levels {
-                        @for number in 1..=5u8 {
-                            label.choice {
-                                input type="radio" name="level" value=(number) checked[sent.get("level") == number.to_string()];
-                                span { (language.say(&format!("level-{number}"))) }
-                            }
-                        }
-                    }
+        @if !is_settled { div.flow { (jobs::title(form, labels)) } }
+        (wishes::jobs(form, is_settled.then(|| sent.get("title"))))
+        @if !licences.is_empty() {
+            fieldset #licences {
+                legend.label { (language.say("profile-licences")) }
+                @for id in &licences {
+                    input type="hidden" name="offer" value=(id);
+                    @if optional.contains(id) { input type="hidden" name="optional" value=(id); }
                 }
-                div.pair { (places::town_field(form, "town", "places-town")) (places::distance_field(form, "travel", "places-travel")) }
-                @if asks_town {
-                    label.pick { input type="checkbox" name="no-town" value="yes" checked[!sent.get("no-town").is_empty()]; (language.say("start-no-town")) }
-                }
-                @if !licences.is_empty() {
-                    fieldset #licences {
-                        legend.label { (language.say("profile-licences")) }
-                        p.hint { (language.say("profile-licences-hint")) }
-                        ul.ticks { @for id in licences { (line(form, labels, id, optional.contains(id))) } }
-                    }
-                }
-                (jobs::lines(form, labels))
-                div.flow #word {
-                    (form.at("word"))
-                    (skills(form, labels, ("profile-skills", &own), shown))
-                    (skills(form, labels, ("profile-optional", &more), shown.saturating_sub(own.len())))
-                    @if !sent.get("cut").is_empty() { p.hint { (language.with("profile-cut", [("n", LINES_MAX.into())])) } }
-                    (labels.pack_hint(&offered))
-                    (labels::picker(form, "add", "profile-add", Wanted::Either).hint("profile-add-hint"))
+                div.pills { @for id in &licences { (wishes::pill(form, "skill", id.as_str(), &labels.of(id))) } }
+                @for name in licences.iter().map(|id| format!("from:{id}")).filter(|name| !sent.get(name).is_empty()) {
+                    (hidden(form, &name))
+                    p.hint { (language.say("wish-from-cv")) " " q { (sent.get(&name)) } }
                 }
             }
         }
-        details open[is_open] data-wide {
-            summary { (language.say("profile-details")) }
-            div.flow { (details(form)) (own_words::fields(form)) (introduction::fields(form)) }
+        (wishes::fields(form, median))
+    };
+    let levels = (1..=5u8).map(|number| (number.to_string(), language.say(&format!("level-{number}"))));
+    let levels = std::iter::once((String::new(), language.say("career-none"))).chain(levels);
+    let rest = html! {
+        @if is_settled { (jobs::title(form, labels)) }
+        (wishes::career(form))
+        (jobs::lines(form, labels))
+        div.flow #word {
+            (form.at("word"))
+            (skills(form, labels, "profile-skills", &own))
+            (skills(form, labels, "profile-optional", &more))
+            @if !sent.get("cut").is_empty() { p.hint { (language.with("profile-cut", [("n", LINES_MAX.into())])) } }
+            (labels.pack_hint(&offered))
+            (labels::picker(form, "add", "profile-add", Wanted::Either).hint("profile-add-hint"))
         }
-    }
+        (wishes::further(form))
+        (form.field("level", "profile-level").options(levels))
+        (details(form))
+        (own_words::fields(form))
+        (introduction::fields(form))
+    };
+    let is_rest_faulty = FOLDED.iter().chain(&wishes::CAREER).any(|name| form.is_faulty(name))
+        || sent.prefixed("job-read:").any(|(at, _)| form.is_faulty(&format!("job-title:{at}")));
+    Fields { wishes, rest, is_rest_faulty }
 }
 
-/// The first lines of a list, and the others behind a fold.
-fn skills(form: &Form, labels: Labels<'_>, (name, skills): (&str, &[&SkillId]), shown: usize) -> Markup {
-    let (language, (first, rest)) = (form.language, skills.split_at(shown.min(skills.len())));
-    let list = |skills: &[&SkillId]| html! { ul.ticks { @for skill in skills { (line(form, labels, skill, name == "profile-optional")) } } };
-    let heading =
-        html! { legend.label { (language.say(name)) } p.hint { (language.say(&format!("{name}-hint"))) } };
-    let summary = match first {
-        [] => format!("{}: {}", language.say(name), rest.len()),
-        _ => language.with(&format!("{name}-more"), [("n", rest.len().into())]),
-    };
-    let fold = |body: Markup| {
-        html! {
-            details open[form.is_faulty("word")] data-wide { summary { (summary) } (body) }
-        }
-    };
+fn skills(form: &Form, labels: Labels<'_>, name: &str, skills: &[&SkillId]) -> Markup {
+    let language = form.language;
     html! {
-        @if !first.is_empty() { fieldset { (heading) (list(first)) @if !rest.is_empty() { (fold(list(rest))) } } }
-        @else if !rest.is_empty() { (fold(html! { fieldset { (heading) (list(rest)) } })) }
+        @if !skills.is_empty() {
+            fieldset {
+                legend.label { (language.say(name)) }
+                p.hint { (language.say(&format!("{name}-hint"))) }
+                ul.ticks { @for skill in skills { (line(form, labels, skill, name == "profile-optional")) } }
+            }
+        }
     }
 }
 
@@ -280,21 +272,13 @@ fn details(form: &Form) -> Markup {
             }
             p.hint #area-hint { (language.say("profile-area-hint")) }
         }
-        div.pair { (places::hours_field(form, "hours", "places-hours")) (places::languages_field(form, "languages", "places-languages")) }
         details open[is_open] {
             summary { (language.say("profile-more")) }
             div.flow {
                 div.pair { (places::country_field(form, "region", "places-country")) (form.field("available", "card-available").kind("date")) }
                 fieldset {
                     legend.label { (language.say("card-modes")) }
-                    div.actions {
-                        @for mode in WorkMode::ALL {
-                            label.pick {
-                                input type="checkbox" name="mode" value=(mode.name()) checked[sent.all("mode").any(|one| one == mode.name())];
-                                (language.say(&format!("mode-{}", mode.name())))
-                            }
-                        }
-                    }
+                    div.pills { @for mode in WorkMode::ALL { (wishes::pill(form, "mode", mode.name(), &language.say(&format!("mode-{}", mode.name())))) } }
                 }
             }
         }
@@ -313,7 +297,7 @@ fn line(form: &Form, labels: Labels<'_>, skill: &SkillId, is_optional: bool) -> 
                     input type="checkbox" name="skill" value=(skill) checked[form.sent.all("skill").any(|one| one == skill.as_str())];
                     b { (name) }
                 }
-                @if !licence::is_exact(skill) && form.sent.all("guess").any(|one| one == skill.as_str()) {
+                @if form.sent.all("guess").any(|one| one == skill.as_str()) {
                     input type="hidden" name="guess" value=(skill);
                     p.hint { (language.say("profile-guess")) }
                 }
@@ -322,11 +306,9 @@ fn line(form: &Form, labels: Labels<'_>, skill: &SkillId, is_optional: bool) -> 
                     p.hint { q { (words) } }
                 }
             }
-            @if !licence::is_exact(skill) {
-                select name=(level) aria-label=(language.with("profile-level-of", [("skill", name.as_str().into())])) {
-                    option value="" { (language.say("profile-level-same")) }
-                    (parts::levels(language, form.sent.get(&level).parse().unwrap_or(0)))
-                }
+            select name=(level) aria-label=(language.with("profile-level-of", [("skill", name.as_str().into())])) {
+                option value="" { (language.say("profile-level-none")) }
+                (parts::levels(language, form.sent.get(&level).parse().unwrap_or(0)))
             }
         }
     }
@@ -340,13 +322,14 @@ pub(super) fn level(text: &str) -> Option<Level> {
     Level::try_from(text.parse::<u8>().ok()?).ok()
 }
 
-/// Saves the form, or marks its faults. With `needs_claim` an empty profile is a fault.
-pub(super) async fn save(site: &Site, form: &mut Form, needs_claim: bool) {
+/// Saves the form, or marks its faults. With `needs_job` a profile without an occupation is a fault.
+pub(super) async fn save(site: &Site, form: &mut Form, needs_job: bool) {
     let language = form.language;
     let mut keywords = Vec::new();
     let jobs = jobs::read(form, Labels::new(site, language));
     let claims = claims(site, form, jobs.occupations, &mut keywords);
-    if claims.is_empty() && !form.has_faults() && (needs_claim || jobs.title.is_some()) {
+    let lacks_job = needs_job && !claims.iter().any(|(id, _)| id.is_occupation());
+    if !form.has_faults() && (lacks_job || claims.is_empty() && jobs.title.is_some()) {
         let (field, message) = if jobs.title.is_some() {
             ("filed-other", "profile-filed-needed")
         } else {
@@ -379,15 +362,21 @@ pub(super) async fn save(site: &Site, form: &mut Form, needs_claim: bool) {
         hours: places::read_hours(form, "hours"),
         hide_area: !form.sent.get("hide-area").is_empty(),
     };
-    let (terms, introduction) = (terms(form), introduction::read(form));
+    let (mut terms, introduction) = (terms(form), introduction::read(form));
+    let particulars = wishes::read(form, &place, &terms.languages);
+    decided.extend(wishes::decided(form));
     if form.has_faults() {
         return;
     }
     let count = claims.len();
-    let particulars = match site.client().wallet().profile(ProfileOrder::default()).await {
-        Ok(saved) => saved.particulars,
+    match site.client().wallet().profile(ProfileOrder::default()).await {
+        // A date goes before a start in months, so one that was typed earlier gives way to a new choice.
+        Ok(saved) if particulars.start.is_some_and(|start| Some(start) != saved.particulars.start) => {
+            terms.available.take_if(|day| Some(*day) == saved.terms.available);
+        }
+        Ok(_) => {}
         Err(error) => return form.error("", &error),
-    };
+    }
     match site
         .client()
         .wallet()
@@ -445,11 +434,8 @@ fn claims(
             } else {
                 level(form.sent.get(&format!("level:{id}")))
             };
-            wanted.push((id, own.or(general)));
+            wanted.push((id, own));
         }
-    }
-    if wanted.iter().any(|(_, level)| level.is_none()) {
-        form.fault("level", language.say("profile-level-needed"));
     }
     wanted
 }

@@ -35,7 +35,7 @@ fn fact(language: Language, fact: &Fact) -> String {
 
 /// The form of the section's buttons, which stands outside that of the review: Enter in a field must not flip the switch.
 pub(super) fn form(sent: &Sent) -> Markup {
-    html! { form #exposure method="post" action="/others-see/discreet" { input type="hidden" name="step" value=(sent.get("step")); } }
+    html! { form #exposure hidden method="post" action="/others-see/discreet" { input type="hidden" name="step" value=(sent.get("step")); } }
 }
 
 pub(super) fn section(language: Language, exposure: &Exposure) -> Markup {

@@ -105,6 +105,14 @@ pub(super) fn fill(form: &mut Form, labels: Labels<'_>, saved: &Saved<'_>, draft
     }
 }
 
+/// Whether the form has a title whose reading raises no question.
+pub(super) fn is_settled(form: &Form) -> bool {
+    let is_empty = |name: &&str| form.sent.get(name).is_empty();
+    !["title", "was-title"].iter().any(is_empty)
+        && ["asks-filing", "other-work"].iter().all(is_empty)
+        && !["title", "filed-other"].iter().any(|name| form.is_faulty(name))
+}
+
 /// The title, and where it is filed. An uncertain reading is an open question.
 pub(super) fn title(form: &Form, labels: Labels<'_>) -> Markup {
     let (language, sent) = (form.language, &form.sent);

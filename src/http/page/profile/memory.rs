@@ -3,17 +3,16 @@
 use super::{sent::Upload, visibility::Hiding};
 use crate::{
     api::publication::state::Change,
-    client::wallet::draft::{DraftSkill, ProfileDraft},
+    client::wallet::draft::ProfileDraft,
 };
 
 #[derive(Debug, Default)]
 pub(crate) struct Memory {
     /// The last withdrawal from the web UI.
     pub(super) hiding: Option<Hiding>,
-    /// What a CV or a job title proposes, until it is saved.
+    pub(super) aftermath: super::seen::Aftermath,
+    /// What a CV or a job title proposes, until it is published.
     pub draft: Option<ProfileDraft>,
-    /// The licences that the last saved CV mentions.
-    pub(super) licences: Vec<DraftSkill>,
     /// In the phone app: whether she has no vault yet.
     pub is_newcomer: bool,
     /// In the phone app.

@@ -1,12 +1,14 @@
 //! Find work: the profile, its publication, and who has seen it.
 
 mod activity;
+mod audience;
 mod badges;
 pub(super) mod card;
 pub(super) mod changes;
 pub(super) mod checklist;
 mod editor;
 mod exposure;
+mod hiding;
 mod introduction;
 mod jobs;
 mod levels;
@@ -18,10 +20,12 @@ mod paper;
 mod portfolio;
 pub(super) mod renewal;
 mod review;
+mod seen;
 mod seen_by;
 mod steps;
 pub(super) mod upload;
 pub(super) mod visibility;
+mod wishes;
 
 use super::{admin::recognising, dates, form, frame, labels, parts, places, sent, site, words};
 
@@ -55,14 +59,19 @@ screens! { v:
     post "/profile/upload" Local [Independent] => upload::add(&v.site, v.language, v.sent).await,
     get "/stay" Local => renewal::show(&v.site, &form::Form::new(v.language)).await,
     post "/stay" Local [Independent] => renewal::renew(&v.site, form::Form::of(v.language, v.sent)).await,
+    get "/seen" Local => seen::show(&v.site, v.language).await,
+    post "/seen" Local [Independent] => seen::hide(&v.site, &v.sent).await,
     get "/seen-by" Local => seen_by::show(&v.site, v.language, &v.sent).await,
     post "/seen-by" Local => seen_by::recall(&v.site, v.language, &v.sent).await,
     get "/seen-by/{entry}/receipt.json" Local => seen_by::receipt(&v.site, v.number(1)).await,
-    get "/start/check" Local => steps::check(&v.site, v.language).await,
+    get "/start/check" Local => steps::check(&v.site, v.language, &v.sent).await,
     post "/start/check" Local => steps::save(&v.site, form::Form::of(v.language, v.sent)).await,
     get "/start/cv" Local => steps::cv(&v.site, &form::Form::new(v.language)).await,
     post "/start/cv" Local [Independent] => steps::read_cv(&v.site, v.language, v.sent).await,
-    get "/start/title" Local => steps::cv(&v.site, &form::Form::new(v.language)).await,
+    get "/start/hide" Local => hiding::show(&v.site, form::Form::of(v.language, v.sent)).await,
+    post "/start/hide" Local [Independent] => hiding::save(&v.site, form::Form::of(v.language, v.sent)).await,
+    get "/start/hide/names" Local => hiding::suggest(&v.site, &v.sent).await,
+    get "/start/title" Local => steps::title(&v.site, &form::Form::new(v.language)).await,
     post "/start/title" Local [Independent] => steps::read_title(&v.site, form::Form::of(v.language, v.sent)).await,
     ; computer:
     get "/start" Local => steps::invitation(&v.site, &form::Form::new(v.language)).await,

@@ -62,7 +62,7 @@ async fn draw(site: &Site, form: &Form, asked: &Sent) -> Outcome {
     };
     let certificates =
         certificates(site, language, asked.get("from").parse().unwrap_or(0), status.credentials).await?;
-    let title = language.say("nav-profile");
+    let (title, fields) = (language.say("nav-profile"), editor::fields(site, form, false, None));
     let body = html! {
         div.head { h1 { (title) } p { (language.say("profile-what")) } }
         @if !asked.get("saved").is_empty() { p role="status" { (parts::tag("good", &language.say("profile-saved"))) } }
@@ -76,7 +76,9 @@ async fn draw(site: &Site, form: &Form, asked: &Sent) -> Outcome {
         }
         (confirmed(site, language, status.credentials).await?)
         form.flow.narrow #terms method="post" action="/profile" data-draft {
-            (editor::fields(site, form))
+            (form.summary())
+            (fields.wishes)
+            details #details open[fields.is_rest_faulty] data-wide { summary { (language.say("profile-details")) } div.flow { (fields.rest) } }
             p.actions.stays-in-view { button.main-action { (language.say("profile-save")) } }
         }
         (certificates)

@@ -1,6 +1,6 @@
 //! The profile form's job titles and keywords in the owner's own words.
 //!
-//! They are free text that anybody can read, so new ones are a choice between two equal buttons, `words`. `proposed` lists the
+//! Without a hub anybody can read them, so new ones are a choice between two equal buttons, `words`. `proposed` lists the
 //! keywords beside these, `offer-own-title` and `offer-keyword` the other words that the form shows. `own-title` and `keyword`
 //! are the ticks. The first title is the form's job title.
 
@@ -68,24 +68,32 @@ fn is_discreet(form: &Form) -> bool {
     !form.sent.get("discreet").is_empty()
 }
 
-/// The buttons that end the first steps' form.
+/// Whether the first steps' form ends in that choice. A member's words are for employers, and she confirms them on the preview.
+pub(super) fn is_asked(form: &Form, is_member: bool) -> bool {
+    !is_member && !form.sent.get("asks-words").is_empty()
+}
+
+/// The proposed keywords.
+pub(super) fn proposed(form: &Form) -> Markup {
+    html! {
+        @if is_discreet(form) { p.hint { (form.language.say("profile-words-discreet")) } }
+        (ticks(form, "proposed", "keyword"))
+    }
+}
+
+/// The two buttons.
 pub(super) fn choice(form: &Form) -> Markup {
     let (language, asked) = (form.language, form.sent.get("asks-words"));
     html! {
-        @if asked.is_empty() {
-            @if is_discreet(form) { p.hint { (language.say("profile-words-discreet")) } }
-            p.actions { button.main-action { (language.say("start-save")) } }
-        } @else {
-            fieldset.flow #words {
-                legend.label { (language.say("start-words")) }
-                (editor::hidden(form, "asks-words"))
-                @if asked == "title" { p.hint { (language.say("start-words-title")) } }
-                (ticks(form, "proposed", "keyword"))
-                p.hint #words-hint { (language.say("start-words-hint")) }
-                p.actions.equal {
-                    button name="words" value="with" aria-describedby="words-hint" { (language.say("start-words-with")) }
-                    button name="words" value="without" { (language.say("start-words-without")) }
-                }
+        fieldset.flow #words {
+            legend.label { (language.say("start-words")) }
+            (editor::hidden(form, "asks-words"))
+            @if asked == "title" { p.hint { (language.say("start-words-title")) } }
+            (proposed(form))
+            p.hint #words-hint { (language.say("start-words-hint")) }
+            p.actions.equal {
+                button name="words" value="with" aria-describedby="words-hint" { (language.say("start-words-with")) }
+                button name="words" value="without" { (language.say("start-words-without")) }
             }
         }
     }

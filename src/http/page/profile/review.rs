@@ -1,4 +1,4 @@
-//! "Check what employers will see", and publishing no more than that.
+//! The one preview, and publishing no more than that.
 
 use knackmesh_protocol::{
     consent::Present,
@@ -11,11 +11,13 @@ use maud::{Markup, html};
 
 use super::{
     card::{self, Card, Titles},
+    audience::Audience,
     changes, dates, exposure,
     form::Form,
+    hiding,
     levels, notifying,
     parts::{self, Names},
-    renewal,
+    renewal, seen,
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
     steps,
@@ -33,7 +35,7 @@ use crate::{
     },
     client::publication::review::{Approval, Approved, digest},
     clock::now,
-    page::{admin, labels::Labels, shown::Shown},
+    page::{admin, labels::Labels},
 };
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1000;
@@ -50,11 +52,28 @@ pub(super) async fn show(site: &Site, language: Language, asked: Sent) -> Outcom
     if site.home().replaced_by()?.is_some() {
         return Ok(Answer::Go("/profiles".to_owned()));
     }
+    if lacks_job(site).await? {
+        return Ok(Answer::Go("/start/cv".to_owned()));
+    }
+    if hiding::is_due(site).await? {
+        return Ok(Answer::Go(hiding::PLACE.to_owned()));
+    }
     let mut form = Form::of(language, asked);
     if !form.sent.get("seen").is_empty() && form.sent.all("show").next().is_none() {
         form.fault("", language.say("review-nothing-ticked"));
     }
     draw(site, &form).await
+}
+
+/// Whether she has neither published nor said anything of her work. Searches by job would miss her certificates.
+async fn lacks_job(site: &Site) -> Result<bool, Error> {
+    if site.status().await?.published_until.is_some()
+        || !site.client().wallet().profile(ProfileOrder::default()).await?.claims.is_empty()
+    {
+        return Ok(false);
+    }
+    let draft = site.client().publication().review(None, Vec::new()).await?;
+    Ok(draft.is_none_or(|draft| !draft.content.claims().iter().any(|claim| claim.skill().is_occupation())))
 }
 
 async fn draw(site: &Site, form: &Form) -> Outcome {
@@ -77,39 +96,33 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
         Card::of(site, language, label.clone(), content).with_titles(&titles).render(language)
     };
     let unpublished = state.changes(preview.as_ref().map(|preview| &preview.content));
-    let changes = changes::list(site, language, &state, &unpublished).await?;
-    let levels = levels::choices(site, language, sent.get("step")).await?;
     let is_step = !sent.get("step").is_empty();
-    let asked = if is_step { notifying::fields(site, form, false).await? } else { Markup::default() };
-    let title = language.say(if asked.0.is_empty() { "review-title" } else { "notify-title" });
-    let place = if is_step { steps::place() } else { "/profile" };
-    let what = match (hubs.iter().any(|hub| hub.members_only), &state.published) {
-        (true, _) => language.with("review-members", [("hub", labels(&hubs).into())]),
-        (false, Some(_)) => language.say("review-what"),
-        (false, None) => language.say("review-unpublished"),
-    };
+    let (title, place) = (language.say("review-title"), if is_step { steps::place() } else { "/profile" });
     let head = html! {
-        @if !is_step { div.head { h1 { (title) } p { (what) } } }
-        @else { (steps::head(language, 4, &title, &if asked.0.is_empty() { what.clone() } else { language.say("notify-what") })) }
+        @if is_step { (steps::progress(language, 3, !hubs.is_empty())) }
+        div.head { h1 { (title) } p { (language.say("review-what")) } }
         (form.summary())
-        (changes)
-        (levels)
+        (seen::aftermath(site, language))
+        (changes::list(site, language, &state, &unpublished).await?)
+        (levels::choices(site, language, sent.get("step")).await?)
     };
     let live = html! {
         @if let Some(content) = state.published.as_ref().filter(|_| !unpublished.is_empty()) {
-            section.shown aria-labelledby="published" {
-                h2 #published { (language.say("review-published")) }
+            details {
+                summary { (language.say("review-published")) }
                 div.flow {
                     p { (language.say("review-published-why")) }
                     (card(content))
-                    form method="post" action="/hide" { button { (language.say("home-hide")) } }
+                    button form="pause" { (language.say("home-hide")) }
                 }
             }
         }
     };
+    let other_forms = html! { (exposure::form(sent)) @if !live.0.is_empty() { form #pause hidden method="post" action="/hide" {} } };
     let exposed = site.client().privacy().exposure(preview.as_ref().map(|preview| &preview.content)).await?;
-    let warnings = exposed.warnings.clone();
-    let (is_discreet, exposed) = (exposed.discreet, exposure::section(language, &exposed));
+    let (warnings, is_discreet) = (exposed.warnings.clone(), exposed.discreet);
+    let (links_profiles, exposed) =
+        (exposed.facts.iter().any(|fact| fact.links_profiles()), exposure::section(language, &exposed));
     let Some(preview) = preview else {
         let body = html! {
             (head)
@@ -118,87 +131,89 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
                 p { (language.say("review-empty-why")) }
                 a.button.main-action href="/start/cv" { (language.say("home-create")) }
             }
-            @if is_discreet { (exposed) (exposure::form(sent)) }
+            @if is_discreet { (exposed) }
             (live)
+            (other_forms)
         };
         return Screen::with_form(title, "/profile", form, body);
     };
     let all = preview.all.as_ref().unwrap_or(&preview.content);
-    let held = site.client().wallet().profile(ProfileOrder::default()).await?.claims;
+    let profile = site.client().wallet().profile(ProfileOrder::default()).await?;
+    let (held, labels) = (&profile.claims, Labels::new(site, language));
     let is_title = |id: &SkillId| is_discreet && licence::is_named_credential(id);
     let excess = held.iter().filter(|row| all.claim(&row.skill).is_none() && !is_title(&row.skill));
-    let excess: Vec<String> = excess.map(|row| Labels::new(site, language).of(&row.skill)).collect();
-    let mut unticked = site.profile().licences.clone();
+    let excess: Vec<String> = excess.map(|row| labels.of(&row.skill)).collect();
+    let mut unticked = site.profile().draft.as_ref().map(|draft| draft.skills.clone()).unwrap_or_default();
     unticked.retain(|one| {
-        is_step && all.claim(&one.skill).is_none() && held.iter().all(|row| row.skill != one.skill)
+        licence::is_exact(&one.skill) && all.claim(&one.skill).is_none() && held.iter().all(|row| row.skill != one.skill)
     });
-    let unticked: Vec<String> =
-        unticked.iter().map(|one| Labels::new(site, language).of(&one.skill)).collect();
-    // Somebody who came for a certificate has not been asked for her job, and searches by job would miss her.
-    let lacks_job =
-        !is_step && held.is_empty() && !all.claims().iter().any(|claim| claim.skill().is_occupation());
+    let unticked: Vec<String> = unticked.iter().map(|one| labels.of(&one.skill)).collect();
     let renewing = site.client().call(GetRenewal {}).await?;
     let is_visitor = site.client().hub().is_visitor().await?;
-    let fold = |name: &str, is_open: bool, body: Markup| html! { details open[is_open] data-wide { summary { (language.say(name)) } (body) } };
+    let asked = if is_step { notifying::fields(site, form, false).await? } else { Markup::default() };
+    let audience = Audience::read(site, sent).await?;
+    let (is_public, offers) = (audience.is_public(), offers.unwrap_or_default());
+    // Among confirmed employers, a school's proof tells nobody anything new.
+    let shows_proofs = is_public || offers.iter().any(|offer| offer.chosen && !offer.proposed);
+    let days = chosen_days(form, days_offered(&hubs), renewing);
+    let until = days.parse::<u64>().ok().filter(|days| days_offered(&hubs).contains(days));
+    let until = until.map(|days| now().plus_ms(days * DAY_MS)).or(status.published_until);
+    let is_open = form.is_faulty("for") || preview.all.is_some() || preview.present != Present::default() && has_policy;
     let body = html! {
         (head)
-        @if lacks_job {
-            div.note.care { p { (language.say("review-no-job")) } p { a.button.main-action href="/start/cv" { (language.say("review-add-job")) } } }
-        }
-        form.flow method="post" action="/others-see" data-draft[is_step] {
+        form.steps method="post" action="/others-see" data-draft[is_step] {
             input type="hidden" name="seen" value=(digest(all));
-            (audience(language, &hubs))
             input type="hidden" name="step" value=(sent.get("step"));
+            (audience.shown(language))
+            (audience.mark())
+            div.onward {
+                button.main-action { (language.say("review-publish")) }
+                @if let Some(until) = until { small { (language.with("review-publish-why", [("until", dates::day(language, until).into())])) } }
+            }
             @if is_visitor { (form.field("invitation", "app-invitation").secret().hint("review-visitor").required()) }
-            @if !asked.0.is_empty() { div.flow.narrow { (asked) } p { (what) } }
-            div.split {
-                div.flow {
-                    (super::introduction::warnings(language, all, &preview.content, &warnings))
-                    section.shown aria-labelledby="shown" {
-                        h2 #shown { (language.say(if unpublished.is_empty() { "review-card" } else { "review-draft" })) }
-                        div.flow { (card(&preview.content)) (issuers(site, language, &preview.content, &names, &titles)) }
-                    }
-                    @if !unticked.is_empty() {
-                        p.note.care {
-                            (language.with("review-unticked", [("names", unticked.join(", ").into())])) " "
-                            a href="/start/check#licences" { (language.say("review-unticked-back")) }
-                        }
-                    }
-                    @if !excess.is_empty() { p.note.care { (language.with("review-excess", [("names", excess.join(", ").into())])) } }
-                    p { a href=(if is_step { "/start/check" } else { "/profile" }) { (language.say("review-edit")) } }
+            (super::introduction::warnings(language, all, &preview.content, &warnings))
+            section.shown.preview aria-labelledby="shown" {
+                h2 #shown { (parts::line_icon("tab-seen")) (audience.heading(language)) }
+                div {
+                    a.edit href=(if is_step { "/start/check?edit=yes#details" } else { "/profile" }) { (language.say("review-edit")) }
+                    (card(&preview.content))
                 }
-                (fold("review-fold-private", false, stays(language, !preview.content.introduction().text().is_empty())))
+                p { (audience.footnote(language, preview.card.is_some())) }
             }
-            (proofs(language, &offers.unwrap_or_default(), &names))
-            (fold("review-fold-discreet", is_discreet || !sent.get("count").is_empty(), exposed))
-            (fold("review-fold-duration", form.is_faulty("for"), duration(form, &status, days_offered(&hubs), renewing)))
-            @if !hubs.is_empty() { (fold("hubs-sees", false, through_hubs(language, &hubs))) }
-            p.actions {
-                button.main-action[!lacks_job] { (language.say("review-publish")) }
-                span.soft { (language.say("review-publish-why")) }
+            @if !unticked.is_empty() {
+                p.note.care {
+                    (language.with("review-unticked", [("names", unticked.join(", ").into())])) " "
+                    a href="/start/check?edit=yes#licences" { (language.say("review-unticked-back")) }
+                }
             }
-            (renewal::retention(language))
-            div {
-                (selection(site, language, &preview, &titles))
-                @if has_policy { (policy(language, preview.present)) }
-                @else { input type="hidden" name="present" value=(Present::Ask.name()); }
-                (record(language, &preview))
+            @if !excess.is_empty() { p.note.care { (language.with("review-excess", [("names", excess.join(", ").into())])) } }
+            (audience.ticks(labels, &preview, &profile.particulars))
+            @if shows_proofs { (proofs(language, &offers, &names)) }
+            @if !asked.0.is_empty() { div.flow { h2.label { (language.say("notify-title")) } (asked) } }
+            @if is_public || is_discreet || links_profiles {
+                details open[is_discreet || links_profiles] data-wide { summary { (language.say("review-fold-discreet")) } (exposed) }
             }
+            details #options open[is_open] {
+                summary { (language.say(if hubs.is_empty() { "review-fold-duration" } else { "review-fold-audience" })) }
+                div.flow {
+                    (audience.choice(form))
+                    (duration(form, &status, days_offered(&hubs), renewing))
+                    @if !shows_proofs { (proofs(language, &offers, &names)) }
+                    (issuers(site, language, &preview.content, &names, &titles))
+                    (selection(site, language, &preview, &titles))
+                    @if has_policy { (policy(language, preview.present)) }
+                    @else { input type="hidden" name="present" value=(Present::Ask.name()); }
+                    @if !hubs.is_empty() { details { summary { (language.say("hubs-sees")) } (through_hubs(language, &hubs)) } }
+                    (renewal::retention(language))
+                    p { a href="/profiles" { (language.say("profiles-link")) } }
+                    (record(language, &preview))
+                }
+            }
+            (live)
         }
-        (exposure::form(sent))
-        (live)
+        (other_forms)
     };
     Screen::with_form(title, place, form, body)
-}
-
-/// Who can read what is published. The card itself is compared when it is approved.
-fn audience(language: Language, hubs: &[Membership]) -> Shown {
-    let is_for_members = hubs.iter().any(|hub| hub.members_only);
-    let now = match is_for_members {
-        true => language.with("review-members", [("hub", labels(hubs).into())]),
-        false => language.say("review-what"),
-    };
-    Shown::new().fact("audience", &is_for_members, now)
 }
 
 fn claim_name(site: &Site, language: Language, content: &Content, claim: &Claim, titles: &Titles) -> String {
@@ -251,7 +266,7 @@ fn proofs(language: Language, offers: &[ProofOffer], names: &Names) -> Markup {
     }
 }
 
-fn choice(name: &str, value: &str, is_chosen: bool, title: &str, why: &str) -> Markup {
+pub(super) fn choice(name: &str, value: &str, is_chosen: bool, title: &str, why: &str) -> Markup {
     html! {
         label.choice {
             input type="radio" name=(name) value=(value) checked[is_chosen];
@@ -260,10 +275,17 @@ fn choice(name: &str, value: &str, is_chosen: bool, title: &str, why: &str) -> M
     }
 }
 
-fn duration(form: &Form, status: &StatusReport, offered: [u64; 3], renewing: Renewal) -> Markup {
+/// The value of the field `for`.
+fn chosen_days(form: &Form, offered: [u64; 3], renewing: Renewal) -> String {
     let last = renewing.period_ms.map(|ms| ms / DAY_MS).filter(|days| offered.contains(days));
-    let (language, default) = (form.language, last.unwrap_or(offered[0]).to_string());
-    let chosen = Some(form.sent.get("for")).filter(|days| !days.is_empty()).unwrap_or(&default);
+    match form.sent.get("for") {
+        "" => last.unwrap_or(offered[0]).to_string(),
+        days => days.to_owned(),
+    }
+}
+
+fn duration(form: &Form, status: &StatusReport, offered: [u64; 3], renewing: Renewal) -> Markup {
+    let (language, chosen) = (form.language, chosen_days(form, offered, renewing));
     html! {
         fieldset id="for" {
             legend.label { (language.say("review-duration")) }
@@ -337,27 +359,14 @@ fn labels(hubs: &[Membership]) -> String {
 
 /// What publishing through a hub means.
 fn through_hubs(language: Language, hubs: &[Membership]) -> Markup {
-    let is_public = hubs.iter().all(|hub| !hub.members_only);
     html! {
         section.note.care aria-labelledby="through-hub" {
             h2 #through-hub { (language.with("review-hub", [("hub", labels(hubs).into())])) }
             ul {
                 li { (language.say("review-hub-offline")) }
-                li { (language.say(if is_public { "review-hub-membership" } else { "review-hub-members-only" })) }
+                li { (language.say("review-hub-membership")) }
                 @for name in ["review-hub-cannot", "review-hub-can", "review-hub-hiding"] { li { (language.say(name)) } }
             }
-        }
-    }
-}
-
-fn stays(language: Language, has_introduction: bool) -> Markup {
-    html! {
-        div.flow {
-            section.stays {
-                h2 { (language.say("review-private")) }
-                ul { @for name in [if has_introduction { "review-private-name-unless" } else { "review-private-name" }, "review-private-cv", "review-private-rest"] { li { (language.say(name)) } } }
-            }
-            p { a href="/profiles" { (language.say("profiles-link")) } }
         }
     }
 }
@@ -386,7 +395,11 @@ pub(super) async fn publish(site: &Site, language: Language, sent: Sent) -> Outc
     let mut form = Form::of(language, sent);
     let hubs = site.client().publication().hubs().await?;
     let offered = days_offered(&hubs);
-    form.check(&audience(language, &hubs));
+    let audience = Audience::read(site, &form.sent).await?;
+    form.check(&audience.shown(language));
+    if audience.widens_unseen(&form.sent) {
+        form.fault("", language.say("audience-check-public"));
+    }
     let lease_ms = match form.sent.get("for") {
         "same" => site.status().await?.published_until.map(|until| until.since_ms(now())),
         days => days.parse::<u64>().ok().filter(|days| offered.contains(days)).map(|days| days * DAY_MS),
@@ -399,8 +412,8 @@ pub(super) async fn publish(site: &Site, language: Language, sent: Sent) -> Outc
     let seen = form.sent.get("seen").to_owned();
     let proofs_from = form.sent.all("proof").map(str::to_owned).collect();
     let claims = form.sent.claims("show").iter().filter_map(|id| id.parse().ok()).collect();
-    let approval =
-        Approval { seen, unseen: ids("unseen"), claims, proofs_from, lease_ms, present, visibility: None };
+    let visibility = Some(audience.into_visibility());
+    let approval = Approval { seen, unseen: ids("unseen"), claims, proofs_from, lease_ms, present, visibility };
     if !form.has_faults() && !form.sent.get("invitation").is_empty() {
         admin::hubs::accept_as_visitor(site, &mut form).await?;
     }
@@ -411,7 +424,11 @@ pub(super) async fn publish(site: &Site, language: Language, sent: Sent) -> Outc
         return draw(site, &form).await;
     }
     renewal::save_every_visit(site, &form.sent).await?;
-    match site.client().publication().publish_approved(approval).await {
+    let approved = site.client().publication().publish_approved(approval).await;
+    if matches!(approved, Ok(Approved::Published)) {
+        site.profile().draft = None;
+    }
+    match approved {
         Ok(Approved::Published) if form.sent.get("step").is_empty() => {
             return Ok(Answer::Go("/home".to_owned()));
         }

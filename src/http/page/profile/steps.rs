@@ -1,14 +1,15 @@
-//! The first steps to a published profile: the invitation, a job title or a CV, and "Is this right?".
+//! The first steps to a published profile: the invitation, a CV or a job title, and her wishes. `hiding` and `review` follow.
 
-use knackmesh_protocol::{limits::KEPT_CV_BYTES_MAX, vocabulary::licence};
+use knackmesh_protocol::limits::KEPT_CV_BYTES_MAX;
 use maud::{Markup, html};
 
 use super::{
     checklist, editor,
     form::Form,
+    hiding,
     labels::{self, Wanted},
-    own_words,
-    parts::tag,
+    notifying, own_words,
+    parts::{line_icon, tag},
     places,
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
@@ -16,22 +17,22 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::{Error, Exit, inquiry::KeepReply},
+    api::{Error, Exit, inquiry::KeepReply, place::GetPlace},
     client::{
         inquiry::{Acceptance, Attachment},
         invitation::InvitationKind,
         issuer::CollectionState,
         wallet::{ImportOutcome, draft::ProfileDraft},
     },
-    page::{admin::hubs, app, issuer::collecting, shown::Shown},
+    page::{admin::hubs, inquiry::reply, issuer::collecting, shown::Shown},
     system::is_browser,
 };
 
-/// A step's number, title and introduction.
-pub(super) fn head(language: Language, step: u8, title: &str, what: &str) -> Markup {
-    // In the phone app the invitation is no step.
-    let [step, all] = [step, 4].map(|number| number - u8::from(is_browser()));
-    html! { div.head { span.step { (language.with("start-step", [("n", step.into()), ("all", all.into())])) } h1 { (title) } p { (what) } } }
+/// How far she has come: wishes, whom a member hides from, and the preview.
+pub(super) fn progress(language: Language, step: u8, is_member: bool) -> Markup {
+    let all = 2 + u8::from(is_member);
+    let label = language.with("start-step", [("n", step.min(all).into()), ("all", all.into())]);
+    html! { div.progress role="img" aria-label=(label) { @for number in 1..=all { i.on[number <= step] {} } } }
 }
 
 /// The phone app's first steps have no menu.
@@ -48,7 +49,7 @@ pub(super) async fn invitation(site: &Site, form: &Form) -> Outcome {
     let (language, is_connected) = (form.language, !form.has_faults() && site.status().await?.peers > 0);
     let title = language.say("start-invitation-title");
     let body = html! {
-        (head(language, 1, &title, &language.say("start-invitation-what")))
+        div.head { h1 { (title) } p { (language.say("start-invitation-what")) } }
         @if is_connected {
             p.actions { (tag("good", &language.say("start-connected"))) a.button.main-action href="/start/cv" { (language.say("start-continue")) } }
         }
@@ -100,35 +101,74 @@ pub(super) async fn connect(site: &Site, mut form: Form) -> Outcome {
     if form.has_faults() { invitation(site, &form).await } else { go("/start/cv") }
 }
 
-pub(super) async fn cv(site: &Site, form: &Form) -> Outcome {
-    let (language, is_connected) = (form.language, site.status().await?.peers > 0);
+/// Who she is to her hub, once a code has shown that it is she.
+async fn member_card(site: &Site) -> Result<Markup, Error> {
     let mut collected = site.client().wallet().collections().await?;
     collected.retain(|collection| collection.state == CollectionState::Collected);
-    let title = language.say("start-title-title");
-    let body = html! {
-        (head(language, 2, &title, &language.say("start-title-what")))
-        @if is_connected && !is_browser() { p { (tag("good", &language.say("start-connected"))) } }
-        @for name in collected.iter().filter_map(|collection| collection.achievement.as_deref()) {
-            p { (tag("good", &language.with("start-collected", [("name", name.into())]))) }
+    let (name, address) = (reply::known_name(site).await?, notifying::confirmed_address(site).await?);
+    Ok(html! {
+        @if !collected.is_empty() {
+            div.badge-card {
+                @if !name.is_empty() { b { (name) } }
+                @if !address.is_empty() { small { (address) } }
+                @for title in collected.iter().filter_map(|collection| collection.achievement.as_deref()) { (tag("good", title)) }
+            }
         }
+    })
+}
+
+pub(super) async fn cv(site: &Site, form: &Form) -> Outcome {
+    let (language, is_connected) = (form.language, site.status().await?.peers > 0);
+    let (is_newcomer, hub) = { let memory = site.profile(); (memory.is_newcomer, memory.hub_name.clone()) };
+    let title = language.say("start-title");
+    let body = html! {
+        div.welcome #welcome data-live="news" {
+            h1 { (title) }
+            @if !hub.is_empty() { p { (language.with("start-hub", [("hub", hub.into())])) } }
+            (member_card(site).await?)
+        }
+        @if is_connected && !is_browser() { p { (tag("good", &language.say("start-connected"))) } }
         (collecting::waiting(site, language).await?)
         (form.summary())
+        (crate::page::parts::model_warning(site, language))
+        form.steps method="post" action="/start/cv" enctype="multipart/form-data" {
+            ul.promises {
+                @for (icon, name) in [("sheet", "cv"), ("clock", "wishes"), ("tab-messages", "answers")] {
+                    li { span { (line_icon(icon)) } div { b { (language.say(&format!("start-{name}"))) } " " small { (language.say(&format!("start-{name}-how"))) } } }
+                }
+            }
+            (form.at("files"))
+            div.onward {
+                label.button.main-action.file-button {
+                    (language.say("start-cv-choose"))
+                    input #files type="file" name="files" multiple required data-submit;
+                }
+                button data-no-script { (language.say("start-cv-read")) }
+                a.button href="/start/title" { (language.say("start-without-cv")) }
+                @if is_newcomer {
+                    small { a href="/sign-in" { (language.say("app-have-key")) } " · " a href="/restore" { (language.say("restore")) } }
+                } @else if is_browser() { small { a href="/home" { (language.say("not-now")) } } }
+            }
+        }
+    };
+    Screen::with_form(title, place(), form, body)
+}
+
+/// For somebody without a CV that can be read.
+pub(super) async fn title(site: &Site, form: &Form) -> Outcome {
+    let (language, title) = (form.language, form.language.say("start-title-title"));
+    let town = site.client().call(GetPlace).await?.town.filter(|_| !form.has_faults());
+    let mut known = Form::new(language);
+    known.sent.set("town", town.map(|town| places::town_value(language, town)).unwrap_or_default());
+    let body = html! {
+        div.head { h1 { (title) } }
+        (form.summary())
         @if !form.sent.get("photo").is_empty() { p.note role="status" { (language.say("start-cv-photo")) } }
-        form.flow.narrow method="post" action="/start/title" data-draft {
+        form.steps method="post" action="/start/title" data-draft {
             (labels::picker(form, "title", "profile-title", Wanted::Occupation).hint("start-title-hint").required())
-            (places::town_field(form, "town", "places-town"))
-            p.actions { button.main-action { (language.say("start-continue")) } }
-            (app::newcomer(site, language))
+            (places::town_field(if town.is_some() { &known } else { form }, "town", "places-town"))
+            div.onward { button.main-action { (language.say("start-continue")) } }
         }
-        form.flow.narrow method="post" action="/start/cv" enctype="multipart/form-data" {
-            h2 { (language.say("start-cv-title")) }
-            p.soft { (language.say("start-cv-what")) }
-            (crate::page::parts::model_warning(site, language))
-            (upload::drop_zone(form, "start-cv-title", "start-cv-kinds"))
-            p { button data-no-script { (language.say("start-cv-read")) } }
-        }
-        @if site.profile().newcomer_at.is_some() { p { a href="/restore" { (language.say("restore")) } } }
-        @else if is_browser() { p { a href="/home" { (language.say("not-now")) } } }
     };
     Screen::with_form(title, place(), form, body)
 }
@@ -147,7 +187,7 @@ pub(super) async fn read_cv(site: &Site, language: Language, sent: Sent) -> Outc
     if files.first().is_some_and(|file| file.image_type().is_some()) {
         keep(Some(files.swap_remove(0))).await?;
         form.sent.set("photo", "yes");
-        return cv(site, &form).await;
+        return title(site, &form).await;
     }
     for error in received.report.errors() {
         form.error("files", error);
@@ -162,7 +202,7 @@ pub(super) async fn read_title(site: &Site, mut form: Form) -> Outcome {
     let (title, language) = (form.required("title"), form.language.tag());
     let town = places::read_town(&mut form, "town");
     if form.has_faults() {
-        return cv(site, &form).await;
+        return self::title(site, &form).await;
     }
     let draft =
         site.work(move |site| ProfileDraft::of_typed_in(Some(language), &title, site.vocabulary())).await?;
@@ -170,34 +210,45 @@ pub(super) async fn read_title(site: &Site, mut form: Form) -> Outcome {
     go("/start/check")
 }
 
-pub(super) async fn check(site: &Site, language: Language) -> Outcome {
-    let skills = site.profile().licences.clone();
-    let draft =
-        site.profile().draft.clone().unwrap_or_else(|| ProfileDraft { skills, ..ProfileDraft::default() });
-    draw_check(site, &editor::filled(site, language, Some(&draft)).await?).await
+/// Her wishes. With `edit`, she has come back from the preview for everything else.
+pub(super) async fn check(site: &Site, language: Language, asked: &Sent) -> Outcome {
+    let draft = site.profile().draft.clone();
+    let mut form = editor::filled(site, language, draft.as_ref()).await?;
+    form.sent.set("edit", asked.get("edit"));
+    draw_check(site, &form).await
 }
 
 async fn draw_check(site: &Site, form: &Form) -> Outcome {
     let (language, draft) = (form.language, site.profile().draft.clone().unwrap_or_default());
-    let title = language.say("start-check-title");
-    let occupation = editor::ids(form, "was-title").pop();
+    let (publication, occupation) = (site.client().publication(), editor::ids(form, "was-title").pop());
+    let is_member = !publication.hubs().await?.is_empty();
     let asked = checklist::section(site, form, occupation.as_ref(), &editor::ids(form, "offer")).await?;
-    let found = match draft.stated() {
-        0 => String::new(),
-        count => language.with("upload-found", [("n", count.into())]) + " ",
-    };
-    let shown = saved_profile(site, language).await?;
+    let median = publication.outlook(occupation).await?.and_then(|outlook| outlook.pay);
+    let (fields, shown) = (editor::fields(site, form, true, median.as_ref()), saved_profile(site, language).await?);
+    let (title, asks_words) = (language.say("start-check-title"), own_words::is_asked(form, is_member));
     let body = html! {
-        (head(language, 3, &title, &(found + &language.say("start-check-what"))))
-        form.flow.narrow method="post" action="/start/check" data-draft {
+        (progress(language, 1, is_member))
+        div.head { h1 { (title) } }
+        (form.summary())
+        form.steps method="post" action="/start/check" data-draft {
             input type="hidden" name="asks-town" value="yes";
+            (editor::hidden(form, "edit"))
             (shown)
-            (editor::fields(site, form))
-            @if !draft.unread.is_empty() { p.hint { (language.with("upload-unread", [("names", draft.unread.join("; ").into())])) } }
-            @if !draft.ignored.is_empty() { p.hint { (language.with("upload-ignored", [("details", draft.ignored.join("; ").into())])) } }
+            (fields.wishes)
+            details #details open[fields.is_rest_faulty || !form.sent.get("edit").is_empty()] {
+                summary { (language.say("profile-details")) }
+                div.flow {
+                    @if draft.stated() > 0 { p.hint { (language.with("upload-found", [("n", draft.stated().into())])) } }
+                    (fields.rest)
+                    @if !asks_words { (own_words::proposed(form)) }
+                    @if !draft.unread.is_empty() { p.hint { (language.with("upload-unread", [("names", draft.unread.join("; ").into())])) } }
+                    @if !draft.ignored.is_empty() { p.hint { (language.with("upload-ignored", [("details", draft.ignored.join("; ").into())])) } }
+                    (asked)
+                }
+            }
             @if draft.is_cut { p.hint { (language.say("upload-cut")) } }
-            (asked)
-            (own_words::choice(form))
+            @if asks_words { (own_words::choice(form)) }
+            @else { div.onward { button.main-action { (language.say("start-continue")) } } }
         }
     };
     Screen::with_form(title, place(), form, body)
@@ -212,21 +263,24 @@ async fn saved_profile(site: &Site, language: Language) -> Result<Shown, Error> 
 
 pub(super) async fn save(site: &Site, mut form: Form) -> Outcome {
     form.check(&saved_profile(site, form.language).await?);
-    let needs_claim = site.status().await?.credentials == 0;
     if !form.sent.get("asks-town").is_empty()
         && ["town", "no-town"].iter().all(|name| form.sent.get(name).is_empty())
     {
         form.fault("town", form.language.say("start-town-needed"));
     }
-    editor::save(site, &mut form, needs_claim).await;
+    editor::save(site, &mut form, true).await;
     if !form.has_faults() {
         checklist::save(site, &mut form).await;
     }
     if form.has_faults() {
         return draw_check(site, &form).await;
     }
-    let mut mentioned = site.profile().draft.take().unwrap_or_default().skills;
-    mentioned.retain(|one| licence::is_exact(&one.skill));
-    site.profile().licences = mentioned;
-    go("/others-see?step=4")
+    // Until she publishes, the draft only lends its lines and its employers: what she has saved is not proposed again.
+    if let Some(draft) = &mut site.profile().draft {
+        (draft.town, draft.travel_km, draft.is_typed, draft.other_work) = (None, None, false, None);
+        draft.jobs.clear();
+        draft.languages.clear();
+    }
+    let is_asked = form.sent.get("edit").is_empty() && !site.client().publication().hubs().await?.is_empty();
+    go(&if is_asked { format!("{}?step=2", hiding::PLACE) } else { "/others-see?step=4".to_owned() })
 }

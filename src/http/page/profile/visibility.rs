@@ -1,11 +1,12 @@
 //! Home: am I visible, who is waiting for me, and which jobs are new.
 
-use knackmesh_protocol::{limits::LEASE_MAX_MS, time::Timestamp};
+use knackmesh_protocol::{consent::Readers, limits::LEASE_MAX_MS, time::Timestamp};
 use maud::{Markup, html};
 
 use super::{
     activity::{jobs, waiting},
-    dates,
+    dates, hiding,
+    parts::line_icon,
     site::{Answer, Outcome, Screen, Site},
     words::{Language, Translate},
 };
@@ -19,7 +20,7 @@ use crate::{
     },
     client::{partial::Partial, publication::WithdrawReport},
     clock::now,
-    page::{admin::hubs, issuer::collecting, profiles, tools::projects},
+    page::{admin::hubs, issuer::collecting, preferences::Preferences, profiles, tools::projects},
     system::is_browser,
 };
 
@@ -36,15 +37,65 @@ pub(crate) struct Hiding {
     until: Option<Timestamp>,
 }
 
+/// Whether she can be found, as a title and as the panel with its switch. On Home it has the screen's heading.
+pub(super) async fn standing(site: &Site, language: Language, is_heading: bool) -> Result<(String, Markup), Error> {
+    if let Some(removal) = crate::page::association::removal(site, language).await?.filter(|_| is_heading) {
+        return Ok(removal);
+    }
+    let (status, publication) = (site.status().await?, site.client().call(GetPublication).await?);
+    let has_hub = !site.client().publication().hubs().await?.is_empty();
+    let state = match status.published_until {
+        Some(until) if publication.obstacle.is_some() => obstructed(language, until, publication.obstacle),
+        Some(until) if has_hub && publication.shared => visible(language, until, &publication),
+        Some(until) if has_hub => unconnected(language, until, ("home-undeposited", "home-undeposited-why")),
+        Some(until) if status.peers > 0 => visible(language, until, &publication),
+        Some(until) if publication.shared => unconnected(language, until, ("home-offline", "home-offline-why")),
+        Some(until) => unconnected(language, until, ("home-unconnected", "home-unconnected-why")),
+        None => {
+            let is_only = site.client().profiles().published_others().await?.is_empty()
+                && status.published_elsewhere_until.is_none();
+            hidden(language, hidden_since(site).await?, has_profile(site, &status).await?, has_hub, is_only)
+        }
+    };
+    let heading = html! { (state.title) @if let Some(until) = &state.until { " " small { (until) } } };
+    let panel = html! {
+        section.standing.on[state.until.is_some()] #window aria-labelledby="state" data-live=[state.is_fresh.then_some("progress")] {
+            (line_icon(if state.until.is_some() { "tab-seen" } else { "unseen" }))
+            div {
+                @if is_heading { h1 #state { (heading) } } @else { strong #state { (heading) } }
+                (state.text)
+            }
+            (state.actions)
+        }
+        @if is_heading { (expiry(site, language, &publication).await?) }
+    };
+    Ok((state.title, panel))
+}
+
+#[derive(Default)]
+struct State {
+    title: String,
+    /// Only while she can be found.
+    until: Option<String>,
+    text: Markup,
+    actions: Markup,
+    /// Whether confirmations may arrive at any moment.
+    is_fresh: bool,
+}
+
+async fn has_profile(site: &Site, status: &StatusReport) -> Result<bool, Error> {
+    Ok(status.credentials > 0 || !site.client().wallet().profile(ProfileOrder::default()).await?.claims.is_empty())
+}
+
 pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
     let status = site.status().await?;
     let publication = site.client().call(GetPublication).await?;
-    let hiding = match status.published_until {
-        Some(_) => None,
-        None => hidden_since(site).await?,
-    };
-    let claims = site.client().wallet().profile(ProfileOrder::default()).await?.claims;
-    let has_profile = status.credentials > 0 || !claims.is_empty();
+    let is_upgraded = publication.is_audience_unconfirmed && status.published_until.is_some();
+    if is_upgraded && !Preferences::read(site.home()).was_led_to_hiding {
+        Preferences::change(site.home(), |preferences| preferences.was_led_to_hiding = true)?;
+        return Ok(Answer::Go(hiding::PLACE.to_owned()));
+    }
+    let has_profile = has_profile(site, &status).await?;
     let (waiting, jobs) = (waiting(site, language).await?, jobs(site, language, has_profile).await?);
     let (codes, hubs) = (collecting::waiting(site, language).await?, site.client().hub().list().await?);
     let has_hub = !site.client().publication().hubs().await?.is_empty();
@@ -52,29 +103,11 @@ pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
         None => site.client().profiles().published_others().await?,
         Some(_) => Vec::new(),
     };
-    let (title, window) = match status.published_until {
-        Some(until) if publication.obstacle.is_some() => obstructed(language, until, publication.obstacle),
-        Some(until) if has_hub && publication.shared => visible(language, until, &publication),
-        Some(until) if has_hub => unconnected(language, until, ("home-undeposited", "home-undeposited-why")),
-        Some(until) if status.peers > 0 => visible(language, until, &publication),
-        Some(until) if publication.shared => {
-            unconnected(language, until, ("home-offline", "home-offline-why"))
-        }
-        Some(until) => unconnected(language, until, ("home-unconnected", "home-unconnected-why")),
-        None => hidden(
-            language,
-            hiding,
-            has_profile,
-            has_hub,
-            others.is_empty() && status.published_elsewhere_until.is_none(),
-        ),
-    };
-    let removal = crate::page::association::removal(site, language).await?;
-    let (is_removed, (title, window)) = (removal.is_some(), removal.unwrap_or((title, window)));
-    let expiry = expiry(site, language, &publication).await?;
-    let window = html! { (window) @if !is_removed { (expiry) } };
+    let is_removed = crate::page::association::removal(site, language).await?.is_some();
+    let (title, standing) = standing(site, language, true).await?;
     let body = html! {
-        (window)
+        (standing)
+        @if is_upgraded { p.note.care { (language.say("home-upgraded")) " " a href="/others-see" { (language.say("changes-review")) } } }
         (collecting::arrived(site, language).await?)
         (waiting)
         (projects::overview(site, language, false).await?)
@@ -160,36 +193,29 @@ async fn hidden_since(site: &Site) -> Result<Option<Hiding>, Error> {
     Ok(Some(Hiding { at, asked, acknowledged, until: own.and_then(|own| own.until) }))
 }
 
-fn visible(language: Language, until: Timestamp, publication: &PublicationState) -> (String, Markup) {
-    let confirmed = publication.deposited_at.iter().filter(|hub| hub.confirmed);
-    let hubs = confirmed.map(|hub| hub.name.as_str()).collect::<Vec<_>>().join(", ");
-    let who = match publication
-        .readers
-        .is_some_and(|readers| readers != knackmesh_protocol::consent::Readers::Everybody)
-    {
-        true => language.with("home-visible-members", [("hub", hubs.as_str().into())]),
-        false => language.say("home-visible-who"),
-    };
-    let title = language.with("home-visible", [("until", dates::moment(language, until).into())]);
-    let window = html! {
-        section.window aria-labelledby="state" {
-            div.flow {
-                h1 #state { (title) }
-                p { strong { (who) } " " (language.say("home-visible-then")) }
-                @if !hubs.is_empty() && !is_browser() { p { (language.with("home-visible-hub", [("hub", hubs.as_str().into())])) } }
-            }
-            (panes(language, Some(until)))
-            form.actions method="post" action="/hide" {
-                button.switch role="switch" aria-checked="true" { (language.say("home-switch")) }
-                a href="/others-see" { (language.say("home-visible-more")) }
-            }
+fn pause(language: Language, more: Option<(&str, &str)>) -> Markup {
+    html! {
+        form.actions method="post" action="/hide" {
+            button { (language.say("home-hide")) }
+            @if let Some((address, name)) = more { a href=(address) { (language.say(name)) } }
         }
-    };
-    (title, window)
+    }
+}
+
+fn visible(language: Language, until: Timestamp, publication: &PublicationState) -> State {
+    let is_public = publication.readers.is_none_or(|readers| readers == Readers::Everybody);
+    let end = if until.since_ms(now()) > LEASE_MAX_MS { dates::day(language, until) } else { dates::moment(language, until) };
+    State {
+        title: language.say("home-visible"),
+        until: Some(language.with("home-visible-until", [("until", end.into())])),
+        text: html! { @if is_public { p { (language.say("home-visible-public")) } } },
+        actions: pause(language, None),
+        is_fresh: false,
+    }
 }
 
 /// Published, but a search would not find it.
-fn obstructed(language: Language, until: Timestamp, obstacle: Option<Obstacle>) -> (String, Markup) {
+fn obstructed(language: Language, until: Timestamp, obstacle: Option<Obstacle>) -> State {
     let (at, names) = match obstacle {
         Some(Obstacle::MailboxLost) => (until, ("home-not-visible", "hubs-lost-why")),
         Some(Obstacle::HubRestored) => (until, ("home-not-visible", "home-hub-restored-why")),
@@ -198,49 +224,21 @@ fn obstructed(language: Language, until: Timestamp, obstacle: Option<Obstacle>) 
         Some(Obstacle::NoContact) => (until, ("home-no-contact", "hubs-silent-why")),
         _ => (until, ("home-undeposited", "home-undeposited-why")),
     };
-    let title = language.say(names.0);
-    let window = html! {
-        section.window aria-labelledby="state" {
-            div.flow {
-                h1 #state { (title) }
-                p { (language.with(names.1, [("until", dates::moment(language, at).into())])) }
-            }
-            (panes(language, Some(until)))
-            form.actions method="post" action="/hide" {
-                button { (language.say("home-hide")) }
-                a href="/others-see" { (language.say("home-publish-again")) }
-            }
-        }
-    };
-    (title, window)
+    let actions = pause(language, Some(("/others-see", "home-publish-again")));
+    State { actions, ..unconnected(language, at, names) }
 }
 
 /// Published, with no other node to pass it on.
-fn unconnected(language: Language, until: Timestamp, (title, why): (&str, &str)) -> (String, Markup) {
-    let title = language.say(title);
-    let window = html! {
-        section.window aria-labelledby="state" {
-            div.flow {
-                h1 #state { (title) }
-                p { (language.with(why, [("until", dates::moment(language, until).into())])) }
-            }
-            (panes(language, Some(until)))
-            form.actions method="post" action="/hide" {
-                button { (language.say("home-hide")) }
-                a href="/settings#join" { (language.say("home-join")) }
-            }
-        }
-    };
-    (title, window)
+fn unconnected(language: Language, until: Timestamp, (title, why): (&str, &str)) -> State {
+    State {
+        title: language.say(title),
+        text: html! { p { (language.with(why, [("until", dates::moment(language, until).into())])) } },
+        actions: pause(language, Some(("/settings#join", "home-join"))),
+        ..State::default()
+    }
 }
 
-fn hidden(
-    language: Language,
-    hiding: Option<Hiding>,
-    has_profile: bool,
-    has_hub: bool,
-    is_only: bool,
-) -> (String, Markup) {
+fn hidden(language: Language, hiding: Option<Hiding>, has_profile: bool, has_hub: bool, is_only: bool) -> State {
     let is_unconfirmed = has_hub && hiding.is_some_and(|hiding| hiding.asked > 0 && hiding.acknowledged == 0);
     let title = language.say(match (is_unconfirmed, is_only) {
         (true, _) => "home-hiding",
@@ -250,30 +248,26 @@ fn hidden(
     // Confirmations come within seconds, or when a computer is switched on again.
     let is_fresh = hiding
         .is_some_and(|hiding| hiding.acknowledged < hiding.asked && now().since_ms(hiding.at) < FRESH_MS);
-    let window = html! {
-        section.window #window aria-labelledby="state" data-live=[is_fresh.then_some("progress")] {
-            div.flow {
-                h1 #state { (title) }
-                @match hiding {
-                    None => { p { (language.say("home-hidden-why")) } }
-                    Some(_) if is_unconfirmed => { p role="status" { (language.say("error-withdrawal-unconfirmed")) } }
-                    // The Privacy screen lists no hub among the recipients.
-                    Some(hiding) if has_hub => { p role="status" { (confirmed(language, hiding)) } }
-                    Some(hiding) => { p role="status" { (confirmed(language, hiding)) " " a href="/seen-by#deleted" { (language.say("home-hidden-who")) } } }
-                }
-            }
-            (panes(language, None))
-            @if has_profile {
-                form.actions method="get" action="/stay" {
-                    button.switch.off role="switch" aria-checked="false" { (language.say("home-switch")) }
-                    a href="/others-see" { (language.say("changes-review")) }
-                }
-            } @else {
-                p.actions { a.button.switch.off href="/start" { (language.say("home-create")) } }
-            }
+    let text = html! {
+        @match hiding {
+            None => { p { (language.say("home-hidden-why")) } }
+            Some(_) if is_unconfirmed => { p role="status" { (language.say("error-withdrawal-unconfirmed")) } }
+            // The Privacy screen lists no hub among the recipients.
+            Some(hiding) if has_hub => { p role="status" { (confirmed(language, hiding)) } }
+            Some(hiding) => { p role="status" { (confirmed(language, hiding)) " " a href="/seen-by#deleted" { (language.say("home-hidden-who")) } } }
         }
     };
-    (title, window)
+    let actions = html! {
+        @if has_profile {
+            form.actions method="get" action="/stay" {
+                button { (language.say("home-switch")) }
+                a href="/others-see" { (language.say("changes-review")) }
+            }
+        } @else {
+            p.actions { a.button.main-action href="/start" { (language.say("home-create")) } }
+        }
+    };
+    State { title, until: None, text, actions, is_fresh }
 }
 
 /// How many confirmed a withdrawal, and what happens where nobody did.
@@ -293,32 +287,6 @@ fn confirmed(language: Language, hiding: Hiding) -> String {
         }
         None => said,
     }
-}
-
-fn panes(language: Language, until: Option<Timestamp>) -> Markup {
-    const LIT: [&str; 5] = ["", "q1", "q2", "q3", "on"];
-    let panes = match until.filter(|until| until.since_ms(now()) > LEASE_MAX_MS) {
-        Some(until) => fortnights(language, until),
-        None => dates::panes(language, until),
-    };
-    html! {
-        ol.panes aria-hidden="true" {
-            @for (day, quarters) in panes {
-                li class=(LIT[usize::try_from(quarters).unwrap_or_default().min(4)]) { (day) }
-            }
-        }
-    }
-}
-
-/// Seven panes of two weeks, which hold 90 days: each with its last week, and the quarters of it that are covered.
-fn fortnights(language: Language, until: Timestamp) -> Vec<(String, u64)> {
-    const PANE_MS: u64 = 14 * 24 * 3600 * 1000;
-    let left_ms = until.since_ms(now());
-    let pane = |ahead: u64| {
-        let lasts_ms = left_ms.saturating_sub(ahead * PANE_MS).min(PANE_MS);
-        (language.with("home-pane-weeks", [("n", (2 * ahead + 2).into())]), (lasts_ms * 4).div_ceil(PANE_MS))
-    };
-    (0..7).map(pane).collect()
 }
 
 /// What a published profile needs from its owner.

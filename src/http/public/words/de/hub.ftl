@@ -1,6 +1,6 @@
 # A hub's site.
 
-hide-title = Profil verbergen
+hide-title = Wer soll Sie nicht sehen?
 hide-why = Arbeitgeber finden Sie dann nicht mehr. Ihre Gespräche bleiben, aber noch nicht abgerufene Anfragen können verworfen werden.
 hide-done = Ihr Profil ist verborgen
 hide-done-why = Um wieder gefunden zu werden, öffnen Sie Knack und veröffentlichen Sie Ihr Profil.

@@ -1,6 +1,6 @@
 # A hub's site.
 
-hide-title = Hide your profile
+hide-title = Who should not see you?
 hide-why = Employers will stop finding you. Your conversations stay, but requests that you have not fetched may be discarded.
 hide-done = Your profile is hidden
 hide-done-why = To be found again, open Knack and publish your profile.

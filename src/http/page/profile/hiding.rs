@@ -1,0 +1,157 @@
+//! "Who should not see you?": a member's hide list, in the first steps and later.
+//!
+//! The form carries its own lines: `listed` for each, with the tick `hidden`. So a stale tab removes only what it listed.
+
+use knackmesh_protocol::{consent::Readers, hub::audience::Hidden};
+use maud::{Markup, html};
+use serde_json::json;
+
+use super::{
+    form::Form,
+    sent::Sent,
+    site::{Answer, Outcome, Screen, Site},
+    steps,
+    words::{Language, Translate},
+};
+use crate::{
+    api::{
+        Error,
+        publication::{GetPublication, HideOffer, HideReason, Visibility},
+    },
+    page::preferences::Preferences,
+};
+
+pub(super) const PLACE: &str = "/start/hide";
+
+/// Whether a member has yet to say whom she hides from.
+pub(super) async fn is_due(site: &Site) -> Result<bool, Error> {
+    if Preferences::read(site.home()).was_asked_to_hide || site.client().publication().hubs().await?.is_empty() {
+        return Ok(false);
+    }
+    let state = site.client().call(GetPublication).await?;
+    Ok(state.is_audience_unconfirmed || state.readers.is_none())
+}
+
+pub(super) fn value(entry: &Hidden) -> String {
+    serde_json::to_string(entry).unwrap_or_default()
+}
+
+pub(super) fn entries(sent: &Sent, field: &str) -> Vec<Hidden> {
+    sent.all(field).filter_map(|text| serde_json::from_str(text).ok()).collect()
+}
+
+async fn offers(site: &Site) -> Result<Vec<HideOffer>, Error> {
+    let employers = site.profile().draft.as_ref().map(|draft| draft.employers.clone()).unwrap_or_default();
+    site.client().publication().hide_offers(&employers).await
+}
+
+pub(super) async fn show(site: &Site, mut form: Form) -> Outcome {
+    if site.client().publication().hubs().await?.is_empty() {
+        return Ok(Answer::Go("/others-see".to_owned()));
+    }
+    let (held, offers) = (site.client().publication().visibility().await?, offers(site).await?);
+    // Outside the first steps, an offer that she has left unticked stays so.
+    let is_first = is_due(site).await? || !form.sent.get("step").is_empty();
+    let ticked = offers.iter().filter(|offer| offer.ticked && is_first).map(|offer| &offer.entry);
+    for entry in held.hidden.iter().chain(ticked) {
+        form.sent.push("hidden", value(entry));
+    }
+    form.sent.set("agencies", if held.allows_agencies { "" } else { "hidden" });
+    draw(&form, &held, &offers)
+}
+
+fn draw(form: &Form, held: &Visibility, offers: &[HideOffer]) -> Outcome {
+    let (language, sent, ticked) = (form.language, &form.sent, entries(&form.sent, "hidden"));
+    let mut listed: Vec<&Hidden> = Vec::new();
+    for entry in offers.iter().map(|offer| &offer.entry).chain(&held.hidden).chain(&ticked) {
+        if !listed.contains(&entry) {
+            listed.push(entry);
+        }
+    }
+    let (title, is_step) = (language.say("hide-title"), sent.get("back").is_empty());
+    let body = html! {
+        @if is_step { (steps::progress(language, 2, true)) }
+        div.head { h1 { (title) } p { (language.say("hide-what")) } }
+        (form.summary())
+        form.steps method="post" action=(PLACE) {
+            input type="hidden" name="back" value=(sent.get("back"));
+            @for entry in &listed { input type="hidden" name="listed" value=(value(entry)); }
+            @if !listed.is_empty() {
+                div.firms role="group" aria-label=(language.say("hide-list")) {
+                    @for entry in listed { (line(language, entry, offers, ticked.contains(entry))) }
+                }
+            }
+            (form.field("another", "hide-another").hint("hide-another-hint").suggest("/start/hide/names"))
+            label.ask {
+                span { b { (language.say("hide-agencies")) } small { (language.say("hide-agencies-why")) } }
+                input type="checkbox" name="agencies" value="hidden" checked[!sent.get("agencies").is_empty()];
+            }
+            @if held.readers == Readers::Everybody { p.note.care { (language.say("hide-narrows")) } }
+            p.hint { (language.say("hide-limit")) }
+            div.onward { button.main-action { (language.say(if is_step { "start-continue" } else { "save" })) } }
+        }
+    };
+    Screen::with_form(title, if is_step { steps::place() } else { "/seen" }, form, body)
+}
+
+fn line(language: Language, entry: &Hidden, offers: &[HideOffer], is_ticked: bool) -> Markup {
+    let why = offers.iter().find(|offer| offer.entry == *entry).map(|offer| match offer.why {
+        HideReason::LatestEmployer => "hide-latest",
+        HideReason::EarlierEmployer => "hide-earlier",
+        HideReason::Issuer => "hide-issuer",
+    });
+    html! {
+        label {
+            span { b { (entry) } @if let Some(why) = why { " " small { (language.say(why)) } } }
+            input type="checkbox" name="hidden" value=(value(entry)) checked[is_ticked];
+        }
+    }
+}
+
+/// The organisations in her hubs' directories whose name has this text.
+pub(super) async fn suggest(site: &Site, asked: &Sent) -> Outcome {
+    let found = site.client().publication().find_organisations(asked.get("q")).await?;
+    Ok(Answer::Data(found.iter().map(|entry| json!({ "name": entry.to_string(), "also": "" })).collect()))
+}
+
+/// What was typed, separated by semicolons. The name of an organisation in a directory stands for that organisation.
+async fn typed(site: &Site, form: &mut Form) -> Result<Vec<Hidden>, Error> {
+    let (text, mut all) = (form.sent.get("another").to_owned(), Vec::new());
+    for part in text.split(';').map(str::trim).filter(|part| !part.is_empty()) {
+        let mut known = site.client().publication().find_organisations(part).await?;
+        known.retain(|entry| entry.to_string() == part);
+        match Hidden::parse(part) {
+            _ if !known.is_empty() => all.append(&mut known),
+            Ok(entry) => all.push(entry),
+            Err(_) => form.fault("another", form.language.with("hide-unreadable", [("text", part.into())])),
+        }
+    }
+    Ok(all)
+}
+
+pub(super) async fn save(site: &Site, mut form: Form) -> Outcome {
+    let (publication, added) = (site.client().publication(), typed(site, &mut form).await?);
+    let held = publication.visibility().await?;
+    let (listed, ticked, mut wanted) = (entries(&form.sent, "listed"), entries(&form.sent, "hidden"), held.clone());
+    wanted.hidden.retain(|entry| ticked.contains(entry) || !listed.contains(entry));
+    for entry in ticked.into_iter().chain(added) {
+        if !wanted.hidden.contains(&entry) {
+            wanted.hidden.push(entry);
+        }
+    }
+    wanted.allows_agencies = form.sent.get("agencies").is_empty();
+    if wanted.readers == Readers::Everybody && !wanted.hidden.is_empty() {
+        wanted.readers = Readers::Employers;
+    }
+    if !form.has_faults() {
+        match publication.set_visibility(wanted).await {
+            Ok(report) => {
+                Preferences::change(site.home(), |preferences| preferences.was_asked_to_hide = true)?;
+                let next = if form.sent.get("back").is_empty() { "/others-see?step=4" } else { "/seen" };
+                return Ok(super::seen::after_hiding(site, &report, next));
+            }
+            Err(error) => form.error("another", &error),
+        }
+    }
+    draw(&form, &held, &offers(site).await?)
+}
