@@ -219,7 +219,7 @@ stay-period = Zeigen Sie Arbeitgebern Ihr zuletzt veröffentlichtes Profil für 
         [one] einen Tag
        *[other] { $days } Tage
     }, bis { $until }.
-stay-every-visit = Mein Profil bei jedem Öffnen von Knack verlängern, solange es sichtbar ist
+stay-every-visit = Mein Profil bei jedem Öffnen der App verlängern, solange es sichtbar ist
 stay-retention = Ihr Hub speichert Konto und E-Mail-Adresse bis { $days } Tage nach Ihrem letzten Besuch.
 stay-unpublished = „Auffindbar bleiben“ verlängert Ihr Profil ohne diese Änderungen.
 stay-review = Änderungen prüfen und verlängern

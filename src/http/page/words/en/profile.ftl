@@ -219,7 +219,7 @@ stay-period = Renew your profile for { $days ->
         [one] one day
        *[other] { $days } days
     }. Employers will find it, as you last published it, until { $until }.
-stay-every-visit = While my profile is visible, renew it whenever I open Knack
+stay-every-visit = While my profile is visible, renew it whenever I open this app
 stay-retention = Your hub keeps your account and e-mail address for { $days } days after your last visit.
 stay-unpublished = “Stay findable” renews your profile without these changes.
 stay-review = Review them and renew
