@@ -25,6 +25,7 @@ mod erasure;
 mod evidence;
 mod feeds;
 mod first_steps;
+mod first_visit;
 mod following;
 mod forms;
 mod health;
@@ -167,19 +168,23 @@ impl Association {
     fn join(&self, member: usize) -> Browser {
         let trade = TRADES[member % TRADES.len()];
         let describe = |phone: &mut Browser| {
-            phone.fill("Job title", trade).fill("Town", "Leeds").press("Continue");
+            phone.follow("Start without a CV").fill("Job title", trade).fill("Town", "Leeds").press("Continue");
         };
         world::sleep(Duration::from_secs(5));
         if let Some(confirmation) = self.mail.unread(&address(member), &self.name) {
             let mut phone = Browser::open(confirmation.link("~"));
-            phone.sign_in(&self.mail, &address(member)).press("Collect my certificate");
-            describe(phone.follow("Home").follow("Review and publish").follow("Add your job and town"));
-            phone.press("Save and continue").proceed().sees("You can be found until");
+            phone.sign_in(&self.mail, &address(member));
+            // Somebody who has an account already is asked before the certificate is added to it.
+            if phone.text().contains("Collect my certificate") {
+                phone.press("Collect my certificate").follow("Home").follow("Review and publish");
+            }
+            describe(&mut phone);
+            phone.keep_wishes().proceed().sees("You can be found until");
             phone
         } else {
             let mut phone = Browser::open(&text(&self.hub.json(&["hub", "invite"])["link"]));
             describe(phone.follow("Create my profile"));
-            phone.sign_in(&self.mail, &address(member)).press("Save and continue").proceed();
+            phone.sign_in(&self.mail, &address(member)).keep_wishes().proceed();
             phone.sees("You can be found until");
             phone
         }

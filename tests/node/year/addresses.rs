@@ -83,8 +83,8 @@ fn strangers_get_nothing_by_her_link_and_she_keeps_her_licence_under_a_private_a
     assert_eq!(other.run(&["join", &link, "--pin", WRONG, "--json"]).code, REFUSED);
     assert_eq!(other.json(&["credential", "list"]), json!([]));
     // He has only a visitor's mailbox, and so have any number of others.
-    stranger.go(&guild.url("/app/start/cv")).fill("Job title", "nurse").fill("Town", "Leeds").proceed();
-    stranger.press("Save and continue").sees("publishes only its members' profiles");
+    stranger.go(&guild.url("/app/start/cv")).follow("Start without a CV").fill("Job title", "nurse").fill("Town", "Leeds").proceed();
+    stranger.keep_wishes().sees("publishes only its members' profiles");
     for number in 2..7 {
         guild.sign_in(&link, number).sees("Collect my certificate");
     }
@@ -101,9 +101,9 @@ fn strangers_get_nothing_by_her_link_and_she_keeps_her_licence_under_a_private_a
     let mut phone = guild.sign_in(mail.link("/app/collect/"), 0);
     phone.fill("Code from the e-mail", &code_in(&mail).to_uppercase().replace('-', " ")).proceed();
     phone.sees("You have collected your certificate");
-    phone.follow("Home").follow("Review and publish").follow("Add your job and town");
+    phone.follow("Home").follow("Review and publish").follow("Start without a CV");
     phone.fill("Job title", "nurse").fill("Town", "Leeds").press("Continue");
-    phone.press("Save and continue").proceed().sees("You can be found until");
+    phone.keep_wishes().proceed().sees("You can be found until");
     assert!(holder().to_string().contains(&address(0)));
 
     // Now neither the code nor the invitation in the link is of use to anybody.

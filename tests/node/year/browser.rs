@@ -206,6 +206,38 @@ impl Browser {
         self.page[0].words()
     }
 
+    /// The words of the main area that are in view without opening a fold or a list.
+    pub fn words_in_view(&self) -> usize {
+        let count = |one: &Element| one.text.split_whitespace().filter(|word| word.contains(char::is_alphanumeric)).count();
+        let is_out = |at: usize| {
+            let one = &self.page[at];
+            let is_quiet = one.get("class").is_some_and(|all| all.split(' ').any(|name| name == "quiet"));
+            one.get("hidden").is_some() || is_quiet || one.tag == "select" || one.tag == "details" && one.get("open").is_none()
+        };
+        let main = self.find("main", |one| one.tag == "main");
+        let mut words = count(&self.page[main]);
+        for (at, one) in self.page.iter().enumerate() {
+            if !one.ancestors.contains(&main) || one.ancestors.iter().any(|above| is_out(*above)) {
+                continue;
+            }
+            if is_out(at) {
+                let summary = self.page.get(at + 1).filter(|next| next.tag == "summary");
+                let chosen = self.options(at).min_by_key(|option| option.get("selected").is_none());
+                let left = if one.tag == "select" { chosen } else { summary };
+                words = words + left.map_or(0, count) - count(one);
+            } else if one.tag == "input" && matches!(one.get("type"), Some("text" | "email")) {
+                words += one.get("value").unwrap_or_default().split_whitespace().count();
+            }
+        }
+        words
+    }
+
+    /// What a field would send, if anything.
+    #[track_caller]
+    pub fn value_of(&self, label: &str) -> Option<&str> {
+        self.value(self.field(label))
+    }
+
     #[track_caller]
     pub fn sees(&mut self, words: &str) -> &mut Self {
         assert!(self.text().contains(words), "no `{words}` at {}: {}", self.url, self.text());

@@ -100,10 +100,10 @@ fn the_first_steps_ask_what_the_board_requires_and_apply_offers_her_cv_and_addre
 
     let mut phone = Browser::open(&text(&guild.hub.json(&["hub", "invite"])["link"]));
     let cv = "Sample CV\n\nExperience\nMaintenance Electrician, Sample Works, 2015 to now\n";
-    phone.follow("Create my profile").attach("Upload your CV", "sample-cv.txt", cv).press("Read my CV");
+    phone.follow("Create my profile").attach("Choose my CV", "sample-cv.txt", cv).press("Read my CV");
     phone.sign_in(&guild.mail, &address(1));
     lacks(phone.sees(QUESTION), &["wound care"]);
-    phone.fill("Town", "Leeds").tick("Programmable logic controllers").press("Continue with these words");
+    phone.fill("Town", "Leeds").tick("Programmable logic controllers").keep_wishes();
     phone.proceed();
     assert!(is_found_for(&guild, "programmable logic controller"));
 

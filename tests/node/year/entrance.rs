@@ -15,6 +15,12 @@ impl Browser {
         self.fill("Code from the e-mail", relay.read(address, "sign-in code").code()).proceed()
     }
 
+    /// From a member's wishes to the preview, with what is ticked.
+    #[track_caller]
+    pub fn keep_wishes(&mut self) -> &mut Self {
+        self.press("Continue").sees("Who should not see you?").press("Continue")
+    }
+
     #[track_caller]
     pub fn skip_sign_in(&mut self) -> &mut Self {
         self.press("Register without an address")
@@ -28,7 +34,7 @@ fn mailboxes(guild: &Association) -> u64 {
 /// An invitation, with its first step filled in.
 pub fn invited(guild: &Association, trade: &str) -> Browser {
     let mut phone = Browser::open(&text(&guild.hub.json(&["hub", "invite"])["link"]));
-    phone.follow("Create my profile").fill("Job title", trade).fill("Town", "Leeds").proceed();
+    phone.follow("Create my profile").follow("Start without a CV").fill("Job title", trade).fill("Town", "Leeds").proceed();
     phone
 }
 
@@ -134,7 +140,7 @@ fn who_keeps_her_key_from_the_hub_is_asked_for_her_link() {
     let _app = phone::install_app();
     let (guild, mut console) = Association::found();
     let mut phone = invited(&guild, "welder");
-    phone.tick("Do not keep my key").sign_in(&guild.mail, &address(1)).press("Save and continue").proceed();
+    phone.tick("Do not keep my key").sign_in(&guild.mail, &address(1)).keep_wishes().proceed();
     let own = phone.save_link();
     let link = certificate(&guild, &mut console);
     let before = mailboxes(&guild);
@@ -203,7 +209,7 @@ fn a_hub_without_mail_asks_for_her_link_before_it_creates_an_account() {
     let mut phone = invited(&guild, "cook");
     assert!(!phone.text().contains("Your e-mail address"));
     assert_eq!(mailboxes(&guild), 0);
-    let link = phone.press("I am new here").press("Save and continue").proceed().save_link();
+    let link = phone.press("I am new here").keep_wishes().proceed().save_link();
     invited(&guild, "cook").fill("Sign-in key", &link).press("Sign in").sees("You can be found until");
     assert_eq!(mailboxes(&guild), 1);
 }

@@ -592,7 +592,7 @@ fn hiding_takes_her_out_of_saved_jobs_and_the_last_query_until_she_publishes_aga
     settle();
     save_job(&mut agency).sees(INTRODUCTION);
     guild.run_at(AGENCY, &["query", "electrician"]).ok();
-    phone.follow("Home").press("Visible");
+    phone.follow("Home").press("Pause");
     world::sleep(Duration::from_secs(10));
     assert_eq!(holding(&guild.hub.home().join("workspaces"), INTRODUCTION.as_bytes()), [""; 0]);
     phone.go(&guild.url("/app/others-see")).proceed().sees("You can be found until");

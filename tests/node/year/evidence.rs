@@ -52,8 +52,8 @@ fn a_ticked_skill_of_a_logbook_reaches_a_phone_and_is_found_until_it_is_revoked(
     let _lost = replica::restore(&mut guild);
     let mut phone = Browser::open(mail.link("/app/"));
     phone.sign_in(&guild.mail, &address(0)).press("Collect my certificate").sees("Work evidence");
-    phone.follow("Home").follow("Review and publish").follow("Add your job and town");
-    phone.fill("Job title", "tyre fitter").fill("Town", "Leeds").press("Continue").press("Save and continue");
+    phone.follow("Home").follow("Review and publish").follow("Start without a CV");
+    phone.fill("Job title", "tyre fitter").fill("Town", "Leeds").press("Continue").keep_wishes();
     phone.fill("Invitation link", &text(&guild.hub.json(&["hub", "invite"])["link"]));
     phone.sees("(Work evidence)").proceed().sees("You can be found until");
     drop(phone);

@@ -11,7 +11,7 @@ use crate::harness::{Knack, text};
 
 const WITH: &str = "Continue with these words";
 const WITHOUT: &str = "Continue without them";
-const SAVE: &str = "Save and continue";
+const SAVE: &str = "Continue";
 const TWO_JOBS: &str = "Work experience\nCommercial Electrician, 2016 - present\n\nDental Hygienist, 2012 - 2016\n\n\
     Skills\nExcel, SQL, EPLAN, Loxone\n";
 
@@ -35,11 +35,11 @@ impl Person {
     }
 
     fn types(&mut self, title: &str) -> &mut Browser {
-        self.go("/start/cv").fill("Job title", title).fill("Town", "Leeds").press("Continue")
+        self.go("/start/cv").follow("Start without a CV").fill("Job title", title).fill("Town", "Leeds").press("Continue")
     }
 
     fn uploads(&mut self, cv: &str) -> &mut Browser {
-        self.go("/start/cv").attach("Upload your CV", "cv.txt", cv).press("Read my CV").fill("Town", "Leeds")
+        self.go("/start/cv").attach("Choose my CV", "cv.txt", cv).press("Read my CV").fill("Town", "Leeds")
     }
 
     fn words(&self) -> Value {
@@ -121,7 +121,7 @@ fn a_title_without_a_reading_leads_to_a_profile() {
 #[virtual_time]
 fn another_cv_keeps_what_she_chose() {
     let mut person = Person::new();
-    person.uploads(TWO_JOBS).untick("Dental Hygienist").untick("SQL").untick("Loxone").tick("expert");
+    person.uploads(TWO_JOBS).untick("Dental Hygienist").untick("SQL").untick("Loxone").fill("Your level in this job", "expert");
     person.browser.fill("Job title", "Site Electrician").press(WITH);
     assert!(person.has("electrician") && !person.has("dental") && !person.has("SQL"));
     assert!(!person.words().to_string().contains("SQL"), "a keyword goes with its skill");

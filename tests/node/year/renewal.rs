@@ -168,9 +168,9 @@ fn a_member_whose_mailbox_was_closed_needs_no_invitation_and_gets_e_mails_again(
     let _app = phone::install_app();
     let (guild, _) = Association::found();
     let mut phone = Browser::open(&crate::harness::text(&guild.hub.json(&["hub", "invite"])["link"]));
-    phone.follow("Create my profile").fill("Job title", "cook").fill("Town", "Leeds").press("Continue");
+    phone.follow("Create my profile").follow("Start without a CV").fill("Job title", "cook").fill("Town", "Leeds").press("Continue");
     phone.sign_in(&guild.mail, &address(COOK));
-    phone.press("Save and continue");
+    phone.keep_wishes();
     drop(phone);
 
     guild.advance_to(125);
@@ -257,9 +257,9 @@ fn a_skill_that_a_certificate_displaces_is_not_called_removed() {
     let _app = phone::install_app();
     let (guild, mut console) = Association::found();
     let mut phone = Browser::open(&crate::harness::text(&guild.hub.json(&["hub", "invite"])["link"]));
-    phone.follow("Create my profile").attach("Upload your CV", "sample-cv.txt", FULL_CV).press("Read my CV");
+    phone.follow("Create my profile").attach("Choose my CV", "sample-cv.txt", FULL_CV).press("Read my CV");
     phone.sign_in(&guild.mail, &address(COOK));
-    phone.fill("Town", "Leeds").press("Continue with these words").proceed().sees(VISIBLE);
+    phone.fill("Town", "Leeds").keep_wishes().proceed().sees(VISIBLE);
     drop(phone);
     guild.award_for_a_year(&mut console, COOK..COOK + 1);
     let mut phone = guild.collect(COOK);
@@ -283,9 +283,9 @@ fn an_empty_browser_reports_no_changes_that_nobody_made() {
     phone.sign_in(&guild.mail, &address(COOK)).press("Collect my certificate");
     phone
         .go(&format!("{APP}/start/cv"))
-        .attach("Upload your CV", "sample-cv.txt", FULL_CV)
+        .attach("Choose my CV", "sample-cv.txt", FULL_CV)
         .press("Read my CV");
-    phone.fill("Town", "Leeds").press("Continue with these words").sees("do not fit on the card");
+    phone.fill("Town", "Leeds").keep_wishes().sees("do not fit on the card");
     phone.proceed().sees(VISIBLE);
     drop(phone);
     world::advance(85);

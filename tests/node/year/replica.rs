@@ -233,7 +233,7 @@ fn after_a_lost_tail_phones_that_are_ahead_go_on_and_nothing_is_given_out_twice(
     };
     let lost = give_out(&guild, 3, "Day Nurse");
     for phone in &mut phones {
-        phone.go(&format!("{APP}/home")).press("Visible");
+        phone.go(&format!("{APP}/home")).press("Pause");
     }
     guild.stop();
     for segment in files(&journal(&guild.hub), ".seg").difference(&replicated) {
@@ -254,7 +254,7 @@ fn after_a_lost_tail_phones_that_are_ahead_go_on_and_nothing_is_given_out_twice(
     assert!(!has_no_notice(&mut other).text().contains("You can be found until"));
     // Here an empty browser comes first, and the phone follows it.
     has_no_notice(&mut guild.sign_in(&format!("{APP}/home"), 2)).sees("You can be found until");
-    has_no_notice(phones[1].go(&format!("{APP}/home"))).press("Visible");
+    has_no_notice(phones[1].go(&format!("{APP}/home"))).press("Pause");
     guild.hub.offers(0);
 }
 

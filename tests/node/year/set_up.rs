@@ -182,7 +182,7 @@ fn after_an_upgrade_a_phone_opens_its_vault_and_goes_on() {
     let link = fs::read_to_string(format!("{RELEASE}/sign-in-link")).expect("a link");
     let findable = || hub.json(&["hub", "status"])["series"].as_u64().expect("a count");
     let before = findable();
-    Browser::open(link.trim()).sees("You can be found until").press("Visible");
+    Browser::open(link.trim()).sees("You can be found until").press("Pause");
     assert_eq!(findable(), before - 1);
     let mut other = Browser::open(link.trim());
     other.follow("Review and publish").sees("baker").proceed().sees("You can be found until");

@@ -73,7 +73,7 @@ fn without_an_address_she_enters_her_link_before_she_publishes_or_leaves() {
     let (guild, _console) = Association::found();
     let other = open(&mut guild.join(0), "/key").link_in("sign-in-link");
     let mut phone = invited(&guild, "cook");
-    phone.skip_sign_in().press("Save and continue").proceed().sees("not published yet");
+    phone.skip_sign_in().keep_wishes().proceed().sees("not published yet");
     let link = phone.link_in("sign-in-link");
     assert!(ways(&mut phone).contains(NO_WAY));
     phone.press("Sign out").sees("You stay signed in");
@@ -103,7 +103,7 @@ fn an_address_that_is_given_when_she_publishes_must_work_first() {
     let _app = phone::install_app();
     let (guild, _console) = Association::found();
     let mut phone = invited(&guild, "cook");
-    phone.skip_sign_in().press("Save and continue").fill("Your e-mail address", "typo@example.org").proceed();
+    phone.skip_sign_in().keep_wishes().fill("Your e-mail address", "typo@example.org").proceed();
     assert_eq!(guild.findable(), 0);
     phone.sees("not published yet").follow("Try again").fill("Your e-mail address", &address(1)).proceed();
     guild.enter_code(&mut phone, 1);
@@ -147,9 +147,9 @@ fn the_hub_gets_neither_her_cv_nor_her_name_and_her_key_only_for_a_code_by_e_mai
 
     let mut phone = Browser::open(&text(&guild.hub.json(&["hub", "invite"])["link"]));
     let cv = format!("Sample CV\n\nExperience\nElectrician, {WORKPLACE} Ltd, 2015 to now\n");
-    phone.follow("Create my profile").attach("Upload your CV", "sample-cv.txt", &cv).press("Read my CV");
+    phone.follow("Create my profile").attach("Choose my CV", "sample-cv.txt", &cv).press("Read my CV");
     phone.tick("Do not keep my key").sign_in(&guild.mail, &address(1));
-    phone.fill("Town", "Leeds").press("Save and continue").proceed();
+    phone.fill("Town", "Leeds").keep_wishes().proceed();
     let link = phone.save_link();
     assert_lacks(&mut phone, &link, &[WORKPLACE]);
 
@@ -285,5 +285,5 @@ fn signing_in_keeps_the_cv_that_she_has_chosen_and_the_address_for_another_try()
     guild.mail.read(&address(1), "sign-in code");
     phone.follow("Try again").proceed().sees(&format!("on its way to {}", address(1)));
     guild.enter_code(&mut phone, 1);
-    assert!(phone.sees("Is this right?").text().to_lowercase().contains("baker"), "{}", phone.text());
+    assert!(phone.sees("What are you looking for?").text().to_lowercase().contains("baker"), "{}", phone.text());
 }

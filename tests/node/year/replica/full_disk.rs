@@ -97,7 +97,7 @@ fn sign_ins_and_endings_go_on_and_reach_the_replica() {
         disk.fill();
         guild.revoke(&award);
         disk.fill();
-        leaver.go(&format!("{APP}/home")).press("Visible");
+        leaver.go(&format!("{APP}/home")).press("Pause");
         disk.fill();
         applicant
             .go(&format!("{APP}/seen-by"))
@@ -132,7 +132,7 @@ fn a_hub_starts_with_its_console_and_recovers_without_another_start() {
         let [mut leaver, _stayer] = [1, 2].map(|member| guild.join(member));
         let disk = Disk::under(&mut guild);
         disk.fill();
-        leaver.go(&format!("{APP}/home")).press("Visible");
+        leaver.go(&format!("{APP}/home")).press("Pause");
         disk.fill_for(1);
         guild.hub.stop();
         // Neither can be made anew on the full disk.
@@ -207,7 +207,7 @@ fn without_its_reserve_a_withdrawal_takes_effect_unconfirmed_and_is_stored_later
         let series = |guild: &Association| guild.hub.json(&["hub", "status"])["series"].clone();
         leaver.go(&format!("{APP}/home"));
         disk.use_up_reserve();
-        leaver.expect_status(503).press("Visible").sees("was told to hide your profile, but cannot save");
+        leaver.expect_status(503).press("Pause").sees("was told to hide your profile, but cannot save");
         let said = computer.run(&["withdraw"]).stderr;
         assert!(
             said.contains("no hub has confirmed the withdrawal") && said.contains("has no room"),
