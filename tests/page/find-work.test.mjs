@@ -190,7 +190,7 @@ test("without a script, an invitation or a CV she gets a profile, and an error k
   await page.getByText("Hours, languages and more").click();
   await page.getByLabel("Languages").fill("German");
   await page.getByLabel("Do not show my area").check();
-  await page.getByRole("button", { name: "Save and continue" }).click();
+  await page.getByRole("button", { name: "Continue", exact: true }).click();
 
   await page.getByRole("heading", { name: "There is a problem" }).waitFor();
   assert.deepEqual([await offered.nth(0).isChecked(), await offered.nth(1).isChecked()], [false, true]);
@@ -199,7 +199,7 @@ test("without a script, an invitation or a CV she gets a profile, and an error k
   assert.deepEqual(nurse.run("profile").claims, []);
   await page.getByLabel("Town", { exact: true }).fill("Delmenhorst");
   assert.ok(await page.getByRole("radio", { name: "intermediate" }).isChecked());
-  await page.getByRole("button", { name: "Save and continue" }).click();
+  await page.getByRole("button", { name: "Continue", exact: true }).click();
   assert.doesNotMatch(await page.getByRole("region", { name: "Your profile" }).innerText(), /near|Germany/);
   await page.getByRole("button", { name: "Publish my profile" }).click();
   await page.getByRole("heading", { name: "Not visible yet: you are not connected" }).waitFor();

@@ -172,7 +172,6 @@ step("a nurse is findable from her phone with a confirmed licence, and collects 
   await maren.awaits("/profile", /licence seen by Sample Guild/);
   await maren.go("/home");
   await maren.follow("Review and publish");
-  await maren.follow("Add your job and town");
   await maren.describe("nurse");
   await maren.proceed();
 

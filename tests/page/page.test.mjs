@@ -59,7 +59,7 @@ test("a nurse adds a badge, sees what others see, is found by a clinic, and hide
   await page.getByRole("radio").nth(2).check();
   await page.getByRole("combobox", { name: "Town", exact: true }).fill("Hamburg");
   await page.getByLabel("Languages").fill("German, en");
-  await page.getByRole("button", { name: "Save and continue" }).click();
+  await page.getByRole("button", { name: "Continue", exact: true }).click();
   await menu.getByRole("link", { name: "My profile" }).click();
   await page.locator("summary", { hasText: "Checks" }).first().click();
   await page.locator(".checks .good").first().waitFor();
@@ -100,7 +100,7 @@ test("a nurse adds a badge, sees what others see, is found by a clinic, and hide
   await find();
   await search.getByText("Signature valid; issuer verified").waitFor();
 
-  await page.getByRole("switch", { name: "Visible", checked: true }).click();
+  await page.getByRole("button", { name: "Pause" }).click();
   await page.getByRole("heading", { name: "Nobody can find you" }).waitFor();
   assert.equal(nurse.run("status").published_until, null);
   await page.getByText("1 of 1 computers have confirmed").waitFor();

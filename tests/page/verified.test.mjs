@@ -64,7 +64,7 @@ async function graduate(issuer, holder) {
   await accessible(page);
   await shot(page, "review-proofs");
   await page.locator("button.main-action").click();
-  await page.getByText(/You can be found until/).waitFor();
+  await page.getByText(/You can be found\s+until/i).waitFor();
   await holder.down();
 }
 

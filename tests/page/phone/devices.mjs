@@ -44,6 +44,7 @@ test("a tab that is closed before the hub's answer keeps the new link, and the o
   await first.look("devices", 2);
   const link = await first.page.locator("#sign-in-link").innerText();
   await first.proceed(/Try your sign-in link/);
+  await first.unfold("Other ways");
   await first.fill("Sign-in key", link);
   let isSent = false;
   guild.breaks = (path, body) => {
@@ -72,7 +73,7 @@ test("a tab that is closed before the hub's answer keeps the new link, and the o
   await again.look("devices-done");
   await again.follow("Show my sign-in link");
   assert.equal(await again.saveKey(), link);
-  await again.sees(/You can be found until/);
+  await again.sees(/You can be found\s+until/i);
   await Promise.all([lost.close(), again.close()]);
 });
 
@@ -114,8 +115,9 @@ test("a passkey replaces the code only once it has signed in, and gives way to a
   await device.send("Storage.clearDataForOrigin", { origin: guild.origin, storageTypes: "all" });
   await phone.page.goto(`${guild.origin}/app/home`);
   await phone.idle();
+  await phone.unfold("Other ways");
   await phone.press("Use my passkey");
-  await phone.sees(/You can be found until/);
+  await phone.sees(/You can be found\s+until/i);
   assert.deepEqual(phone.errors, []);
   await phone.close();
 });

@@ -84,6 +84,7 @@ test("a mistyped key, a key of nobody and another hub's link each have their mes
     [link.replace(guild.origin, "https://other.example"), /This link belongs to https:\/\/other\.example/],
   ]);
   for (const [key, message] of cases) {
+    await stranger.unfold("Other ways");
     await stranger.fill("Sign-in key", key);
     await stranger.press(/^Sign in$/);
     await stranger.sees(message);

@@ -155,7 +155,7 @@ test("without a CV she is findable, with town and address, in 10 actions with th
     guild.bytesPerSecond = Infinity;
     t.diagnostic(`${phone.actions.count} actions, ${bytes} bytes, ${seconds.toFixed(1)} s`);
     assert.ok(phone.actions.count <= 10);
-    await phone.sees(/You can be found until/);
+    await phone.sees(/You can be found\s+until/i);
     assert.doesNotMatch(await phone.text(), /get back in/);
     await phone.spent("first", bytes);
   }).finally(() => {
@@ -221,6 +221,7 @@ test("a passkey opens her profile in an empty browser", async () => {
     await phone.idle();
     await signIn(phone, "books@example.org");
     await phone.sees(/You already have an account/);
+    await phone.unfold("Other ways");
     await phone.press("Use my passkey");
     await reply(phone, "accountant", "Bea Sample");
     await arrives(number, "Bea Sample");
@@ -240,6 +241,7 @@ test("the saved file opens her profile, drafts survive, and the next reply is fi
   });
   const [first, second] = [await askFor("electrician", "sparks@example.org"), await askFor("electrician", "sparks@example.org")];
   await visit(first.link, async (phone) => {
+    await phone.unfold("Other ways");
     await phone.fill("Sign-in key", saved);
     await phone.press(/^Sign in$/);
     await phone.go("/inbox/1/reply");

@@ -95,7 +95,6 @@ test("from the member list to a confirmed licence on a published profile: one e-
   await phone.press("Collect my certificate");
   await phone.awaits("/profile", /licence seen by Sample Guild/);
   await phone.follow("See what employers see");
-  await phone.follow("Add your job and town");
   await phone.describe("nurse");
   await phone.proceed();
   await phone.close();

@@ -176,6 +176,7 @@ test("she collects a certificate from the school's link, and an employer verifie
   });
   await visit(async (phone) => {
     await phone.look("arrival");
+    await phone.unfold("Other ways");
     await phone.fill("Sign-in key", key);
     await phone.press(/^Sign in$/);
     await phone.sees(/It is kept in your Knack profile/);
@@ -338,7 +339,7 @@ test("she turns discreet, then hides, and the employer finds nothing", async () 
   });
   await online(clinic, () => found(clinic, "nurse in Leeds", 0).then(() => found(clinic, "nurse", 1)));
   await visit(async (phone) => {
-    await phone.page.getByRole("switch", { name: "Visible", checked: true }).click();
+    await phone.page.getByRole("button", { name: "Pause" }).click();
     await phone.idle();
     await phone.sees(/Nobody can find you/);
     await phone.look("hidden");
@@ -352,7 +353,7 @@ test("after the move the desktop continues the conversation, and the phone refus
     await phone.go("/others-see");
     await phone.proceed();
     await desktop.ask("node", "restore", link);
-    await phone.page.getByRole("switch", { name: "Visible" }).click();
+    await phone.page.getByRole("button", { name: "Pause" }).click();
     await phone.idle();
     await phone.sees(/This profile has moved to a computer/);
     await phone.look("moved");

@@ -95,7 +95,7 @@ export class Phone {
     const newest = async () => (await mails()).match(/^\d{8}(?=\r?$)/gm)?.at(-1);
     this.#enter = async () => {
       const earlier = await newest();
-      await this.actions.do(this.page.locator("#address").fill(address));
+      if ((await this.page.locator("#address").inputValue()) !== address) await this.actions.do(this.page.locator("#address").fill(address));
       await this.proceed(/@/);
       const code = await eventually(() => newest().then((code) => (code === earlier ? "" : code)));
       await this.actions.do(this.page.locator("#code").fill(code));
@@ -117,6 +117,7 @@ export class Phone {
 
   /** Registers without an address. */
   async skip() {
+    await this.unfold(/^(Other ways|Andere Wege)$/);
     await this.actions.do(this.page.locator("#anonymous button").click());
     await this.idle();
   }
@@ -175,7 +176,7 @@ export class Phone {
     assert.ok(Number(long) <= screens, `${name} is ${long} screens long`);
   }
 
-  /** @param {string} summary */
+  /** @param {string | RegExp} summary */
   async unfold(summary) {
     const fold = this.page.locator("details:not([open]) > summary", { hasText: summary });
     if (await fold.count()) await this.actions.do(fold.click());
@@ -192,10 +193,10 @@ export class Phone {
     return link;
   }
 
-  /** Chooses a level, and goes on. */
+  /** From her wishes to the preview, with what is ticked. */
   async confirm() {
-    await this.actions.do(this.page.getByRole("radio", { name: "advanced", exact: true }).first().check());
-    await this.press(/^(Save and continue|Continue with these words)$/);
+    await this.proceed(/Who should not see you|Wer soll Sie nicht sehen/);
+    await this.proceed(/Is this you|Sind Sie das/);
   }
 
   /**
@@ -203,12 +204,13 @@ export class Phone {
    * @param {string} title
    */
   async describe(title, town = "Leeds") {
+    await this.follow("Start without a CV");
     await this.fill("Job title", title);
     await this.fill(/^Town/, town);
     await this.page.keyboard.press("Escape");
     await this.press("Continue");
     await this.#enterIfAsked();
-    await this.press(/^(Save and continue|Continue with these words)$/);
+    await this.confirm();
   }
 
   /**
@@ -224,7 +226,7 @@ export class Phone {
   async publish() {
     await this.proceed(/./);
     const link = (await this.page.locator("#sign-in-link").count()) ? await this.saveKey() : "";
-    await this.sees(/You can be found until|Ihr Profil ist sichtbar bis/);
+    await this.sees(/You can be found\s+until|Sie sind auffindbar/i);
     return link;
   }
 
@@ -232,8 +234,8 @@ export class Phone {
    * Presses a screen's main button, which in the preview publishes.
    * @param {RegExp} [result]
    */
-  async proceed(result = /You can be found until/) {
-    await this.actions.do(this.page.locator("button.main-action, #words button[value=with]").click());
+  async proceed(result = /You can be found\s+until/i) {
+    await this.actions.do(this.page.locator("button.main-action").click());
     await this.idle();
     await this.sees(result);
   }

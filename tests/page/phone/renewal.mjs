@@ -49,7 +49,7 @@ test("the reminder's button renews a profile in one press, for the period that s
   await phone.look("stay-findable", 2);
   assert.equal(await expiry(), earlier, "opening the link renews nothing");
   await phone.press("Stay findable");
-  await phone.page.getByRole("switch", { name: "Visible", checked: true }).waitFor();
+  await phone.page.getByRole("button", { name: "Pause" }).waitFor();
   await phone.look("renewed");
   await eventually(async () => Date.parse(await expiry()) > Date.parse(earlier));
   assert.deepEqual(phone.errors, []);

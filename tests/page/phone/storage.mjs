@@ -54,6 +54,7 @@ test("a browser that stores nothing says so, and one that refuses downloads keep
   await phone.proceed(/Try your sign-in link/);
   await phone.look("key-enter");
   assert.equal(await published(), 0);
+  await phone.unfold("Other ways");
   await phone.fill("Sign-in key", link);
   await phone.proceed();
   await phone.go("/settings");
@@ -61,6 +62,7 @@ test("a browser that stores nothing says so, and one that refuses downloads keep
 
   await page.reload();
   await phone.idle();
+  await phone.unfold("Other ways");
   await phone.fill("Sign-in key", link);
   await phone.press(/^Sign in$/);
   await phone.sees(/Only with my sign-in link/);
@@ -80,7 +82,7 @@ test("the saved file publishes her profile, Settings says what this browser keep
   await page.goto(/href="(.*?)"/.exec(readFileSync(await file.path(), "utf8"))?.[1] ?? "");
   await phone.idle();
   await phone.press("Publish my profile");
-  await phone.sees(/You can be found until/);
+  await phone.sees(/You can be found\s+until/i);
 
   await phone.go("/settings");
   assert.equal(await page.evaluate("navigator.storage.persisted()"), false);
@@ -106,12 +108,12 @@ test("the saved file publishes her profile, Settings says what this browser keep
   await tab.idle();
   await tab.sees(/The hub cannot be reached\. You see what this device saved last.*You can be found until/s);
   assert.doesNotMatch(await tab.text(), /get back in/);
-  await tab.page.getByRole("switch", { name: "Visible" }).click();
+  await tab.page.getByRole("button", { name: "Pause" }).click();
   await tab.idle();
   await tab.sees(/so this is not confirmed/);
 
   await guild.up();
-  await tab.page.getByRole("switch", { name: "Visible" }).click();
+  await tab.page.getByRole("button", { name: "Pause" }).click();
   await tab.idle();
   await tab.sees(/Nobody can find you/);
   await phone.close();
