@@ -54,7 +54,11 @@ pub fn beside_code(text: &str) -> Option<String> {
     let marker = format!("{}/collect#", knackmesh_protocol::vault::APP_PATH);
     let (before, fragment) = text.split_whitespace().find_map(|word| word.split_once(&marker))?;
     let origin = &before[before.find("http")?..];
-    Some(format!("{origin}{}#{}", crate::api::hub::site::JOIN_PATH, without_address(fragment.split_once(BEFORE_CODE)?.0).0))
+    Some(format!(
+        "{origin}{}#{}",
+        crate::api::hub::site::JOIN_PATH,
+        without_address(fragment.split_once(BEFORE_CODE)?.0).0
+    ))
 }
 
 impl<'t> InvitationKind<'t> {

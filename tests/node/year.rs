@@ -168,7 +168,11 @@ impl Association {
     fn join(&self, member: usize) -> Browser {
         let trade = TRADES[member % TRADES.len()];
         let describe = |phone: &mut Browser| {
-            phone.follow("Start without a CV").fill("Job title", trade).fill("Town", "Leeds").press("Continue");
+            phone
+                .follow("Start without a CV")
+                .fill("Job title", trade)
+                .fill("Town", "Leeds")
+                .press("Continue");
         };
         world::sleep(Duration::from_secs(5));
         if let Some(confirmation) = self.mail.unread(&address(member), &self.name) {

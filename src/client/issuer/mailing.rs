@@ -158,7 +158,8 @@ impl Issuer<'_> {
                     papers.relayed = Some((token, self.reply_address(&papers).await?));
                     if pickup.row.collected.is_none() && pickup.row.has_code() {
                         let invitation = self.invitation_of(number).await?;
-papers.invitation = invitation.map(|code| crate::invitation::with_address(&code, &pickup.row.email));
+                        papers.invitation =
+                            invitation.map(|code| crate::invitation::with_address(&code, &pickup.row.email));
                     }
                 }
                 MailPermit::Later(why) => return Ok(moved(Queued, Queued, Some(&why))),

@@ -169,7 +169,13 @@ impl Frame<'_> {
                 }
             }
         };
-        document(language, &title, [if is_member { "framed member" } else { "framed" }, self.foot], is_visible, &body)
+        document(
+            language,
+            &title,
+            [if is_member { "framed member" } else { "framed" }, self.foot],
+            is_visible,
+            &body,
+        )
     }
 
     /// The connection, and the profile's visibility for anybody who has or wants one.

@@ -27,9 +27,7 @@ pub(super) struct Preferences {
     pub entered_link: Option<String>,
     /// Whether she said, when she registered, that the hub is not to keep her key.
     pub withholds_key: bool,
-    /// Whether a member has said whom she hides from.
-    pub was_asked_to_hide: bool,
-    /// Whether a member of an earlier release was led to that question.
+    /// Whether a member of an earlier release was asked whom she hides from.
     pub was_led_to_hiding: bool,
     /// The collections whose certificate she has not seen arrive.
     pub awaited: Vec<String>,

@@ -83,7 +83,12 @@ fn strangers_get_nothing_by_her_link_and_she_keeps_her_licence_under_a_private_a
     assert_eq!(other.run(&["join", &link, "--pin", WRONG, "--json"]).code, REFUSED);
     assert_eq!(other.json(&["credential", "list"]), json!([]));
     // He has only a visitor's mailbox, and so have any number of others.
-    stranger.go(&guild.url("/app/start/cv")).follow("Start without a CV").fill("Job title", "nurse").fill("Town", "Leeds").proceed();
+    stranger
+        .go(&guild.url("/app/start/cv"))
+        .follow("Start without a CV")
+        .fill("Job title", "nurse")
+        .fill("Town", "Leeds")
+        .proceed();
     stranger.keep_wishes().sees("publishes only its members' profiles");
     for number in 2..7 {
         guild.sign_in(&link, number).sees("Collect my certificate");

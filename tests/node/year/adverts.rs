@@ -60,15 +60,12 @@ fn people_of_every_meaning_of_a_title_match_until_one_is_chosen() {
     let mut desk = guild.open_workspace(&mut console, "Sample Software", RECRUITER, false);
     let mut phone = Browser::open(&text(&guild.hub.json(&["hub", "invite"])["link"]));
     phone
-        .follow("Create my profile").follow("Start without a CV")
+        .follow("Create my profile")
+        .follow("Start without a CV")
         .fill("Job title", "software tester")
         .fill("Town", "Leeds")
         .press("Continue");
-    phone
-        .sign_in(&guild.mail, &address(1))
-        .keep_wishes()
-        .proceed()
-        .sees("You can be found until");
+    phone.sign_in(&guild.mail, &address(1)).keep_wishes().proceed().sees("You can be found until");
     drop(phone);
     drop(guild.join(2));
     settle();

@@ -208,11 +208,16 @@ impl Browser {
 
     /// The words of the main area that are in view without opening a fold or a list.
     pub fn words_in_view(&self) -> usize {
-        let count = |one: &Element| one.text.split_whitespace().filter(|word| word.contains(char::is_alphanumeric)).count();
+        let count = |one: &Element| {
+            one.text.split_whitespace().filter(|word| word.contains(char::is_alphanumeric)).count()
+        };
         let is_out = |at: usize| {
             let one = &self.page[at];
             let is_quiet = one.get("class").is_some_and(|all| all.split(' ').any(|name| name == "quiet"));
-            one.get("hidden").is_some() || is_quiet || one.tag == "select" || one.tag == "details" && one.get("open").is_none()
+            one.get("hidden").is_some()
+                || is_quiet
+                || one.tag == "select"
+                || one.tag == "details" && one.get("open").is_none()
         };
         let main = self.find("main", |one| one.tag == "main");
         let mut words = count(&self.page[main]);

@@ -34,7 +34,12 @@ fn mailboxes(guild: &Association) -> u64 {
 /// An invitation, with its first step filled in.
 pub fn invited(guild: &Association, trade: &str) -> Browser {
     let mut phone = Browser::open(&text(&guild.hub.json(&["hub", "invite"])["link"]));
-    phone.follow("Create my profile").follow("Start without a CV").fill("Job title", trade).fill("Town", "Leeds").proceed();
+    phone
+        .follow("Create my profile")
+        .follow("Start without a CV")
+        .fill("Job title", trade)
+        .fill("Town", "Leeds")
+        .proceed();
     phone
 }
 

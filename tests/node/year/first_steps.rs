@@ -35,7 +35,11 @@ impl Person {
     }
 
     fn types(&mut self, title: &str) -> &mut Browser {
-        self.go("/start/cv").follow("Start without a CV").fill("Job title", title).fill("Town", "Leeds").press("Continue")
+        self.go("/start/cv")
+            .follow("Start without a CV")
+            .fill("Job title", title)
+            .fill("Town", "Leeds")
+            .press("Continue")
     }
 
     fn uploads(&mut self, cv: &str) -> &mut Browser {
@@ -121,7 +125,12 @@ fn a_title_without_a_reading_leads_to_a_profile() {
 #[virtual_time]
 fn another_cv_keeps_what_she_chose() {
     let mut person = Person::new();
-    person.uploads(TWO_JOBS).untick("Dental Hygienist").untick("SQL").untick("Loxone").fill("Your level in this job", "expert");
+    person
+        .uploads(TWO_JOBS)
+        .untick("Dental Hygienist")
+        .untick("SQL")
+        .untick("Loxone")
+        .fill("Your level in this job", "expert");
     person.browser.fill("Job title", "Site Electrician").press(WITH);
     assert!(person.has("electrician") && !person.has("dental") && !person.has("SQL"));
     assert!(!person.words().to_string().contains("SQL"), "a keyword goes with its skill");

@@ -36,7 +36,10 @@ fn until_the_preview(guild: &Association, effort: &mut Effort) -> Browser {
     // The page's script sends the code once it is complete, and the CV once it is chosen.
     let code = guild.mail.read(&address(0), "sign-in code").code().to_owned();
     effort.on(&mut phone, "Enter the code", 1).fill("Code from the e-mail", &code).proceed().sees(&name(0));
-    effort.on(&mut phone, "Let good employers find you", 1).attach("Choose my CV", "cv.txt", CV).press("Read my CV");
+    effort
+        .on(&mut phone, "Let good employers find you", 1)
+        .attach("Choose my CV", "cv.txt", CV)
+        .press("Read my CV");
     assert!(["Full time", "Part time", "Either"].iter().all(|hours| phone.value_of(hours).is_none()));
     effort.on(&mut phone, "What are you looking for?", 3).tick("Either").tick("1 month").press("Continue");
     assert!(phone.value_of(EMPLOYER).is_some() && phone.value_of("Sample Larch Homes").is_none());
@@ -59,7 +62,11 @@ fn from_the_e_mail_to_findable_takes_nine_actions_and_450_words() {
 
     let found = desk.go(&guild.work("/find")).fill("skill", "nurse").proceed().sees("10+ years").text();
     assert!(!found.contains("Lakeside") && !found.contains("ntermediate"), "{found}");
-    phone.go(&format!("{APP}/seen")).sees("Seen by 1 employer").sees("Confirmed by Sample Guild").sees(EMPLOYER);
+    phone
+        .go(&format!("{APP}/seen"))
+        .sees("Seen by 1 employer")
+        .sees("Confirmed by Sample Guild")
+        .sees(EMPLOYER);
     phone.press("Hide me").sees("All agencies");
     assert!(!desk.go(&guild.work("/find")).fill("skill", "nurse").proceed().text().contains("10+ years"));
     phone.follow("Change").untick("Sample Hospice").press("Save").sees(EMPLOYER);
@@ -80,7 +87,11 @@ fn edit_shows_the_cv_s_lines_and_what_she_takes_out_stays_out() {
     let mut phone = until_the_preview(&guild, &mut Effort::default());
     phone.follow("Edit").sees("In your CV: BSc Nursing").fill("Education", "Not stated");
     phone.fill("Full-time pay from", "a lot").expect_refusal().press("Continue").sees("Enter an amount");
-    phone.fill("Full-time pay from", "38,000").press("Continue").sees("Is this you?").sees("GBP 38,000 a year");
+    phone
+        .fill("Full-time pay from", "38,000")
+        .press("Continue")
+        .sees("Is this you?")
+        .sees("GBP 38,000 a year");
     assert_eq!(phone.follow("Edit").value_of("Education"), Some(""));
     assert!(!phone.press("Continue").text().contains("Bachelor"));
 }
@@ -93,7 +104,11 @@ fn a_profile_for_everybody_is_shown_again_with_its_new_fields_unticked() {
     let mut phone = until_the_preview(&guild, &mut Effort::default());
     phone.follow("Who should not see you?").untick(EMPLOYER).press("Continue");
     assert!(phone.value_of("Show the public this card").is_some());
-    phone.tick("You can hide from nobody").expect_refusal().press("Publish my profile").sees("What everybody sees");
+    phone
+        .tick("You can hide from nobody")
+        .expect_refusal()
+        .press("Publish my profile")
+        .sees("What everybody sees");
     assert!(phone.value_of("Education").is_none());
     phone.tick("Experience in this work").press("Publish my profile").sees("Everybody can read your profile");
     let published = phone.go(&format!("{APP}/stay")).sees("10+ years").text();

@@ -346,7 +346,8 @@ fn an_employers_own_node_and_its_applicant_both_get_e_mails() {
     // Nobody else would e-mail her, so she is asked before the form.
     let mut phone = Browser::open(&text(&guild.hub.json(&["hub", "invite"])["link"]));
     phone
-        .follow("Create my profile").follow("Start without a CV")
+        .follow("Create my profile")
+        .follow("Start without a CV")
         .fill("Job title", "cook")
         .fill("Town", "Leeds")
         .proceed()

@@ -168,7 +168,12 @@ fn a_member_whose_mailbox_was_closed_needs_no_invitation_and_gets_e_mails_again(
     let _app = phone::install_app();
     let (guild, _) = Association::found();
     let mut phone = Browser::open(&crate::harness::text(&guild.hub.json(&["hub", "invite"])["link"]));
-    phone.follow("Create my profile").follow("Start without a CV").fill("Job title", "cook").fill("Town", "Leeds").press("Continue");
+    phone
+        .follow("Create my profile")
+        .follow("Start without a CV")
+        .fill("Job title", "cook")
+        .fill("Town", "Leeds")
+        .press("Continue");
     phone.sign_in(&guild.mail, &address(COOK));
     phone.keep_wishes();
     drop(phone);
@@ -281,10 +286,7 @@ fn an_empty_browser_reports_no_changes_that_nobody_made() {
     world::sleep(Duration::from_secs(5));
     let mut phone = Browser::open(guild.mail.read(&address(COOK), &guild.name).link("~"));
     phone.sign_in(&guild.mail, &address(COOK)).press("Collect my certificate");
-    phone
-        .go(&format!("{APP}/start/cv"))
-        .attach("Choose my CV", "sample-cv.txt", FULL_CV)
-        .press("Read my CV");
+    phone.go(&format!("{APP}/start/cv")).attach("Choose my CV", "sample-cv.txt", FULL_CV).press("Read my CV");
     phone.fill("Town", "Leeds").keep_wishes().sees("do not fit on the card");
     phone.proceed().sees(VISIBLE);
     drop(phone);

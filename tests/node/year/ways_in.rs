@@ -285,5 +285,9 @@ fn signing_in_keeps_the_cv_that_she_has_chosen_and_the_address_for_another_try()
     guild.mail.read(&address(1), "sign-in code");
     phone.follow("Try again").proceed().sees(&format!("on its way to {}", address(1)));
     guild.enter_code(&mut phone, 1);
-    assert!(phone.sees("What are you looking for?").text().to_lowercase().contains("baker"), "{}", phone.text());
+    assert!(
+        phone.sees("What are you looking for?").text().to_lowercase().contains("baker"),
+        "{}",
+        phone.text()
+    );
 }

@@ -247,10 +247,12 @@ impl App {
         let (path, content_type) = ("/collect".to_owned(), "application/x-www-form-urlencoded".to_owned());
         let form = HeldForm { path, content_type, body: body.into_bytes().into() };
         // If the connection breaks, the first screen offers to collect it.
-        let response = self.run(&form.visit(language)).await.inspect_err(|_| self.device.collection = code)?;
+        let response =
+            self.run(&form.visit(language)).await.inspect_err(|_| self.device.collection = code)?;
         let collections = self.client()?.wallet().collections().await?;
-        let is_under_way =
-            collections.iter().any(|one| matches!(one.state, CollectionState::Collected | CollectionState::Waiting));
+        let is_under_way = collections
+            .iter()
+            .any(|one| matches!(one.state, CollectionState::Collected | CollectionState::Waiting));
         Ok(if is_under_way && self.ways_in().any() { go("/start/cv") } else { response })
     }
 

@@ -42,13 +42,15 @@ use crate::{
 /// How often a request is run, while other devices save first.
 const ATTEMPTS: usize = 4;
 /// Changes that are run again even if a part of them was saved. `*` stands for one segment.
-const REPEATABLE: [&str; 7] = ["/collect", "/collect/*/code", "/hide", "/seen", "/start/hide", "/others-see", "/stay"];
+const REPEATABLE: [&str; 7] =
+    ["/collect", "/collect/*/code", "/hide", "/seen", "/start/hide", "/others-see", "/stay"];
 /// A screen that only reads may show what was loaded, or fetched, this long ago.
 const FRESH: Duration = Duration::from_secs(5);
 /// The same for the status of her certificates, which costs her hub a request for each list.
 const STATUS_FRESH: Duration = Duration::from_secs(20);
 /// Screens that say whether she is visible, or show other news.
-const NEWS: [&str; 8] = ["/home", "/seen", "/start/cv", "/inbox", "/collect/", "/projects", "/stay", "/settings"];
+const NEWS: [&str; 8] =
+    ["/home", "/seen", "/start/cv", "/inbox", "/collect/", "/projects", "/stay", "/settings"];
 /// Screens that also say which of her certificates are verified.
 const VERDICTS: [&str; 3] = ["/profile", "/others-see", "/seen-by"];
 /// Between two passes while an erasure waits for confirmations.
@@ -297,8 +299,8 @@ impl App {
             self.device.collection.clear();
         }
         let is_current = self.session.as_ref().is_some_and(|session| is_fresh(session.loaded));
-        let needs_no_vault =
-            ["/suggest", "/places", "/prepare", "/start/hide/names"].contains(&visit.path()) && self.session.is_some();
+        let needs_no_vault = ["/suggest", "/places", "/prepare", "/start/hide/names"].contains(&visit.path())
+            && self.session.is_some();
         if needs_no_vault {
             return Ok(self.screen(visit).await?.map(Body::from));
         }

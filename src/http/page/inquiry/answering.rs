@@ -164,7 +164,9 @@ async fn reply_screen(site: &Site, number: u64, form: &Form) -> Outcome {
     let hosted = reply::hosted(site, form, other, tracking.details.hosted_by.as_deref(), &caution).await?;
     // She was told that her own hub can read her data when she joined it.
     let is_said = match tracking.details.hosted_by.as_deref() {
-        Some(host) if crate::system::is_browser() && !caution.applies() => site.client().hub().uses_domain(host).await?,
+        Some(host) if crate::system::is_browser() && !caution.applies() => {
+            site.client().hub().uses_domain(host).await?
+        }
         _ => false,
     };
     let body = html! {

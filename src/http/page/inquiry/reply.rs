@@ -58,7 +58,8 @@ pub(crate) async fn prefilled(
 
 /// The name under which her certificates were issued, if they agree. Empty otherwise.
 pub(crate) async fn known_name(site: &Site) -> Result<String, Error> {
-    let mut names = BTreeSet::from_iter(site.client().call(ListOwnNames {}).await?.into_iter().map(|own| own.name));
+    let mut names =
+        BTreeSet::from_iter(site.client().call(ListOwnNames {}).await?.into_iter().map(|own| own.name));
     Ok(names.pop_first().filter(|_| names.is_empty()).unwrap_or_default())
 }
 

@@ -48,7 +48,9 @@ impl Audience {
             wanted.card = !sent.get("card").is_empty();
         }
         wanted.shown_anyway.retain(|id| sent.all("withheld").all(|listed| listed != id.to_string()));
-        wanted.shown_anyway.extend(sent.all("reveal").filter_map(|id| id.parse::<knackmesh_protocol::id::Id>().ok()));
+        wanted
+            .shown_anyway
+            .extend(sent.all("reveal").filter_map(|id| id.parse::<knackmesh_protocol::id::Id>().ok()));
         wanted.public_fields = Vec::from_iter(Field::ALL.into_iter().filter(|field| {
             let has = |name: &str| sent.all(name).any(|one| one == field.name());
             if has("stated") { has("public") } else { held.public_fields.contains(field) }
@@ -71,10 +73,7 @@ impl Audience {
     }
 
     pub fn heading(&self, language: Language) -> String {
-        let count = self.outlook.as_ref().map(|outlook| match self.wanted.readers {
-            Readers::OwnEmployers => outlook.own_employers,
-            _ => outlook.employers,
-        });
+        let count = self.outlook.as_ref().and_then(|outlook| outlook.of(self.wanted.readers));
         match count {
             _ if self.is_public() => language.say("audience-heading-everybody"),
             Some(count) => language.with("audience-heading", [("n", count.into())]),
@@ -101,7 +100,8 @@ impl Audience {
     /// What is left out unless she ticks it, and the public card.
     pub fn ticks(&self, labels: Labels<'_>, preview: &PreviewReport, stated: &Particulars) -> Markup {
         let language = labels.language;
-        let values = Field::ALL.into_iter().filter_map(|field| Some((field, value(language, field, stated)?)));
+        let values =
+            Field::ALL.into_iter().filter_map(|field| Some((field, value(language, field, stated)?)));
         let values = Vec::from_iter(values.filter(|_| self.is_public()));
         html! {
             @if !values.is_empty() {
@@ -141,7 +141,8 @@ impl Audience {
     /// Empty without a hub, where everybody reads.
     pub fn choice(&self, form: &Form) -> Markup {
         let language = form.language;
-        let offered = READERS.into_iter().filter(|(one, _)| *one != Readers::Everybody || self.held.hidden.is_empty());
+        let offered =
+            READERS.into_iter().filter(|(one, _)| *one != Readers::Everybody || self.held.hidden.is_empty());
         html! {
             @if !self.hubs.is_empty() {
                 fieldset #readers {
@@ -171,7 +172,8 @@ impl Audience {
 
 /// Everything on a public card, in a line.
 fn card_text(labels: Labels<'_>, card: &Content, hub: String) -> String {
-    let (jobs, skills): (Vec<_>, Vec<_>) = card.claims().iter().map(|claim| claim.skill()).partition(|id| id.is_occupation());
+    let (jobs, skills): (Vec<_>, Vec<_>) =
+        card.claims().iter().map(|claim| claim.skill()).partition(|id| id.is_occupation());
     let country = card.terms().region.as_ref().map(|region| places::region(labels.language, region));
     let names = jobs.into_iter().chain(skills).map(|id| labels.everyday(id));
     Vec::from_iter(names.chain(country).chain([hub])).join(" · ")
@@ -199,7 +201,9 @@ fn value(language: Language, field: Field, stated: &Particulars) -> Option<Strin
         Field::Education => stated.education.map(|one| language.say(&format!("education-{one}"))),
         Field::Pay => stated.pay.as_ref().map(|pay| pay_text(&pay.as_pay(), language)),
         Field::Start => stated.start.map(|one| language.say(&format!("wish-start-{one}"))),
-        Field::Sponsor => stated.needs_sponsor.map(|needs| language.say(if needs { "wish-yes" } else { "wish-no" })),
+        Field::Sponsor => {
+            stated.needs_sponsor.map(|needs| language.say(if needs { "wish-yes" } else { "wish-no" }))
+        }
         Field::Wishes => {
             let mut all = stated.wanted_titles.clone();
             all.extend(stated.travel_km.map(|_| language.say("audience-travel")));

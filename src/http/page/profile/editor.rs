@@ -6,9 +6,9 @@
 use knackmesh_protocol::{
     limits::{CLAIMS_MAX, LANGUAGES_MAX, OCCUPATIONS_MAX, PAGE_FIELDS_MAX},
     place::Within,
+    role::Pay,
     skill::{Level, SkillId},
     summary::Terms,
-    role::Pay,
     terms::WorkMode,
     vocabulary::{licence, namesakes::has_words},
 };
@@ -46,11 +46,30 @@ const DISTANCES: [u32; 6] = [10, 20, 30, 50, 100, 200];
 /// Certificates that are searched for a licence before it is offered.
 const CERTIFICATES_READ: usize = 20;
 /// The fields behind the form's fold that can have a fault, besides those of the career.
-const FOLDED: [&str; 10] =
-    ["word", "add", "can", "level", "languages", "region", "available", "own-words", "introduction", "career"];
+const FOLDED: [&str; 10] = [
+    "word",
+    "add",
+    "can",
+    "level",
+    "languages",
+    "region",
+    "available",
+    "own-words",
+    "introduction",
+    "career",
+];
 /// The fields that are merged when another device has saved meanwhile.
 pub(super) const MERGED: [&str; 24] = [
-    "experience", "latest-role", "education", "wanted", "pay", "per", "start", "sponsor", "would-move", "contract",
+    "experience",
+    "latest-role",
+    "education",
+    "wanted",
+    "pay",
+    "per",
+    "start",
+    "sponsor",
+    "would-move",
+    "contract",
     "title",
     "was-title",
     "read-title",
@@ -127,7 +146,8 @@ fn fill_skills(form: &mut Form, labels: Labels<'_>, saved: &Saved<'_>, draft: &P
     let claims = draft.claims_beside(held.iter().map(|row| (row.skill.clone(), row.level)));
     let claimed = |id: &SkillId| claims.iter().find(|(known, _)| known == id).map(|(_, level)| *level);
     // An apprentice's lower level is that of the occupation alone.
-    let general = held.iter().find(|row| Some(&row.skill) == title).map_or_else(|| claimed(title?)?, |row| row.level);
+    let general =
+        held.iter().find(|row| Some(&row.skill) == title).map_or_else(|| claimed(title?)?, |row| row.level);
     draft.skills.iter().filter(|one| one.is_guess).for_each(|one| sent.push("guess", one.skill.as_str()));
     if let Some(level) = general {
         sent.set("level", level.get().to_string());
@@ -136,7 +156,8 @@ fn fill_skills(form: &mut Form, labels: Labels<'_>, saved: &Saved<'_>, draft: &P
     saved.sort_by_cached_key(|row| labels.of(&row.skill).to_lowercase());
     // A new main occupation must outrank the saved ones.
     let is_new = title.is_some_and(|id| held.iter().all(|row| row.skill != *id));
-    let line = |id: &SkillId| draft.skills.iter().find(|one| one.skill == *id).map_or("", |one| one.words.as_str());
+    let line =
+        |id: &SkillId| draft.skills.iter().find(|one| one.skill == *id).map_or("", |one| one.words.as_str());
     let saved = saved.into_iter().map(|row| match is_new && row.skill.is_occupation() {
         true => (&row.skill, Some(Level::counted(row.level).min(jobs::below(general))), "", true),
         false => (&row.skill, row.level, line(&row.skill), true),

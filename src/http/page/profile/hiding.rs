@@ -13,23 +13,17 @@ use super::{
     steps,
     words::{Language, Translate},
 };
-use crate::{
-    api::{
-        Error,
-        publication::{GetPublication, HideOffer, HideReason, Visibility},
-    },
-    page::preferences::Preferences,
+use crate::api::{
+    Error,
+    publication::{HasChosenVisibility, HideOffer, HideReason, Visibility},
 };
 
 pub(super) const PLACE: &str = "/start/hide";
 
 /// Whether a member has yet to say whom she hides from.
 pub(super) async fn is_due(site: &Site) -> Result<bool, Error> {
-    if Preferences::read(site.home()).was_asked_to_hide || site.client().publication().hubs().await?.is_empty() {
-        return Ok(false);
-    }
-    let state = site.client().call(GetPublication).await?;
-    Ok(state.is_audience_unconfirmed || state.readers.is_none())
+    Ok(!site.client().publication().hubs().await?.is_empty()
+        && !site.client().call(HasChosenVisibility {}).await?)
 }
 
 pub(super) fn value(entry: &Hidden) -> String {
@@ -132,21 +126,15 @@ async fn typed(site: &Site, form: &mut Form) -> Result<Vec<Hidden>, Error> {
 pub(super) async fn save(site: &Site, mut form: Form) -> Outcome {
     let (publication, added) = (site.client().publication(), typed(site, &mut form).await?);
     let held = publication.visibility().await?;
-    let (listed, ticked, mut wanted) = (entries(&form.sent, "listed"), entries(&form.sent, "hidden"), held.clone());
+    let (listed, ticked, mut wanted) =
+        (entries(&form.sent, "listed"), entries(&form.sent, "hidden"), held.clone());
     wanted.hidden.retain(|entry| ticked.contains(entry) || !listed.contains(entry));
-    for entry in ticked.into_iter().chain(added) {
-        if !wanted.hidden.contains(&entry) {
-            wanted.hidden.push(entry);
-        }
-    }
+    let has_hub = !publication.hubs().await?.is_empty();
+    ticked.into_iter().chain(added).for_each(|entry| wanted.hide(entry, has_hub));
     wanted.allows_agencies = form.sent.get("agencies").is_empty();
-    if wanted.readers == Readers::Everybody && !wanted.hidden.is_empty() {
-        wanted.readers = Readers::Employers;
-    }
     if !form.has_faults() {
         match publication.set_visibility(wanted).await {
             Ok(report) => {
-                Preferences::change(site.home(), |preferences| preferences.was_asked_to_hide = true)?;
                 let next = if form.sent.get("back").is_empty() { "/others-see?step=4" } else { "/seen" };
                 return Ok(super::seen::after_hiding(site, &report, next));
             }

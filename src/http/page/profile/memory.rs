@@ -1,16 +1,14 @@
 //! What the Find work screens remember between requests. None of it is written to disk.
 
 use super::{sent::Upload, visibility::Hiding};
-use crate::{
-    api::publication::state::Change,
-    client::wallet::draft::ProfileDraft,
-};
+use crate::{api::publication::state::Change, client::wallet::draft::ProfileDraft};
 
 #[derive(Debug, Default)]
 pub(crate) struct Memory {
     /// The last withdrawal from the web UI.
     pub(super) hiding: Option<Hiding>,
-    pub(super) aftermath: super::seen::Aftermath,
+    /// Whether she has just begun to hide, under a candidate number that was public.
+    pub(super) offers_new_number: bool,
     /// What a CV or a job title proposes, until it is published.
     pub draft: Option<ProfileDraft>,
     /// In the phone app: whether she has no vault yet.

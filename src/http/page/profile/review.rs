@@ -10,12 +10,11 @@ use knackmesh_protocol::{
 use maud::{Markup, html};
 
 use super::{
-    card::{self, Card, Titles},
     audience::Audience,
+    card::{self, Card, Titles},
     changes, dates, exposure,
     form::Form,
-    hiding,
-    levels, notifying,
+    hiding, levels, notifying,
     parts::{self, Names},
     renewal, seen,
     sent::Sent,
@@ -102,7 +101,7 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
         @if is_step { (steps::progress(language, 3, !hubs.is_empty())) }
         div.head { h1 { (title) } p { (language.say("review-what")) } }
         (form.summary())
-        (seen::aftermath(site, language))
+        (seen::new_number(site, language))
         (changes::list(site, language, &state, &unpublished).await?)
         (levels::choices(site, language, sent.get("step")).await?)
     };
@@ -145,7 +144,9 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
     let excess: Vec<String> = excess.map(|row| labels.of(&row.skill)).collect();
     let mut unticked = site.profile().draft.as_ref().map(|draft| draft.skills.clone()).unwrap_or_default();
     unticked.retain(|one| {
-        licence::is_exact(&one.skill) && all.claim(&one.skill).is_none() && held.iter().all(|row| row.skill != one.skill)
+        licence::is_exact(&one.skill)
+            && all.claim(&one.skill).is_none()
+            && held.iter().all(|row| row.skill != one.skill)
     });
     let unticked: Vec<String> = unticked.iter().map(|one| labels.of(&one.skill)).collect();
     let renewing = site.client().call(GetRenewal {}).await?;
@@ -158,7 +159,8 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
     let days = chosen_days(form, days_offered(&hubs), renewing);
     let until = days.parse::<u64>().ok().filter(|days| days_offered(&hubs).contains(days));
     let until = until.map(|days| now().plus_ms(days * DAY_MS)).or(status.published_until);
-    let is_open = form.is_faulty("for") || preview.all.is_some() || preview.present != Present::default() && has_policy;
+    let is_open =
+        form.is_faulty("for") || preview.all.is_some() || preview.present != Present::default() && has_policy;
     let body = html! {
         (head)
         form.steps method="post" action="/others-see" data-draft[is_step] {
@@ -413,7 +415,8 @@ pub(super) async fn publish(site: &Site, language: Language, sent: Sent) -> Outc
     let proofs_from = form.sent.all("proof").map(str::to_owned).collect();
     let claims = form.sent.claims("show").iter().filter_map(|id| id.parse().ok()).collect();
     let visibility = Some(audience.into_visibility());
-    let approval = Approval { seen, unseen: ids("unseen"), claims, proofs_from, lease_ms, present, visibility };
+    let approval =
+        Approval { seen, unseen: ids("unseen"), claims, proofs_from, lease_ms, present, visibility };
     if !form.has_faults() && !form.sent.get("invitation").is_empty() {
         admin::hubs::accept_as_visitor(site, &mut form).await?;
     }

@@ -15,36 +15,24 @@ use crate::api::publication::{Visibility, VisibilityReport};
 
 const PLACE: &str = "/seen";
 
-/// What the next screen says of a change to the hide list.
-#[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Aftermath {
-    is_unconfirmed: bool,
-    offers_new_number: bool,
-}
-
 pub(super) fn after_hiding(site: &Site, report: &VisibilityReport, next: &str) -> Answer {
-    site.profile().aftermath = Aftermath {
-        is_unconfirmed: report.hubs.iter().any(|hub| !hub.confirmed),
-        offers_new_number: report.offers_new_number,
-    };
+    site.profile().offers_new_number = report.offers_new_number;
     Answer::Go(next.to_owned())
 }
 
-/// Said once.
-pub(super) fn aftermath(site: &Site, language: Language) -> Markup {
-    let Aftermath { is_unconfirmed, offers_new_number } = std::mem::take(&mut site.profile().aftermath);
+/// Offered once, on the screen after she has begun to hide.
+pub(super) fn new_number(site: &Site, language: Language) -> Markup {
+    let is_offered = std::mem::take(&mut site.profile().offers_new_number);
     html! {
-        @if is_unconfirmed { p.note.care role="status" { (language.say("hide-unconfirmed")) } }
-        @if offers_new_number {
-            p.note { (language.say("hide-was-public")) " " a href="/profiles/renew" { (language.say("renew")) } }
-        }
+        @if is_offered { p.note { (language.say("hide-was-public")) " " a href="/profiles/renew" { (language.say("renew")) } } }
     }
 }
 
 pub(super) async fn show(site: &Site, language: Language) -> Outcome {
     let publication = site.client().publication();
     let (has_hub, held) = (!publication.hubs().await?.is_empty(), publication.visibility().await?);
-    let (standing, sightings) = (visibility::standing(site, language, false).await?.1, publication.seen_by().await);
+    let (standing, sightings) =
+        (visibility::standing(site, language, false).await?.1, publication.seen_by().await);
     let title = match &sightings {
         Ok(all) if has_hub => language.with("sightings-title", [("n", all.len().into())]),
         _ => language.say("tab-seen"),
@@ -56,7 +44,7 @@ pub(super) async fn show(site: &Site, language: Language) -> Outcome {
     };
     let body = html! {
         (standing)
-        (aftermath(site, language))
+        (new_number(site, language))
         div.head { h1 { (title) } p { (language.say(what)) } }
         @match &sightings {
             Ok(all) if all.is_empty() => {}

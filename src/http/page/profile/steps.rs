@@ -119,7 +119,10 @@ async fn member_card(site: &Site) -> Result<Markup, Error> {
 
 pub(super) async fn cv(site: &Site, form: &Form) -> Outcome {
     let (language, is_connected) = (form.language, site.status().await?.peers > 0);
-    let (is_newcomer, hub) = { let memory = site.profile(); (memory.is_newcomer, memory.hub_name.clone()) };
+    let (is_newcomer, hub) = {
+        let memory = site.profile();
+        (memory.is_newcomer, memory.hub_name.clone())
+    };
     let title = language.say("start-title");
     let body = html! {
         div.welcome #welcome data-live="news" {
@@ -224,7 +227,8 @@ async fn draw_check(site: &Site, form: &Form) -> Outcome {
     let is_member = !publication.hubs().await?.is_empty();
     let asked = checklist::section(site, form, occupation.as_ref(), &editor::ids(form, "offer")).await?;
     let median = publication.outlook(occupation).await?.and_then(|outlook| outlook.pay);
-    let (fields, shown) = (editor::fields(site, form, true, median.as_ref()), saved_profile(site, language).await?);
+    let (fields, shown) =
+        (editor::fields(site, form, true, median.as_ref()), saved_profile(site, language).await?);
     let (title, asks_words) = (language.say("start-check-title"), own_words::is_asked(form, is_member));
     let body = html! {
         (progress(language, 1, is_member))

@@ -38,7 +38,11 @@ pub(crate) struct Hiding {
 }
 
 /// Whether she can be found, as a title and as the panel with its switch. On Home it has the screen's heading.
-pub(super) async fn standing(site: &Site, language: Language, is_heading: bool) -> Result<(String, Markup), Error> {
+pub(super) async fn standing(
+    site: &Site,
+    language: Language,
+    is_heading: bool,
+) -> Result<(String, Markup), Error> {
     if let Some(removal) = crate::page::association::removal(site, language).await?.filter(|_| is_heading) {
         return Ok(removal);
     }
@@ -49,7 +53,9 @@ pub(super) async fn standing(site: &Site, language: Language, is_heading: bool) 
         Some(until) if has_hub && publication.shared => visible(language, until, &publication),
         Some(until) if has_hub => unconnected(language, until, ("home-undeposited", "home-undeposited-why")),
         Some(until) if status.peers > 0 => visible(language, until, &publication),
-        Some(until) if publication.shared => unconnected(language, until, ("home-offline", "home-offline-why")),
+        Some(until) if publication.shared => {
+            unconnected(language, until, ("home-offline", "home-offline-why"))
+        }
         Some(until) => unconnected(language, until, ("home-unconnected", "home-unconnected-why")),
         None => {
             let is_only = site.client().profiles().published_others().await?.is_empty()
@@ -66,6 +72,9 @@ pub(super) async fn standing(site: &Site, language: Language, is_heading: bool) 
                 (state.text)
             }
             (state.actions)
+        }
+        @if !publication.hiding_pending_at.is_empty() {
+            p.note.care role="status" { (language.with("hide-unconfirmed", [("hub", publication.hiding_pending_at.join(", ").into())])) }
         }
         @if is_heading { (expiry(site, language, &publication).await?) }
     };
@@ -84,7 +93,8 @@ struct State {
 }
 
 async fn has_profile(site: &Site, status: &StatusReport) -> Result<bool, Error> {
-    Ok(status.credentials > 0 || !site.client().wallet().profile(ProfileOrder::default()).await?.claims.is_empty())
+    Ok(status.credentials > 0
+        || !site.client().wallet().profile(ProfileOrder::default()).await?.claims.is_empty())
 }
 
 pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
@@ -204,7 +214,11 @@ fn pause(language: Language, more: Option<(&str, &str)>) -> Markup {
 
 fn visible(language: Language, until: Timestamp, publication: &PublicationState) -> State {
     let is_public = publication.readers.is_none_or(|readers| readers == Readers::Everybody);
-    let end = if until.since_ms(now()) > LEASE_MAX_MS { dates::day(language, until) } else { dates::moment(language, until) };
+    let end = if until.since_ms(now()) > LEASE_MAX_MS {
+        dates::day(language, until)
+    } else {
+        dates::moment(language, until)
+    };
     State {
         title: language.say("home-visible"),
         until: Some(language.with("home-visible-until", [("until", end.into())])),
@@ -238,7 +252,13 @@ fn unconnected(language: Language, until: Timestamp, (title, why): (&str, &str))
     }
 }
 
-fn hidden(language: Language, hiding: Option<Hiding>, has_profile: bool, has_hub: bool, is_only: bool) -> State {
+fn hidden(
+    language: Language,
+    hiding: Option<Hiding>,
+    has_profile: bool,
+    has_hub: bool,
+    is_only: bool,
+) -> State {
     let is_unconfirmed = has_hub && hiding.is_some_and(|hiding| hiding.asked > 0 && hiding.acknowledged == 0);
     let title = language.say(match (is_unconfirmed, is_only) {
         (true, _) => "home-hiding",

@@ -33,7 +33,13 @@ const PERIODS: [(Per, &str); 4] =
 pub(super) const CAREER: [&str; 3] = ["experience", "latest-role", "education"];
 
 /// What is saved, and for the rest what the CV suggests.
-pub(super) fn fill(form: &mut Form, labels: Labels<'_>, saved: &Particulars, declined: &Declined, draft: &ProfileDraft) {
+pub(super) fn fill(
+    form: &mut Form,
+    labels: Labels<'_>,
+    saved: &Particulars,
+    declined: &Declined,
+    draft: &ProfileDraft,
+) {
     let (language, sent) = (form.language, &mut form.sent);
     let mut suggest = |field: &str, held: Option<String>, suggestion: Option<(String, &str)>| {
         let mut value = held;
@@ -77,7 +83,8 @@ pub(super) fn fill(form: &mut Form, labels: Labels<'_>, saved: &Particulars, dec
             sent.push("offer-wanted", name);
         }
     }
-    let amount = |pay: &PayWish| cost_text(&Cost { amount: pay.minimum, currency: pay.currency.clone() }, language);
+    let amount =
+        |pay: &PayWish| cost_text(&Cost { amount: pay.minimum, currency: pay.currency.clone() }, language);
     sent.set("pay", saved.pay.as_ref().map(amount).unwrap_or_default());
     let per = saved.pay.as_ref().map_or(Per::Year, |pay| pay.per);
     sent.set("per", PERIODS.into_iter().find(|(one, _)| *one == per).map_or("", |(_, name)| name));
@@ -224,7 +231,8 @@ fn chosen<T: std::str::FromStr>(form: &mut Form, name: &str) -> Option<T> {
 
 fn pay(form: &mut Form, place: &Place) -> Option<PayWish> {
     let typed = Some(form.sent.get("pay")).filter(|typed| !typed.is_empty())?;
-    let per = PERIODS.into_iter().find(|(_, name)| *name == form.sent.get("per")).map_or(Per::Year, |(per, _)| per);
+    let per =
+        PERIODS.into_iter().find(|(_, name)| *name == form.sent.get("per")).map_or(Per::Year, |(per, _)| per);
     let wish = read_pay_wish(typed, per, place.town);
     if wish.is_none() {
         form.fault("pay", form.language.say("wish-pay-wrong"));
@@ -236,7 +244,8 @@ fn pay(form: &mut Form, place: &Place) -> Option<PayWish> {
 pub(super) fn read(form: &mut Form, place: &Place, languages: &[terms::Language]) -> Particulars {
     let sent = &form.sent;
     let typed = sent.get("wanted-more").split([',', ';']).filter_map(publishable);
-    let fluency = |one: &terms::Language| Some((one.clone(), sent.get(&format!("fluency:{one}")).parse().ok()?));
+    let fluency =
+        |one: &terms::Language| Some((one.clone(), sent.get(&format!("fluency:{one}")).parse().ok()?));
     let stated = Particulars {
         latest_role: publishable(sent.get("latest-role")).filter(|_| sent.get("words") != "without"),
         wanted_titles: sent.all("wanted").map(str::to_owned).chain(typed).collect(),
@@ -268,5 +277,8 @@ pub(super) fn decided(form: &Form) -> Vec<(String, bool)> {
     let is_kept = |(field, value): (&str, &str)| {
         form.sent.get(field) == value && (field != "latest-role" || form.sent.get("words") != "without")
     };
-    form.sent.all("suggested").map(|key| (key.to_owned(), !key.split_once(' ').is_some_and(is_kept))).collect()
+    form.sent
+        .all("suggested")
+        .map(|key| (key.to_owned(), !key.split_once(' ').is_some_and(is_kept)))
+        .collect()
 }
