@@ -185,6 +185,7 @@ impl Audience {
         // She sends one even if she hides or publishes for everybody: the hub must not announce it.
         let card = Card::sign(view, &leases, &self.vocabulary);
         let member = Member { holder, hub, readers, hides_from, card: card.as_ref().map(Card::key) };
+        let partners = partners && is_restricted;
         let deposit =
             Action::Deposit { leases, tombstones, standby_for: None, standby: None, partners, hidden, card };
         server.order(now_ms, from, view, deposit)?;

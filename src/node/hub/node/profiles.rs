@@ -19,6 +19,7 @@ use knackmesh_protocol::{
     id::{Id, NodeId},
     key::{Did, PublicKey},
     peer::Index,
+    published,
     query::Query,
     signed::Signed,
     summary::Summary,
@@ -174,6 +175,8 @@ impl Node {
         let Some(server) = &mut self.hub_server else { return Ok(()) };
         let lease = server.hub.profile(&self.own.store.mailboxes(), now(), &view)?;
         let lease = lease.filter(|lease| !is_hidden && lease.body().sequence() > ceiling);
+        // As a peer does before it admits a summary. The hub's workspaces rely on that.
+        let lease = lease.filter(|lease| published::verify(lease.body()).is_ok());
         let was_held = server.profiles.has(&view);
         let changed = server.profiles.set(view, lease.as_ref(), &self.own.vocabulary);
         server.profiles.check(changed)?;
