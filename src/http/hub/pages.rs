@@ -142,7 +142,7 @@ pub(super) async fn privacy(
         h2 { (language.say("policy-audience")) }
         p { (audience(settings, language)) }
         p { (language.say("policy-audience-employers")) }
-        @if !settings.members_only { p { (language.say("policy-audience-public")) } }
+        @if settings.audience != Audience::Members { p { (language.say("policy-audience-public")) } }
         h2 { (language.say("policy-choices")) }
         p { (language.say("policy-choices-leave")) }
         p { (language.say("policy-choices-rights")) }
