@@ -24,7 +24,7 @@ use super::{
 };
 use crate::{
     api::{
-        PreviewReport, ProfileOrder, StatusReport,
+        Error, PreviewReport, ProfileOrder, StatusReport,
         hub::{confirmations::origin, membership::Membership},
         publication::{
             GetPublication, GetRenewal,
