@@ -433,7 +433,7 @@ fn claims(
     occupations: Vec<(SkillId, Option<Level>)>,
     keywords: &mut Vec<String>,
 ) -> Vec<(SkillId, Option<Level>)> {
-    let (language, labels) = (form.language, Labels::new(site, form.language));
+    let labels = Labels::new(site, form.language);
     let as_keyword = |name: &str| {
         let is_one = is_keyword(name, site.vocabulary());
         keywords.extend(is_one.then(|| name.to_owned()));
