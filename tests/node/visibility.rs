@@ -10,7 +10,7 @@ fn the_owner_sees_whether_she_is_connected_and_what_is_published_apart_from_the_
     nurse.up(&[]);
     let browser = Visitor::of(&nurse);
     nurse.json(&["profile", "--claim", "wound care=4", "--claim", "palliative care=4"]);
-    assert!(browser.get("/others-see").contains("Nothing is published"));
+    assert!(browser.get("/others-see").contains("What everybody sees"));
     nurse.json(&["publish", "--present", "anyone"]);
     assert!(browser.get("/others-see").contains(r#"value="anyone" checked"#));
     let home = browser.get("/");
@@ -25,7 +25,7 @@ fn the_owner_sees_whether_she_is_connected_and_what_is_published_apart_from_the_
     until("she is told that she can be found", || {
         browser.get("/").contains("You can be found").then_some(())
     });
-    assert!(!browser.get("/others-see").contains("Draft"));
+    assert!(!browser.get("/others-see").contains("Published now"));
     for dropped in ["palliative care", "wound care"] {
         assert!(
             nurse.run(&["profile", "--drop", dropped]).ok().stderr.contains("differs from what is published")

@@ -52,12 +52,13 @@ const ENGLISH = {
   role: "Find work",
   invitation: "Invitation",
   connect: "Connect",
-  upload: "Upload your CV",
-  check: "Is this right?",
-  fields: { "Job title": /nurse/i, Town: /^Delmenhorst/, Languages: /^German, English$/, Hours: /^part-time$/ },
+  upload: "Choose my CV",
+  check: "What are you looking for?",
+  more: "Experience, skills and more",
+  fields: { "Job title": /nurse/i, Town: /^Delmenhorst/, Languages: /^German, English$/ },
   skills: [/wound care/, /medication/, /blood samples/],
   save: "Continue with these words",
-  card: "Your profile",
+  card: "What everybody sees",
   week: "7 days",
   publish: "Publish my profile",
   visible: "You can be found until",
@@ -69,15 +70,16 @@ const GERMAN = {
   role: "Arbeit finden",
   invitation: "Einladung",
   connect: "Verbinden",
-  upload: "Lebenslauf hochladen",
-  check: "Stimmt das so?",
+  upload: "Lebenslauf auswählen",
+  check: "Was suchen Sie?",
+  more: "Erfahrung, Kenntnisse und mehr",
   fields: { Beruf: /pflege/i, Ort: /^Delmenhorst/, Sprachen: /^Deutsch, Englisch$/ },
   skills: [/Wundversorgung/, /Medikament/, /Blut/],
   save: "Weiter mit diesen Worten",
-  card: "Ihr Profil",
+  card: "Was alle sehen",
   week: "7 Tage",
   publish: "Profil veröffentlichen",
-  visible: "Ihr Profil ist sichtbar bis",
+  visible: "Sie sind auffindbar",
 };
 
 /**
@@ -91,20 +93,22 @@ async function publish(page, words) {
   await actions.do(page.getByRole("textbox", { name: words.invitation }).fill(clinic.listen[0]));
   await look(page, `invitation-${words.tag}`);
   await actions.do(page.getByRole("button", { name: words.connect, exact: true }).click());
-  await page.getByRole("heading", { name: words.upload }).waitFor();
+  await page.getByLabel(words.upload).waitFor();
   await look(page, `cv-${words.tag}`);
   await actions.do(page.getByLabel(words.upload).setInputFiles(file(words.cv)));
 
   await page.getByRole("heading", { name: words.check }).waitFor();
   await page.reload();
   await look(page, `check-${words.tag}`);
+  await page.getByText(words.more).click();
+  await look(page, `edit-${words.tag}`);
   for (const [label, value] of Object.entries(words.fields)) {
     assert.match(await page.getByLabel(label, { exact: true }).first().inputValue(), value);
   }
-  for (const fold of (await page.locator("#word details:not([open]) > summary").all()).reverse()) await fold.click();
   for (const name of words.skills) assert.ok(await page.getByRole("checkbox", { name }).first().isChecked(), `${name}`);
   assert.equal(await page.getByRole("checkbox", { name: /swim|photo|choir|schwimm|foto|chor\b/i }).count(), 0);
-  assert.equal(await page.locator("#level :checked").inputValue(), "3");
+  assert.equal(await page.locator("#level").inputValue(), "");
+  assert.equal(await page.locator("#hours :checked").count(), 0, "hours are only asked");
   assert.equal(await page.locator("#licences :checked").count(), 0, "only she ticks a licence");
   await actions.do(page.getByRole("button", { name: words.save }).click());
 
@@ -163,6 +167,7 @@ test("on a phone any title is taken, and she taps where it is filed", async () =
   const page = await enter(chromium, home, { viewport: { width: 360, height: 740 } });
   await page.getByRole("button", { name: "Find work" }).click();
   await page.getByRole("link", { name: "Skip for now" }).click();
+  await page.getByRole("link", { name: "Start without a CV" }).click();
   await page.getByRole("combobox", { name: "Job title" }).fill("teaching assistant");
   await page.getByRole("combobox", { name: "Town" }).fill("Delmenhorst");
   await page.keyboard.press("Escape");
@@ -172,7 +177,7 @@ test("on a phone any title is taken, and she taps where it is filed", async () =
   const [yes, no] = await Promise.all((await page.locator("#words button").all()).map((/** @type {import("playwright-core").Locator} */ button) => button.boundingBox()));
   assert.deepEqual([yes?.width, yes?.height], [no?.width, no?.height]);
   await page.getByRole("button", { name: ENGLISH.save }).click();
-  assert.match(await page.getByRole("region", { name: "Your profile" }).innerText(), /primary school teaching assistant/i);
+  assert.match(await page.getByRole("region", { name: ENGLISH.card }).innerText(), /primary school teaching assistant/i);
   assert.deepEqual(home.run("profile").own_words.titles, ["teaching assistant"]);
 });
 
@@ -182,12 +187,13 @@ test("without a script, an invitation or a CV she gets a profile, and an error k
   await page.getByRole("button", { name: "Find work" }).click();
   await page.getByRole("link", { name: "Skip for now" }).click();
   await page.getByRole("button", { name: "Read my CV" }).waitFor();
+  await page.getByRole("link", { name: "Start without a CV" }).click();
   await page.getByLabel("Job title").fill("nurse");
   await page.getByRole("button", { name: "Continue" }).click();
-  const offered = page.getByRole("group", { name: "Which of these can you do?" }).getByRole("checkbox");
+  await page.getByText(ENGLISH.more).click();
+  const offered = page.locator("#can [type=checkbox]");
   await offered.nth(1).check();
   await page.getByLabel("Town", { exact: true }).fill("Nowherestead");
-  await page.getByText("Hours, languages and more").click();
   await page.getByLabel("Languages").fill("German");
   await page.getByLabel("Do not show my area").check();
   await page.getByRole("button", { name: "Continue", exact: true }).click();
@@ -198,9 +204,8 @@ test("without a script, an invitation or a CV she gets a profile, and an error k
   assert.equal(await page.getByLabel("Languages").inputValue(), "German");
   assert.deepEqual(nurse.run("profile").claims, []);
   await page.getByLabel("Town", { exact: true }).fill("Delmenhorst");
-  assert.ok(await page.getByRole("radio", { name: "intermediate" }).isChecked());
   await page.getByRole("button", { name: "Continue", exact: true }).click();
-  assert.doesNotMatch(await page.getByRole("region", { name: "Your profile" }).innerText(), /near|Germany/);
+  assert.doesNotMatch(await page.getByRole("region", { name: ENGLISH.card }).innerText(), /near|Germany/);
   await page.getByRole("button", { name: "Publish my profile" }).click();
   await page.getByRole("heading", { name: "Not visible yet: you are not connected" }).waitFor();
   assert.equal(nurse.run("profile").claims.length, 2);

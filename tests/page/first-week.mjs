@@ -168,10 +168,7 @@ step("the operator sets up a hub, imports a member list, and confirms a hospital
 step("a nurse is findable from her phone with a confirmed licence, and collects a certificate", async () => {
   maren = await Phone.open(chromium, await invitationOf("maren@example.org"));
   await maren.signIn("maren@example.org", setting.codes("maren@example.org"));
-  await maren.press("Collect my certificate");
-  await maren.awaits("/profile", /licence seen by Sample Guild/);
-  await maren.go("/home");
-  await maren.follow("Review and publish");
+  await maren.page.getByText(/licence seen by Sample Guild/).waitFor();
   await maren.describe("nurse");
   await maren.proceed();
 

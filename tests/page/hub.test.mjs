@@ -70,13 +70,24 @@ test("a pasted link makes a member, who is found while her computer is off", asy
   assert.equal(await page.getByRole("link", { name: "Continue" }).count(), 0);
   assert.equal(guild.run("hub", "status").mailboxes, 0);
   await page.getByRole("button", { name: "Connect", exact: true }).click();
-  await page.getByRole("heading", { name: "Upload your CV" }).waitFor();
+  await page.getByLabel("Choose my CV").waitFor();
 
   await visit(page, "/others-see");
+  await page.getByRole("heading", { name: "Who should not see you?" }).waitFor();
+  await page.getByLabel("Add an employer").fill("Sample Lakeside Hospital");
+  await look(page, "hide");
+  await page.getByRole("button", { name: "Continue" }).click();
+  await page.getByText("The public sees nothing").waitFor();
+  await look(page, "preview");
   await page.getByRole("button", { name: "Publish my profile" }).click();
   await page.getByText("Last contact").waitFor();
   assert.equal(await page.getByText("Keep Knack running").count(), 0);
   await look(page, "home");
+
+  await page.getByRole("link", { name: "Seen by" }).click();
+  await page.getByText("Sample Lakeside Hospital").waitFor();
+  await look(page, "seen");
+  await page.getByRole("link", { name: "Home" }).click();
 
   await page.getByRole("link", { name: "Hub settings" }).click();
   await page.getByLabel("Your e-mail address").fill("maren@example.org");

@@ -144,7 +144,6 @@ test("a nurse sees what she lacks for a posted job, and the course that teaches 
   await press(nurse, "Find work");
   await follow(nurse, "Continue");
   await nurse.getByLabel("Choose my CV").setInputFiles(join(CASES, "cv-nurse.txt"));
-  await nurse.getByRole("radio", { name: "advanced", exact: true }).check();
   await press(nurse, "Continue with these words");
   await publish("nurse");
   await menu(nurse, "Jobs");

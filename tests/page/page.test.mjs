@@ -55,8 +55,10 @@ test("a nurse adds a badge, sees what others see, is found by a clinic, and hide
   await accessible(page);
   await shot(page, "added");
   await page.getByRole("link", { name: "Check the skills found" }).click();
+  await page.getByRole("combobox", { name: "Job title", exact: true }).fill("nurse");
+  await page.keyboard.press("Escape");
+  await page.getByText("Experience, skills and more").click();
   assert.ok(await page.getByRole("checkbox", { name: "first aid" }).isChecked());
-  await page.getByRole("radio").nth(2).check();
   await page.getByRole("combobox", { name: "Town", exact: true }).fill("Hamburg");
   await page.getByLabel("Languages").fill("German, en");
   await page.getByRole("button", { name: "Continue", exact: true }).click();
@@ -70,6 +72,7 @@ test("a nurse adds a badge, sees what others see, is found by a clinic, and hide
 
   await page.getByRole("link", { name: "See what employers see" }).click();
   await page.getByText("carry out wound care").first().waitFor();
+  await page.getByText("For how long, and more").click();
   await page.locator("summary", { hasText: "Who gets your certificates?" }).click();
   await page.getByText("Anyone who asks").click();
   await accessible(page);

@@ -34,7 +34,6 @@ test("she applies with her CV at hand, agrees to stay longer, and reads the deci
 
   await go(page, "/start/cv");
   await page.locator("#files").setInputFiles(join(import.meta.dirname, "cases", "cv-nurse.txt"));
-  await page.getByRole("radio", { name: "advanced", exact: true }).check();
   await press(page, "Continue with these words");
   await page.waitForURL(/others-see/);
   await go(page, "/jobs");

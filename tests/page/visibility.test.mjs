@@ -22,8 +22,9 @@ test("an unconnected profile is not called visible, and the draft stands apart f
   await shot(page, "unconnected");
 
   await page.getByRole("link", { name: "Review and publish" }).click();
-  assert.match(await page.getByRole("region", { name: "Published now" }).innerText(), /palliative care/);
-  assert.doesNotMatch(await page.getByRole("region", { name: "Draft" }).innerText(), /palliative care/);
+  await page.getByText("Published now").click();
+  assert.match(await page.locator("details", { hasText: "Published now" }).innerText(), /palliative care/);
+  assert.doesNotMatch(await page.getByRole("region", { name: "What everybody sees" }).innerText(), /palliative care/);
   await accessible(page);
   await shot(page, "draft");
 

@@ -130,19 +130,20 @@ const arrives = (number, text) => online(clinic, () => eventually(async () => JS
  */
 async function begin(phone, title, address) {
   await phone.follow("Create my profile");
+  await phone.follow("Start without a CV");
   await phone.fill("Job title", title);
   await phone.fill(/^Town/, "Leeds");
   await phone.page.keyboard.press("Escape");
   await phone.press("Continue");
   await phone.look("address");
-  await phone.unfold("The hub keeps your key");
+  await phone.unfold("Other ways");
   await phone.page.getByLabel("Do not keep my key").check();
   await phone.look("register", 2);
   await signIn(phone, address);
-  await phone.press("Save and continue");
+  await phone.confirm();
 }
 
-test("without a CV she is findable, with town and address, in 10 actions with the code, 6 MB and 60 s at 1.6 Mbit/s", async (t) => {
+test("without a CV she is findable, with town and address, in 12 actions with the code, 6 MB and 60 s at 1.6 Mbit/s", async (t) => {
   guild.bytesPerSecond = process.env.CALLS || process.env.UNTHROTTLED ? Infinity : 200_000;
   const began = performance.now();
   await visit(guild.invite(), async (phone) => {
@@ -154,7 +155,7 @@ test("without a CV she is findable, with town and address, in 10 actions with th
     const [seconds, bytes] = [(performance.now() - began) / 1000, guild.sent];
     guild.bytesPerSecond = Infinity;
     t.diagnostic(`${phone.actions.count} actions, ${bytes} bytes, ${seconds.toFixed(1)} s`);
-    assert.ok(phone.actions.count <= 10);
+    assert.ok(phone.actions.count <= 12);
     await phone.sees(/You can be found\s+until/i);
     assert.doesNotMatch(await phone.text(), /get back in/);
     await phone.spent("first", bytes);
@@ -183,14 +184,12 @@ test("an e-mailed code opens her profile, a wrong one does not, and she answers 
     await reply(phone, "cook", "Cleo Sample");
 
     await phone.go("/others-see");
-    await phone.unfold("Hide it from my employer");
-    await phone.page.getByRole("switch").click();
-    await phone.idle();
+    await phone.turnDiscreet();
     await phone.sees(/no code by e-mail can sign you in/);
     await phone.saveKey();
     await phone.go("/notify");
     assert.equal(await phone.page.getByRole("radio", { name: /code by e-mail/ }).count(), 0);
-    await phone.go("/settings");
+    await phone.go("/settings#sign-in");
     await phone.sees(/Only with my sign-in link/);
   });
   await arrives(number, "Cleo Sample");
@@ -221,7 +220,6 @@ test("a passkey opens her profile in an empty browser", async () => {
     await phone.idle();
     await signIn(phone, "books@example.org");
     await phone.sees(/You already have an account/);
-    await phone.unfold("Other ways");
     await phone.press("Use my passkey");
     await reply(phone, "accountant", "Bea Sample");
     await arrives(number, "Bea Sample");
@@ -268,7 +266,7 @@ test("the saved file opens her profile, drafts survive, and the next reply is fi
       await Promise.all([phone, other].map((one) => one.go("/profile")));
       await other.fill(/^Town/, "York, England");
       await other.press(/^Save/);
-      await phone.unfold("Hours, languages and more");
+      await phone.unfold("Experience, skills and more");
       await phone.fill("Languages", "Polish");
       await phone.press(/^Save/);
       assert.match(`${await phone.page.locator("#town").inputValue()} ${await phone.page.getByLabel("Languages").inputValue()}`, /^York.* Polish$/);
@@ -281,10 +279,8 @@ test("a CV's card survives a reload, asks for a missing town, and no screen is l
   await visit(guild.invite(), async (phone) => {
     await phone.look("invitation");
     await phone.follow("Create my profile");
-    await phone.sees(/You trust localhost:\d+ with your data/);
     await phone.look("start", 3);
     await phone.upload({ name: "cook.txt", mimeType: "text/plain", buffer: Buffer.from(COOK) });
-    await phone.page.getByRole("radio", { name: "advanced", exact: true }).check();
     await phone.page.reload();
     await phone.idle();
     assert.equal(await phone.page.locator("#title").inputValue(), "Lead Cook");
@@ -296,12 +292,16 @@ test("a CV's card survives a reload, asks for a missing town, and no screen is l
       await phone.look("card", 3);
     }
     await phone.fill(/^Town/, "Bristol");
-    await phone.confirm();
+    await phone.proceed(/Who should not see you/);
+    await phone.look("hide", 1.2);
+    await phone.proceed(/Is this you/);
     // The candidate code is random, and its width decides where a line wraps.
     await phone.page.getByText(/^Candidate \w+-\w+$/).evaluate((/** @type {Element} */ code) => code.replaceChildren("Candidate PKV-C1"));
     await phone.look("tell", 3);
     await phone.publish();
     await phone.look("home", 3);
+    await phone.follow(/^Seen by$/);
+    await phone.look("seen", 1.2);
     await phone.follow(/^Profile$/);
     await phone.look("profile", 3);
   });
@@ -414,7 +414,7 @@ test("a second account's certificate is collected again into her profile, while 
     return phone.saveKey();
   });
   await answers((row) => !row.is_released);
-  await visit(key, (phone) => phone.sees(/^(?=.*You can be found until).*Your certificate has arrived\s+Ladder Course/s));
+  await visit(key, (phone) => phone.sees(/^(?=.*You can be found\s+until).*Your certificate has arrived\s+Ladder Course/is));
 });
 
 test("a browser without light-dark() has plain colours, and one without WebAssembly is told", async () => {
@@ -424,9 +424,9 @@ test("a browser without light-dark() has plain colours, and one without WebAssem
   await page.goto(guild.invite());
   assert.equal(await colours("a.button"), "rgb(255, 255, 255),rgb(10, 90, 104)");
   await page.getByRole("link", { name: "Create my profile" }).click();
-  assert.equal(await colours("button.main-action"), "rgb(255, 255, 255),rgb(10, 90, 104)");
+  assert.equal(await colours("label.main-action"), "rgb(255, 255, 255),rgb(58, 64, 187)");
   await page.addInitScript("delete globalThis.WebAssembly");
   await page.reload();
-  await page.getByText("This browser cannot run Knack").waitFor();
+  await page.getByText("This browser cannot run this app").waitFor();
   await page.close();
 });

@@ -92,9 +92,8 @@ test("from the member list to a confirmed licence on a published profile: one e-
   const phone = await Phone.open(chromium, found(await setting.mail("dana@example.org"), /(https:\S+#\S+~\S+)/));
   await phone.look("member-list");
   await phone.signIn("dana@example.org", setting.codes("dana@example.org"));
-  await phone.press("Collect my certificate");
-  await phone.awaits("/profile", /licence seen by Sample Guild/);
-  await phone.follow("See what employers see");
+  await phone.page.getByText(/licence seen by Sample Guild/).waitFor();
+  await phone.look("start");
   await phone.describe("nurse");
   await phone.proceed();
   await phone.close();

@@ -311,15 +311,15 @@ test("the same CV gives the same claims as on the desktop", async (t) => {
   await laptop.up();
   const page = await enter(chromium, laptop);
   /** @type {(page: import("playwright-core").Page) => Promise<string[]>} */
-  const fields = (page) => page.evaluate(`[...new FormData(document.querySelector("main form:has(#card)"))].map(String)`);
+  const fields = (page) => page.evaluate(`[...new FormData(document.querySelector("main form:has(#wanted)"))].map(String)`);
   await visit(async (phone) => {
     await phone.follow("Create my profile");
     for (const name of ["icu-nurse.pdf", "ward-nurse.docx", "electrician.pdf", "carer.docx"]) {
       await Promise.all([page.goto(new URL("/start/cv", page.url()).href), phone.go("/start/cv")]);
       await Promise.all([page.locator("#files").setInputFiles(join(CVS, name)), phone.upload(join(CVS, name))]);
-      await page.getByRole("button", { name: /^(Save and continue|Continue with these words)$/ }).waitFor();
+      await page.getByRole("button", { name: "Continue with these words" }).waitFor();
       // A phone ranks its unticked suggestions without embeddings.
-      const [wanted, got] = [await fields(page), await fields(phone.page)].map((all) => all.filter((field) => !field.startsWith("asked,")));
+      const [wanted, got] = [await fields(page), await fields(phone.page)].map((all) => all.filter((field) => !/^(asked|asks-words|ticket),/.test(field)).sort());
       assert.ok(wanted.filter((field) => field.includes("esco")).length >= 3, `${wanted}`);
       assert.deepEqual(got, wanted, name);
     }
@@ -331,8 +331,7 @@ test("she turns discreet, then hides, and the employer finds nothing", async () 
   await online(clinic, () => found(clinic, "nurse in Leeds", 1));
   await visit(async (phone) => {
     await phone.go("/others-see");
-    await phone.unfold("Hide it from my employer");
-    await phone.page.getByRole("switch", { name: "My employer must not recognise me" }).click();
+    await phone.turnDiscreet();
     await phone.page.getByRole("switch", { checked: true }).waitFor();
     await phone.look("discreet");
     await phone.proceed();

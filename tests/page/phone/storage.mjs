@@ -106,7 +106,7 @@ test("the saved file publishes her profile, Settings says what this browser keep
   const tab = new Phone(await page.context().newPage());
   assert.ok((await tab.page.goto(`${guild.origin}/app/home`))?.fromServiceWorker());
   await tab.idle();
-  await tab.sees(/The hub cannot be reached\. You see what this device saved last.*You can be found until/s);
+  await tab.sees(/The hub cannot be reached\. You see what this device saved last.*You can be found\s+until/is);
   assert.doesNotMatch(await tab.text(), /get back in/);
   await tab.page.getByRole("button", { name: "Pause" }).click();
   await tab.idle();
