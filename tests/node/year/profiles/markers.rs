@@ -56,8 +56,7 @@ fn variants<T: DeserializeOwned + std::fmt::Debug>() -> BTreeSet<String> {
 fn hosting(signer: &SecretKey, hub: &NodeId) -> Hosting {
     let draft =
         RoleDraft { title: "Midwife".to_owned(), must: vec![Need::of(midwife())], ..RoleDraft::default() };
-    let mut details = Details::default();
-    details.hub_node = Some(hub.clone());
+    let details = Details { hub_node: Some(hub.clone()), ..Details::default() };
     let posting =
         Posting { content: Announced::Role(Box::new(Job::try_from(draft).expect("a job"))), details };
     let own = signer.of_notice(0);
