@@ -153,8 +153,7 @@ fn letters_settings_and_links_are_no_skills() {
 #[test]
 fn json_of_another_builder_is_refused_for_what_it_is() {
     let refusal = files::open(br#"{"resume": {"workExperiences": [{"jobTitle": "Accountant"}]}}"#)
-        .err()
-        .expect("refused");
+        .expect_err("refused");
     assert!(
         files::pieces::reason(&refusal).contains("nor a CV")
             && files::pieces::advice(&refusal).contains("PDF")
