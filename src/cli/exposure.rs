@@ -57,7 +57,7 @@ pub(super) fn print(exposure: &Exposure, preview: &PreviewReport, screen: &Scree
             false => data!("  `knack publish --hide-from NAME` keeps your profile from it"),
         }
     }
-    if !exposure.discreet && !(screen.verbose && is_public) {
+    if !(exposure.discreet || (screen.verbose && is_public)) {
         return;
     }
     data!("{STRONG}Even a discreet profile can be recognised by{STRONG:#}");
