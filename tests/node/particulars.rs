@@ -10,11 +10,12 @@ use crate::harness::{Knack, text};
 #[virtual_time]
 fn a_cv_without_levels_publishes_none() {
     let home = Knack::new("home");
-    let cv = "Sample CV\nSoftware Developer, 2016 - present\nAccountant, 2009 - 2016\nSkills: C#, SQL, Docker, Git\n";
+    let cv = "Sample CV\nSoftware Developer, 2009 - present\nAccountant, 2003 - 2009\nSkills: C#, SQL, Docker, Git\n";
     fs::write(home.file("cv.txt"), cv).expect("written");
-    home.run(&["import", &home.file("cv.txt"), "--claim-all"]).ok();
+    let said = home.run(&["import", &home.file("cv.txt"), "--claim-all"]).ok().stdout;
+    assert!(said.contains("Experience: 10+ years"), "{said}");
     home.run(&["profile", "--claim", "Python", "--claim", "Haskell=3"]).ok();
-    let content = &home.json(&["preview"])["content"];
+    let content = &home.json(&["preview", "--public-fields", "all"])["content"];
     let claims = content["claims"].as_array().expect("claims");
     let levels = Vec::from_iter(claims.iter().filter_map(|claim| claim["level"].as_u64()));
     assert_eq!((claims.len() >= 7, levels), (true, vec![3]), "only hers: {content}");
@@ -30,6 +31,10 @@ fn her_wishes_are_published_and_decide_who_finds_her_near() {
         --pay=38000 GBP a year|--open-to=Ward Manager|--contract=locum,permanent|--start=1-month|--needs-sponsor=no|\
         --fluency=French=working";
     nurse.run(&Vec::from_iter(["profile"].into_iter().chain(options.split('|')))).ok();
+    assert!(
+        nurse.json(&["preview"])["content"]["particulars"].is_null(),
+        "for everybody, they start unticked"
+    );
     let mut stated = json!({
         "experience": "6-9", "education": "vocational", "latest_role": "Staff Nurse", "wanted_titles": ["Ward Manager"],
         "pay": { "currency": "GBP", "minimum": 3_800_000, "per": "year" }, "contracts": ["permanent", "locum"],
@@ -40,7 +45,7 @@ fn her_wishes_are_published_and_decide_who_finds_her_near() {
     nurse.run(&["profile", "--publish-travel", "yes"]).ok();
     stated["travel_km"] = json!(60);
     nurse.up(employer.listen());
-    nurse.run(&["publish"]).ok();
+    nurse.run(&["publish", "--public-fields", "all"]).ok();
     employer.knows(1);
 
     let found =

@@ -168,7 +168,16 @@ fn print_circumstances(claims: &Claims) {
         claims.hours.map(|hours| format!("hours {hours}")),
         (!languages.is_empty()).then(|| format!("languages {}", languages.join(", "))),
     ];
-    let found: Vec<String> = found.into_iter().flatten().collect();
+    let career = &claims.career;
+    let suggested = knackmesh_protocol::summary::Particulars {
+        experience: career.experience.as_ref().map(|one| one.value),
+        latest_role: career.latest_role.as_ref().map(|one| shown(&one.value)),
+        education: career.education.as_ref().map(|one| one.value),
+        fluency: career.fluency.clone(),
+        ..Default::default()
+    };
+    let found: Vec<String> =
+        found.into_iter().flatten().chain(crate::profile::stated(&suggested, None)).collect();
     if !found.is_empty() {
         data!("  also found: {}  {WEAK}(not stored; `knack profile` sets them){WEAK:#}", found.join("; "));
     }
