@@ -7,6 +7,15 @@ use crate::harness::{until, visitor::Visitor};
 
 const COOK: usize = 3;
 const JOB: &str = "Canteen Cook";
+const ADVERT: &str =
+    "Canteen Cook\nLocation: Leeds, United Kingdom\n\nRequirements:\n- use cooking techniques\n";
+
+fn cook(guild: &Association, name: &str) -> Knack {
+    let home = guild.computer(name, &[]);
+    home.json(&["profile", "--town", "Leeds, GB", "--claim", "cook"]);
+    home.json(&["publish"]);
+    home
+}
 
 fn cards(searcher: &Knack) -> Vec<Value> {
     let report = searcher.json(&["query", "cook"]);
@@ -19,18 +28,12 @@ fn cards(searcher: &Knack) -> Vec<Value> {
 fn a_plain_node_finds_a_card_and_invites_it_and_she_applies() {
     let _app = phone::install_app();
     let (guild, _console) = Association::found();
-    let others = ["bo", "cy", "di", "ed"].map(|name| {
-        let home = guild.computer(name, &[]);
-        home.json(&["profile", "--town", "Leeds, GB", "--claim", "cook"]);
-        home.json(&["publish"]);
-        home
-    });
+    let others = ["bo", "cy", "di", "ed"].map(|name| cook(&guild, name));
     let mut inn = Knack::new("inn");
     inn.json(&["node", "config", "set", "network.upnp", "false"]);
     inn.json(&["inquiry", "organisation", "--name", "Sample Inn", "--contact", "jobs@inn.example"]);
     let advert = inn.file("advert.txt");
-    let lines = "Location: Leeds, United Kingdom\n\nRequirements:\n- use cooking techniques\n";
-    fs::write(&advert, format!("{JOB}\n{lines}")).expect("written");
+    fs::write(&advert, ADVERT).expect("written");
     let closes = now().plus_ms(30 * 86_400_000).to_rfc3339_seconds();
     inn.up(guild.hub.listen());
     inn.json(&["job", "publish", &advert, "--until", &closes[..10]]);
@@ -81,4 +84,28 @@ fn a_plain_node_finds_a_card_and_invites_it_and_she_applies() {
 
     others[0].json(&["withdraw"]);
     until("four are withdrawn", || cards(&inn).is_empty().then_some(()));
+}
+
+#[test]
+#[virtual_time]
+fn a_workspace_invites_a_card_of_a_hub_that_is_no_partner_of_its_own() {
+    let (mut south, _console) = Association::numbered(1, "Sample South");
+    let (north, mut console) = Association::found();
+    south.hub.stop();
+    south
+        .hub
+        .up_with(&Vec::from_iter(north.hub.listen().iter().flat_map(|address| ["--bootstrap", address])));
+    let cooks = ["al", "bo", "cy", "di", "ed"].map(|name| cook(&south, name));
+    let mut desk = north.open_workspace(&mut console, "Sample Works", RECRUITER, false);
+    desk.go(&format!("{WORK}/hire/new")).fill("Job advert", ADVERT).press("Read the advert");
+    desk.press("Save and find matches").follow("Post this job").proceed();
+    world::sleep(Duration::from_secs(5 * 60));
+
+    let search = |desk: &mut Browser| _ = desk.go(&north.work("/find")).fill("skill", "cook").proceed();
+    search(&mut desk);
+    desk.follow("Ask to be confirmed").sees("Sample South").sees(&south.url("/hire"));
+    search(&mut desk);
+    desk.follow("Invite to apply").press("Send the invitation").sees("The hub has your invitation");
+    let invited = |home: &&Knack| home.json(&["job", "invitations"])[0]["title"] == JOB;
+    assert_eq!(cooks.iter().filter(invited).count(), 1);
 }
