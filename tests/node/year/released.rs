@@ -197,7 +197,8 @@ fn its_confirmed_employers_read_and_the_console_asks_once_who_else_hires() {
         Vec::from_iter(reading.map(|one| text(&one["name"])))
     };
     assert_eq!(readers(), ["Sample Works"]);
-    let mut console = guild.console();
+    let mut console = guild.sign_in_at_work(&guild.work("/console"), "office@example.org");
+    console.fill("Code", &guild.authenticator_code()).press("Continue");
     console
         .sees("Who is hiring?")
         .fill("Hiring: Sample School", "Hires for itself")
