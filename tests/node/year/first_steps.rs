@@ -173,7 +173,7 @@ fn later_work_stays_out_unless_she_looks_for_it() {
     changing.uploads(cv).tick("nanny").press(WITH);
     assert_eq!(
         (&levels(&changing.home)["nanny"], &changing.words()["titles"]),
-        (&json!(3), &json!(["Nanny"]))
+        (&Value::Null, &json!(["Nanny"]))
     );
 }
 

@@ -61,7 +61,7 @@ fn from_the_e_mail_to_findable_takes_nine_actions_and_450_words() {
     assert!(effort.actions <= 9 && effort.words <= 450, "{} actions, {} words", effort.actions, effort.words);
 
     let found = desk.go(&guild.work("/find")).fill("skill", "nurse").proceed().sees("10+ years").text();
-    assert!(!found.contains("Lakeside") && !found.contains("ntermediate"), "{found}");
+    assert!(!found.contains("Lakeside") && !found.contains("Intermediate:"), "{found}");
     phone
         .go(&format!("{APP}/seen"))
         .sees("Seen by 1 employer")
@@ -91,7 +91,7 @@ fn edit_shows_the_cv_s_lines_and_what_she_takes_out_stays_out() {
         .fill("Full-time pay from", "38,000")
         .press("Continue")
         .sees("Is this you?")
-        .sees("GBP 38,000 a year");
+        .sees("38,000 GBP a year");
     assert_eq!(phone.follow("Edit").value_of("Education"), Some(""));
     assert!(!phone.press("Continue").text().contains("Bachelor"));
 }

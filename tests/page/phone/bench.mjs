@@ -85,7 +85,7 @@ try {
     await phone.page.locator("#files").waitFor({ state: "attached" });
     await measure("preparing the CV screen", () => phone.page.evaluate('document.querySelector("#files").dispatchEvent(new Event("click")), knackFetch("/suggest?q=").then(() => {})'));
     await measure("a CV", () => phone.upload(cv));
-    await phone.sees(/We found \d+ skills/);
+    await phone.sees(/What are you looking for/);
   }
   console.log(`after a CV: ${await memory()}`);
   await phone.confirm();

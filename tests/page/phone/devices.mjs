@@ -39,12 +39,11 @@ test("a tab that is closed before the hub's answer keeps the new link, and the o
   assert.ok((await stored(lost)) > 5000);
 
   const first = await Phone.open(chromium, old);
-  await first.go("/settings");
+  await first.go("/settings#sign-in");
   await first.press("Sign out other devices");
   await first.look("devices", 2);
   const link = await first.page.locator("#sign-in-link").innerText();
   await first.proceed(/Try your sign-in link/);
-  await first.unfold("Other ways");
   await first.fill("Sign-in key", link);
   let isSent = false;
   guild.breaks = (path, body) => {
@@ -106,7 +105,7 @@ test("a passkey replaces the code only once it has signed in, and gives way to a
   await phone.proceed();
   assert.equal((await kept()).hub_keeps_sign_in_key, false);
 
-  await phone.go("/settings");
+  await phone.go("/settings#sign-in");
   await phone.press("Sign out other devices");
   await device.send("WebAuthn.clearCredentials", { authenticatorId });
   await phone.proceed(/Your other devices are signed out/);

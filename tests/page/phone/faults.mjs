@@ -208,7 +208,7 @@ test("she downloads her data, and a backup from after her hub's end opens at ano
   const script = "import sys, zipfile; print(zipfile.ZipFile(sys.argv[1]).read('index.html').decode())";
   assert.match(execFileSync("python3", ["-c", script, await data.path()], { encoding: "utf8" }), /After the restore/);
 
-  await phone.go("/settings");
+  await phone.go("/settings#backup");
   const url = phone.page.url();
   await phone.leave();
   for (const status of [200, 502]) {
@@ -300,7 +300,7 @@ test("after a restore a later profile returns by itself, an erased one does not,
   await erase(empty);
   await empty.sees(/some employers may not know/);
 
-  await joins.who.go("/settings");
+  await joins.who.go("/settings#backup");
   await joins.who.fill(/^Passphrase/, PHRASE);
   await joins.who.fill("Repeat the passphrase", PHRASE);
   guild.breaks = (path) => (path === "/hub/2" ? "before" : undefined);

@@ -179,7 +179,7 @@ test("she collects a certificate from the school's link, and an employer verifie
     await phone.unfold("Other ways");
     await phone.fill("Sign-in key", key);
     await phone.press(/^Sign in$/);
-    await phone.sees(/It is kept in your Knack profile/);
+    await phone.sees(/It is kept in your profile/);
     await phone.look("collect");
     await phone.press("Collect my certificate");
     await phone.sees(/Your request is waiting for the issuer/);

@@ -57,7 +57,7 @@ test("a browser that stores nothing says so, and one that refuses downloads keep
   await phone.unfold("Other ways");
   await phone.fill("Sign-in key", link);
   await phone.proceed();
-  await phone.go("/settings");
+  await phone.go("/settings#sign-in");
   assert.doesNotMatch(await phone.text(), /stays signed in|may forget you/);
 
   await page.reload();
@@ -84,7 +84,7 @@ test("the saved file publishes her profile, Settings says what this browser keep
   await phone.press("Publish my profile");
   await phone.sees(/You can be found\s+until/i);
 
-  await phone.go("/settings");
+  await phone.go("/settings#sign-in");
   assert.equal(await page.evaluate("navigator.storage.persisted()"), false);
   await phone.sees(/This browser may forget you/);
   assert.doesNotMatch(await phone.text(), /stays signed in|stores nothing/);
@@ -92,8 +92,11 @@ test("the saved file publishes her profile, Settings says what this browser keep
   const browserContextId = (await (await page.context().newCDPSession(page)).send("Target.getTargetInfo")).targetInfo.browserContextId;
   await (await chromium.newBrowserCDPSession()).send("Browser.grantPermissions", { permissions: ["durableStorage"], origin: guild.origin, browserContextId });
   await page.reload();
+  await phone.idle();
+  await phone.unfold("How you get back in");
   await page.getByText("This browser stays signed in").waitFor();
 
+  await phone.unfold(/^Backup$/);
   await phone.sees(/You have no backup yet/);
   await phone.fill(/^Passphrase/, PHRASE);
   await phone.fill("Repeat the passphrase", PHRASE);
