@@ -54,7 +54,7 @@ fn her_employer_finds_neither_her_nor_its_certificate_and_others_see_her_skill_a
     guild.open_workspace(&mut console, CLINIC, RECRUITER, false);
     let [ada, bo] = ["ada", "bo"].map(|name| nurse(&guild, name));
     bo.json(&["publish"]);
-    guild.certify(HOSPITAL, &ada, &["--achievement", COURSE, "--skill", WOUND_CARE]);
+    guild.certify(HOSPITAL, &ada, &["--achievement", COURSE, "--skill", WOUND_CARE, "--level", "4"]);
     let by_title = format!("credential:\"{COURSE}\"");
     assert_eq!(found(&guild, HOSPITAL, &by_title), views(&[&ada]));
 
@@ -103,7 +103,7 @@ fn no_request_of_a_hidden_employer_arrives_but_she_may_apply() {
         ("Sample Care", "lakeside.example", "0113 496 0000"),
         (CLINIC, "clinic.example", "0113 496 0001"),
     ];
-    // They are confirmed with other details, so the hub cannot attribute them.
+    // They were confirmed with other details, so the directory does not say who they are.
     let homes = senders.map(|(name, website, contact)| {
         let home = employer(&guild, name, &["--website", "other.example", "--contact", "jobs@other.example"]);
         assert_eq!(home.finds("nurse"), views(&[&ada]));
@@ -135,6 +135,42 @@ fn no_request_of_a_hidden_employer_arrives_but_she_may_apply() {
     ada.run(&[&apply[..], &["--yes"]].concat());
     until("it is sent", || (ada.json(&["job", "applications"])[0]["state"] == "sent").then_some(()));
     assert!(wards.json(&["inquiry", "list"]).to_string().contains("Ada Sample"));
+}
+
+#[test]
+#[virtual_time]
+fn her_app_drops_a_request_that_no_hub_has_attributed() {
+    let [mut firm, mut ada] = Knack::cast(["firm", "ada"]);
+    for home in [&firm, &ada] {
+        home.json(&["node", "config", "set", "network.upnp", "false"]);
+    }
+    firm.up(&[]);
+    ada.up(firm.listen());
+    ada.json(&["profile", "--claim", "nurse"]);
+    ada.json(&["publish", "--audience", "everybody", "--hide-from", "lakeside.example,Sample Wards"]);
+    firm.knows(1);
+    assert_eq!(firm.finds("nurse"), views(&[&ada]));
+    for (name, website) in [
+        ("Sample Care", "jobs.lakeside.example"),
+        ("SAMPLE WARDS Ltd", "wards.example"),
+        (CLINIC, "clinic.example"),
+    ] {
+        firm.json(&[
+            "inquiry",
+            "organisation",
+            "--name",
+            name,
+            "--website",
+            website,
+            "--contact",
+            "0113 496 0000",
+        ]);
+        firm.json(&["inquiry", "send", "1", "--role", name, "--contact", "0113 496 0000"]);
+    }
+    let inbox = until("a request arrives", || {
+        Some(ada.json(&["inquiry", "inbox"])).filter(|rows| *rows != json!([]))
+    });
+    assert_eq!((&inbox[0]["role"], &inbox[1]), (&json!(CLINIC), &Value::Null));
 }
 
 #[test]
@@ -221,7 +257,7 @@ fn rewrite(home: &Knack, name: &str, change: impl FnOnce(Option<Vec<u8>>) -> Vec
 fn a_renewal_after_the_upgrade_adds_no_reader_card_or_hide_list() {
     let guild = released::start(released::unpacked("homes.tar.gz", "association"));
     let [ada, eva] = ["ada", "eva"].map(|name| released::unpacked("homes.tar.gz", name));
-    let rules = json!({ "from": "anyone", "a_day": null, "blocked": [], "hidden_from": ["sample.works"] });
+    let rules = json!({ "from": "anyone", "blocked": [], "hidden_from": ["sample.works"] });
     rewrite(&ada, "inquiry_rules", |_| wire::encode(&rules));
     rewrite(&eva, "series", |series| {
         let mut series = series.expect("a series");
