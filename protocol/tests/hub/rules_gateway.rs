@@ -2,6 +2,8 @@
 
 use knackmesh_protocol::{
     hub::{
+        directory::{Introduction, Kind},
+        moderation::Named,
         request::{Action, Denial, Order, Request, Response, Search},
         rules::{Invited, Next},
     },
@@ -45,7 +47,11 @@ fn members_only() -> Bench {
     (settings.members_only, settings.board, settings.listed_senders_only) = (true, false, true);
     let expires = bench.now.plus_ms(DAY_MS);
     let code = bench.hub.invite(&mut bench.storage, [0; 16], Invited::Employers, 1, expires).unwrap();
+    bench.hub.name_invitation(&mut bench.storage, &code, Named::new("Sample Inn", Kind::Employer)).unwrap();
     assert_eq!(bench.order(&key(2), Action::Join { code }), DONE);
+    let introduction =
+        Introduction::sign(&key(12), key(2).public(), node(&hub_key()), ["Sample Inn", "", ""]);
+    assert_eq!(bench.order(&key(2), Action::Introduce(introduction)), DONE);
     bench
 }
 

@@ -104,7 +104,7 @@ fn home(name: &str) -> Knack {
 /// A home that has joined with an invitation in its name, and is thus confirmed.
 fn employer(hub: &Knack, name: &str) -> Knack {
     let employer = home("employer");
-    employer.json(&["inquiry", "organisation", "--name", name]);
+    employer.json(&["inquiry", "organisation", "--name", name, "--contact", "0113 496 0000"]);
     employer.json(&["join", &text(&hub.json(&["hub", "invite", "--name", name])["link"])]);
     employer
 }
@@ -277,8 +277,9 @@ fn a_standby_learns_of_a_removal_that_the_network_does_not_carry() {
     let [first, standby] = [0, 1].map(|number| hubs::plain(number, "Sample Guild"));
     let ada = home("ada");
     ada.json(&["profile", "--claim", "midwife"]);
-    let links = [&first, &standby].map(|hub| text(&hub.json(&["hub", "invite"])["link"]));
-    ada.json(&["hub", "use", &links[0], &links[1]]);
+    for hub in [&first, &standby] {
+        ada.json(&["hub", "use", &text(&hub.json(&["hub", "invite"])["link"])]);
+    }
     ada.json(&["publish"]);
     let series = || standby.json(&["hub", "status"])["series"].clone();
     assert_eq!(series(), 1);

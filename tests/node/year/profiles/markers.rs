@@ -54,8 +54,12 @@ fn variants<T: DeserializeOwned + std::fmt::Debug>() -> BTreeSet<String> {
 }
 
 fn hosting(signer: &SecretKey, hub: &NodeId) -> Hosting {
-    let draft =
-        RoleDraft { title: "Midwife".to_owned(), must: vec![Need::of(midwife())], ..RoleDraft::default() };
+    let draft = RoleDraft {
+        title: "Midwife".to_owned(),
+        must: vec![Need::of(midwife())],
+        apply: Some("https://clinic.example/".to_owned()),
+        ..RoleDraft::default()
+    };
     let details = Details { hub_node: Some(hub.clone()), ..Details::default() };
     let posting =
         Posting { content: Announced::Role(Box::new(Job::try_from(draft).expect("a job"))), details };

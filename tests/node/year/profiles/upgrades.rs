@@ -56,13 +56,16 @@ fn a_public_hub_shows_its_members_to_confirmed_employers_and_tells_each_once() {
 #[test]
 #[virtual_time]
 fn a_members_only_hub_shows_them_only_to_employers_that_it_has_invited_and_confirmed() {
-    let [mut hub, mut ada, clinic] = ["union", "ada", "clinic"].map(unpacked);
+    let [mut hub, mut ada, mut clinic] = ["union", "ada", "clinic"].map(unpacked);
     let file = hub.home().join("hub.toml");
     let site = "url = 'https://localhost:8443'\n[https]\nlisten = '127.0.0.1:8443'\nbehind_proxy = true\n";
     fs::write(&file, fs::read_to_string(&file).expect("settings") + site).expect("written");
     hub.up_with(&[]);
     let mut stranger = home("stranger");
     stranger.up(hub.listen());
+    clinic.up_with(&[]);
+    ada.up_with(&[]);
+    settle();
     let door = Door { hub: &hub, number: 0 };
     let uninvited = key(40);
     hub.json(&["hub", "organisation", uninvited.did().as_str(), "--confirm", "--name", "Sample Surgery"]);
@@ -77,7 +80,6 @@ fn a_members_only_hub_shows_them_only_to_employers_that_it_has_invited_and_confi
     assert_eq!(ada.finds("midwife").len(), 0, "a member is no employer");
 
     // A renewal without the preview.
-    ada.up_with(&[]);
     let series = || match door.order(&keys_of(&ada).view, Action::Status) {
         Response::Mailbox(mailbox) => mailbox.series,
         other => panic!("{other:?}"),
