@@ -173,9 +173,11 @@ impl Args {
             && screen
                 .part("the node's state", client(home).admin().status().await)
                 .is_some_and(|status| status.peers > 0);
-        if let Some(missing) = missing_hubs(&report.hubs).filter(|_| is_reached) {
-            screen.say(&missing);
-        } else if let Some(why) = limit(&report, home, is_connected)? {
+        let missing = missing_hubs(&report.hubs);
+        missing.iter().for_each(|missing| screen.say(missing));
+        if let Some(why) = limit(&report, home, is_connected)?
+            .filter(|_| missing.is_none() || !is_reached || report.clock.is_some())
+        {
             screen.say(&format!("people may be missing: {why}"));
         }
         Ok(if is_reached { ExitCode::SUCCESS } else { ExitCode::from(Exit::Network as u8) })

@@ -78,7 +78,7 @@ fn save_job(employer: &Knack) {
 fn matches(employer: &Knack) -> Value {
     let client = Client::open(employer.home()).expect("a home");
     world::block_on(client.hiring().search(1)).expect("searched");
-    json!(world::block_on(client.hiring().candidates(1, &Default::default())).expect("listed"))
+    employer.json(&["job", "candidates", "1"])
 }
 
 #[test]
@@ -102,7 +102,7 @@ fn twelve_hubs_give_the_best_of_all_and_name_the_silent_and_the_refusing_one() {
     let works = employer(&all[0], "Sample Works");
     settle();
     all[11].json(&["hub", "readers", "--partner", "Sample Guild 0", "--reads", "no"]);
-    all[10].kill();
+    all[10].stop();
 
     let began = now();
     let outcome = works.run(&["query", QUERY, "--top", "20", "--json"]).ok();

@@ -89,6 +89,8 @@ pub(in crate::peer) struct Delegation {
     found: BTreeMap<CommandId, Vec<(NodeId, Found)>>,
     /// The profiles for employers that hubs have delivered for them.
     profiles: BTreeMap<CommandId, Vec<Signed<Summary>>>,
+    /// The hubs that have just failed to answer them.
+    silent: BTreeMap<CommandId, Vec<NodeId>>,
     /// The searches for clients, each with its response once it has ended.
     for_clients: BTreeMap<CommandId, Option<Response>>,
     /// Of searches that have not begun.
@@ -105,6 +107,7 @@ impl Delegation {
     pub fn refuse(&mut self, id: CommandId) {
         self.found.remove(&id);
         self.profiles.remove(&id);
+        self.silent.remove(&id);
         self.repetitions.remove(&id);
         self.for_clients.entry(id).and_modify(|response| *response = Some(Response::Denied(Denial::Busy)));
     }
@@ -150,6 +153,13 @@ impl Peer {
     pub fn offer_profiles(&mut self, search: CommandId, profiles: Vec<Signed<Summary>>) {
         if !profiles.is_empty() {
             self.delegation.profiles.insert(search, profiles);
+        }
+    }
+
+    /// Names hubs that have just failed to answer, so that a search does not wait for them again. Call it before its command.
+    pub fn pass_over(&mut self, search: CommandId, hubs: Vec<NodeId>) {
+        if !hubs.is_empty() {
+            self.delegation.silent.insert(search, hubs);
         }
     }
 
@@ -299,6 +309,12 @@ impl Peer {
                 }
             }
             search.delegates.insert(hub);
+        }
+        for hub in self.delegation.silent.remove(&id).unwrap_or_default() {
+            if (self.has_joined(&hub) || self.connected.contains(&hub)) && search.delegates.insert(hub) {
+                search.coverage.asked += 1;
+                search.coverage.unreachable += 1;
+            }
         }
         let profiles = self.delegation.profiles.remove(&id).unwrap_or_default();
         for summary in self.believed_profiles(now, profiles) {

@@ -95,6 +95,11 @@ impl Node {
         specification.deadline_ms = whole.saturating_sub(answers.waited_ms).max(whole.div_ceil(4));
         let found = answers.found.drain(..).map(|(hub, Cbor(found))| (hub, found));
         self.peer.offer_found(CommandId(self.next_command), found.collect());
+        let silent = answers.hubs.iter().filter(|hub| hub.profiles == Some(HubOutcome::Unreachable));
+        self.peer.pass_over(
+            CommandId(self.next_command),
+            silent.filter_map(|hub| hub.node.parse().ok()).collect(),
+        );
         let mut wait = wait(answers);
         // A saved job judges them itself.
         if let Wait::Query { hubs, .. } | Wait::Leads(_, hubs) = &mut wait {
