@@ -43,7 +43,7 @@ const MARKER: &str = "zebrafinch";
 /// In a public profile. It shows that the requests are such as would find the other.
 const PUBLIC: &str = "goldcrest";
 /// The `.route(` calls of a hub's site. With a new one, add its path to `paths_of_site`.
-const SITE_ROUTES: usize = 37;
+const SITE_ROUTES: usize = 38;
 
 /// The names of an enum's variants, which serde lists when it meets an unknown one.
 fn variants<T: DeserializeOwned + std::fmt::Debug>() -> BTreeSet<String> {
@@ -288,7 +288,7 @@ fn paths_of_site(view: &str) -> Vec<String> {
     let texts = files.chain([sources.join("check.rs")]).filter_map(|file| fs::read_to_string(file).ok());
     assert_eq!(texts.map(|text| text.matches(".route(").count()).sum::<usize>(), SITE_ROUTES);
     let paths = "/ /about /join /workspace.js /privacy /imprint /rules /style.css /logo.png /hub/2 /.well-known/knack \
-        /healthz /jobs /jobs/* /jobs.rss /sitemap.xml /robots.txt /report /hire /check /case/* /hide/* /unsubscribe/* \
+        /brand.css /healthz /jobs /jobs/* /jobs.rss /sitemap.xml /robots.txt /report /hire /check /case/* /hide/* /unsubscribe/* \
         /no-certificates/* /alerts/stop/* /app /app/ /app/* /app/files/* /app/offline.js /app/manifest.json /c/* /c/*/file \
         /c/*/status /my/* /status/*/* /status-lists/*";
     paths
