@@ -13,6 +13,7 @@ use super::{Outcome, Screen, client, lease, screen::short};
 use crate::{
     api::{
         Code, Error, Exit,
+        hub::series::HubReceipt,
         publication::{GetPublication, visibility::SightingRow},
     },
     client::{
@@ -200,6 +201,14 @@ pub(super) fn withheld(one: &Withheld) -> String {
     }
 }
 
+pub(super) fn warn_of_unconfirmed(hidden: &[Hidden], hubs: &[HubReceipt], screen: &Screen) {
+    if !hidden.is_empty() && hubs.iter().any(|hub| !hub.confirmed) {
+        screen.say(
+            "until every hub has confirmed, those you have just added to your hide list may still find you",
+        );
+    }
+}
+
 /// What has followed from hiding.
 pub(super) fn tell_changes(was_narrowed: bool, offers_new_number: bool, screen: &Screen) {
     if was_narrowed {
@@ -249,6 +258,7 @@ impl Args {
             print(&report.visibility);
             lease::print_receipts(&report.hubs, "has confirmed");
         });
+        warn_of_unconfirmed(&report.visibility.hidden, &report.hubs, screen);
         tell_changes(report.was_narrowed, report.offers_new_number, screen);
         if let Some(notice) = lease::draft_notice(&session, &session.call(GetPublication).await?).await {
             screen.say(notice);
@@ -264,7 +274,9 @@ impl SeenBy {
             session.publication().seen_by().await?.into_iter().map(Into::into).collect();
         screen.show(&rows, || {
             for SightingRow { did, name, confirmed_by, day } in &rows {
-                data!("{day}  {name}, confirmed by {confirmed_by}  {}", short(did));
+                let hub =
+                    if confirmed_by.is_empty() { "a hub without a name" } else { confirmed_by.as_str() };
+                data!("{day}  {name} ({}), confirmed by {hub}", short(did));
             }
         });
         if session.publication().visibility().await?.readers == Readers::Everybody {

@@ -197,11 +197,12 @@ impl Args {
                 let done = if report.clock.is_some() {
                     "has it"
                 } else if preview.readers != Readers::Everybody {
-                    "shows it to them, also while you are offline"
+                    "shows it to its readers, also while you are offline"
                 } else {
                     "announces it, also while you are offline"
                 };
                 lease::print_receipts(&report.hubs, done);
+                audience::warn_of_unconfirmed(&preview.hidden, &report.hubs, screen);
                 clocks.iter().for_each(|notice| screen.say(notice));
                 lease::warn_of_hubs(&hubs, preview.readers, screen);
             } else if !report.announced {
