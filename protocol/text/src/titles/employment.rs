@@ -11,9 +11,10 @@ const DATE_WORDS: usize = 3;
 const NAME_WORDS: usize = 8;
 /// What stands beside a job title and names nobody, normalised.
 const NO_NAMES: &str = "company name city state employer remote hybrid freelance self employed full part time contract \
-    permanent temporary internship to and till until date ongoing responsibilities duties achievements description \
-    position role designation title duration period organisation organization location years year months month vollzeit \
-    teilzeit bis";
+    permanent temporary internship to and till until date ongoing responsibilities duties achievements \
+    description position role designation title duration period organisation organization location years \
+    year months month job from industry subject e mail professional work experience vollzeit teilzeit \
+    bis";
 
 /// Whether a job is the same work as the main one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -60,7 +61,10 @@ impl Employment {
                 };
                 employment.tenures.push((tenure, job.kinship, shown(line)));
             }
-            let is_free = |at: &usize| *at < lines.len() && jobs.iter().all(|other| other.line != *at);
+            let is_free = |at: &usize| {
+                lines.get(*at).is_some_and(|line| !is_duty(line))
+                    && jobs.iter().all(|other| other.line != *at)
+            };
             let (below, above) = (Some(job.line + 1), job.line.checked_sub(1));
             let beside = [Some(dated), below, above].into_iter().flatten().filter(is_free);
             let name = [job.line].into_iter().chain(beside).find_map(|at| employer(lines[at], job.written));
@@ -103,6 +107,11 @@ fn tenure(lines: &[&str], at: usize) -> Option<Tenure> {
     Tenure::of(lines[at])
         .or_else(|| joined(after.take_while(is_part).collect()))
         .or_else(|| joined(before.take_while(is_part).collect()))
+}
+
+/// Whether a line describes work: `Managed the stock`.
+fn is_duty(line: &str) -> bool {
+    line.split(' ').filter(|word| word.len() > 3 && word.chars().all(char::is_lowercase)).count() > 1
 }
 
 /// The first piece of a line that is written as a name, and is neither the job's title nor a place.

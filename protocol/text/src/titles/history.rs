@@ -49,6 +49,8 @@ const SUPPORT_MARGIN: i32 = 180;
 const FOREIGN_OVERLAP: u32 = 550;
 /// The cosine below which two jobs are different work.
 const OTHER_WORK: i32 = 300;
+/// The same where an error would change the years of experience.
+const UNRELATED_WORK: i32 = 150;
 /// Earlier work is proposed as the main one if it lasted so many years, and so many times as long as the latest job.
 const MAIN_YEARS: u16 = 5;
 const MAIN_FACTOR: u16 = 2;
@@ -206,11 +208,19 @@ impl History {
 fn jobs(entries: &[Entry], language: usize) -> Vec<Job<'_>> {
     let work = |entry: &Entry| entry.readings.first().map(|(work, _)| *work);
     let main = entries.first().filter(|entry| !entry.is_guess).and_then(work);
+    // `Sales Director` and `Sales Representative`, but not every `Manager`.
+    let shares_subject = |entry: &Entry| {
+        let is_subject =
+            |word: &&str| word.len() > 3 && !is_head_word(ENGLISH, word) && !is_among(BROAD, word);
+        words(&entry.title.text).filter(is_subject).any(|word| is_among(&entries[0].title.text, word))
+    };
     let mut jobs = Vec::new();
     for entry in entries.iter().filter(|entry| entry.is_dated()) {
         let kinship = match main.zip(work(entry)).map(|(main, own)| cosine(main, own)) {
-            Some(SAME_FIELD..) if !entry.is_guess => Kinship::Same,
-            Some(..RELATED_FIELD) => Kinship::Other,
+            Some(cosine) if !entry.is_guess && (cosine >= OTHER_WORK || shares_subject(entry)) => {
+                Kinship::Same
+            }
+            Some(..UNRELATED_WORK) => Kinship::Other,
             _ => Kinship::Unclear,
         };
         let own = own::offered(&entry.written, &entry.title, language).filter(|_| entry.is_job);
