@@ -215,6 +215,13 @@ impl Associations<'_> {
         let mut answer = self.decisions(hub, &key, selective).await?;
         if !own.is_member && own.is_admitted && !answer.introduced && self.introduce(hub).await? {
             answer = self.decisions(hub, &key, selective).await?;
+        } else if !own.is_member
+            && own.is_admitted
+            && let Some(stated) = self.client.inquiry().organisation().await?
+            && answer.lacks([&stated.name, &stated.website, &stated.contact])
+            && let Err(error) = self.introduce(hub).await
+        {
+            debug!(%error, "a hub learns of the organisation's change later");
         }
         let may_differ =
             is_thorough || answer.directories.len() > 1 || answer.directories != known.directories;

@@ -181,8 +181,28 @@ pub struct Decisions {
     pub held: Vec<PublicKey>,
     /// Whether the hub knows an organisation for the key.
     pub introduced: bool,
+    /// The name, website and contact that it has of that organisation.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub stated: Option<[String; 3]>,
     /// When the hub's directory and each of its partners' was signed, by node key. The hub's own is the first.
     pub directories: Vec<(PublicKey, Timestamp)>,
+}
+
+impl Decisions {
+    /// Whether the hub has missed something of an organisation's name, website and contact. Hide lists are matched by them.
+    pub fn lacks(&self, own: [&str; 3]) -> bool {
+        let Some([name, website, contact]) = &self.stated else { return false };
+        // An introduction leaves out a text that is too long.
+        let own = own.map(|text| {
+            if text.len() <= crate::limits::HEADER_VALUE_BYTES_MAX {
+                crate::text::shown(text)
+            } else {
+                String::new()
+            }
+        });
+        let differs = |own: &String, held: &String| !own.is_empty() && own != held;
+        (name.is_empty() && !own[0].is_empty()) || differs(&own[1], website) || differs(&own[2], contact)
+    }
 }
 
 /// An operator's decision, as a party that it concerns reads it.

@@ -439,3 +439,17 @@ fn the_outlook_has_the_median_pay_from_five_jobs_on() {
     }
     assert_eq!((median(&mut bench, "urn:a"), median(&mut bench, "urn:b")), (Some((300, 350)), None));
 }
+
+#[test]
+fn an_employer_learns_that_the_hub_has_missed_its_website() {
+    let (mut bench, stated) = (guild(), ["Another Name", "https://lakeside.example", "0113 496 0000"]);
+    join(&mut bench, LAKESIDE, Some(employer("Lakeside")), ["", "", ""]);
+    let lacks =
+        |bench: &mut Bench| match bench.order(&key(LAKESIDE - 1), Action::Decisions { selective: false }) {
+            Response::Decisions(answer) => answer.lacks(stated),
+            other => panic!("{other:?}"),
+        };
+    assert!(lacks(&mut bench));
+    introduce(&mut bench, LAKESIDE, &key(LAKESIDE - 1), stated);
+    assert!(!lacks(&mut bench));
+}

@@ -314,6 +314,7 @@ impl Hub {
         signer: &PublicKey,
     ) -> Result<Decisions> {
         self.tend_directory(storage, now)?;
+        let organisation = organisations::of_node(storage, &NodeId::of(signer))?;
         Ok(Decisions {
             decisions: decisions_of(storage, signer)?,
             open: storage
@@ -322,7 +323,8 @@ impl Hub {
                 .map(|(_, (id, _))| id)
                 .collect(),
             held: self.held_of(storage, now, signer)?,
-            introduced: organisations::of_node(storage, &NodeId::of(signer))?.is_some(),
+            introduced: organisation.is_some(),
+            stated: organisation.map(|one| [one.name, one.website, one.contact]),
             directories: self
                 .directory_times(storage)?
                 .into_iter()
