@@ -43,6 +43,14 @@ pub(super) struct Publication {
     visibility: Option<Visibility>,
 }
 
+/// A new choice of readers.
+#[derive(Debug, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct VisibilityChange {
+    /// It replaces all that `GET /visibility` returns.
+    visibility: Visibility,
+}
+
 pub(super) async fn preview(client: Client, Policy { present }: Policy) -> Result<OfferedPreview, Error> {
     client.publication().preview_with_offers(Publish { present, ..Publish::default() }).await
 }
@@ -70,9 +78,9 @@ pub(super) async fn visibility(client: Client) -> Result<Visibility, Error> {
 
 pub(super) async fn set_visibility(
     client: Client,
-    Body(body): Body<Visibility>,
+    Body(body): Body<VisibilityChange>,
 ) -> Result<VisibilityReport, Error> {
-    client.publication().set_visibility(body).await
+    client.publication().set_visibility(body.visibility).await
 }
 
 pub(super) async fn sightings(client: Client, page: Page) -> Result<Vec<SightingRow>, Error> {

@@ -218,6 +218,7 @@ pub enum HideReason {
 
 /// A credential of an issuer that the owner hides from. Its skills are published as self-declared.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[schemars(rename = "WithheldCredential")]
 pub struct Withheld {
     /// Its id.
     #[schemars(with = "String")]
