@@ -289,13 +289,13 @@ fn of_a_curriculum_only_confirmed_skills_are_claimed() {
     );
     assert_eq!((&claims["format"], &claims["dropped"]), (&json!("json-resume"), &json!(["basics", "work"])));
     let profile = home.json(&["profile"]);
-    let claimed: Vec<(String, u64)> = profile["claims"]
+    let claimed: Vec<(String, Option<u64>)> = profile["claims"]
         .as_array()
         .expect("claims")
         .iter()
-        .map(|c| (text(&c["label"]), c["level"].as_u64().expect("a level")))
+        .map(|c| (text(&c["label"]), c["level"].as_u64()))
         .collect();
-    assert_eq!(claimed, [("Rust".to_owned(), 5), ("Kubernetes".to_owned(), 3)], "{profile:#}");
+    assert_eq!(claimed, [("Rust".to_owned(), Some(5)), ("Kubernetes".to_owned(), None)], "{profile:#}");
     assert_eq!(home.status()["credentials"], 0);
     assert_eq!(
         finish(home.command(&["verify", &file]).arg("--json")).code,

@@ -40,7 +40,11 @@ fn her_wishes_are_published_and_decide_who_finds_her_near() {
         "pay": { "currency": "GBP", "minimum": 3_800_000, "per": "year" }, "contracts": ["permanent", "locum"],
         "start": "1-month", "needs_sponsor": false, "fluency": [["fr", "working"]],
     });
-    assert_eq!(nurse.json(&["preview"])["content"]["particulars"], stated, "her distance is private so far");
+    assert_eq!(
+        nurse.json(&["preview", "--public-fields", "all"])["content"]["particulars"],
+        stated,
+        "her distance is private so far"
+    );
     assert_eq!(nurse.run(&["profile", "--pay", "18,50 EUR an hour"]).code, Some(2));
     nurse.run(&["profile", "--publish-travel", "yes"]).ok();
     stated["travel_km"] = json!(60);
