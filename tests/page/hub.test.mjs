@@ -74,7 +74,7 @@ test("a pasted link makes a member, who is found while her computer is off", asy
 
   await visit(page, "/others-see");
   await page.getByRole("heading", { name: "Who should not see you?" }).waitFor();
-  await page.getByLabel("Add an employer").fill("Sample Lakeside Hospital");
+  await page.getByRole("combobox", { name: "Add an employer" }).fill("Sample Lakeside Hospital");
   await look(page, "hide");
   await page.getByRole("button", { name: "Continue" }).click();
   await page.getByText("The public sees nothing").waitFor();
