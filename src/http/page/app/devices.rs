@@ -151,7 +151,7 @@ fn done(language: Language, needs_link: bool) -> Response<Body> {
     let body = html! {
         div.head { h1 { (title) } p { (language.say("devices-done-what")) } }
         p.actions {
-            a.button.main-action[!needs_link] href="/home" { (language.say("tab-home")) }
+            a.button.main-action[!needs_link] href="/home" { (language.say("nav-home")) }
             a.button.main-action[needs_link] href="/key" { (language.say("app-key-show")) }
         }
     };

@@ -30,8 +30,7 @@ pub(super) fn asked(site: &Site, conversation: &Conversation<'_>) -> Markup {
         || tracking.details.website_check.as_ref().is_some_and(|check| check.verified().is_some());
     let employer = html! {
         @if !website.is_empty() { (names.check_website(language, &row.with, &website, &format!("/inbox/{}", row.number))) }
-        @if party.standing == PartyStanding::Confirmed { p { (super::names::badge(language, &party, &row.with)) } }
-        @else if row.known_as.is_some() { p { (language.say("asks-known")) } }
+        @if party.standing != PartyStanding::Confirmed && row.known_as.is_some() { p { (language.say("asks-known")) } }
         @if !is_backed { p { (language.say("asks-unknown")) } }
         @if let Some(promises) = row.promises.filter(|promises| promises.kept + promises.broken > 0) {
             @let all = promises.kept + promises.broken;
@@ -76,6 +75,7 @@ pub(super) fn asked(site: &Site, conversation: &Conversation<'_>) -> Markup {
                             @let who = if is_suspect { language.say("hosted-sender") } else { conversation.other.clone() };
                             p { (language.with("hosted-notice", [("who", who.into()), ("host", host.into())])) }
                         }
+                        @if party.standing == PartyStanding::Confirmed { p { (super::names::badge(language, &party, &row.with)) } }
                         (conversation.terms(labels))
                         details { summary { (language.say("specialists")) } p.raw { (row.with) } }
                     }

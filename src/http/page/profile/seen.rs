@@ -67,7 +67,7 @@ fn sighting(language: Language, one: &Sighting, held: &Visibility) -> Markup {
             span {
                 b { (one.name) } " "
                 small { (language.calendar_day(one.day)) } " "
-                small { (language.with("sightings-confirmed", [("hub", one.confirmed_by.as_str().into())])) }
+                @if !one.confirmed_by.is_empty() { small { (language.with("sightings-confirmed", [("hub", one.confirmed_by.as_str().into())])) } }
             }
             @if is_hidden { small { (language.say("sightings-hidden")) } } @else {
                 button name="from" value=(hiding::value(&entry)) { (language.say("sightings-hide")) span.quiet { ": " (one.name) } }
