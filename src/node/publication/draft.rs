@@ -41,7 +41,9 @@ const PROFILE: Key<Profile> = records::PROFILE.of();
 const CHOSEN: Key<Chosen> = records::CHOSEN_CLAIMS.of();
 
 const DISCREETLY: &str = "issuers, months and titles of credentials, own job titles and keywords, the introduction, the career \
-                          stage, the area, the availability date, experience, education and pay: your profile is discreet";
+                          stage, the area and the availability date: your profile is discreet";
+const DISCREET_PARTICULARS: &str = "experience, latest role, education, pay, other jobs, travel distance, work permit and \
+                                    fluency: your profile is discreet";
 
 /// What the holder says besides credentials, as it is kept.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -342,6 +344,9 @@ impl OpenHome {
             selection.set_introduction(&self.introduction()?);
         }
         selection.set_words(own.clone());
+        if is_discreet && publishable(profile.particulars.clone(), &place, true) != profile.particulars {
+            left_out.push(DISCREET_PARTICULARS.to_owned());
+        }
         let (mut particulars, unticked) =
             visibility.split(publishable(profile.particulars, &place, is_discreet));
         selection.set_particulars(particulars.clone());

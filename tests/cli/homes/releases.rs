@@ -193,8 +193,9 @@ impl Release {
                         bytes.clone_from(before);
                     }
                 }
-                // An area is shorter as a field than it was as a claim.
-                if command == "preview" && now["content"].get("area").is_some() {
+                // An area is shorter as a field than it was as a claim, and a claim without its level.
+                let has_lost_level = with_former_levels(&mut now, then);
+                if command.ends_with("preview") && (has_lost_level || now["content"].get("area").is_some()) {
                     assert!(now["bytes"].as_u64() < then["bytes"].as_u64());
                     now["bytes"].clone_from(&then["bytes"]);
                 }
@@ -227,6 +228,25 @@ impl Release {
         }
         compared
     }
+}
+
+/// A self-declared level 3 of an earlier release may be invented, and is gone. Returns whether there was one.
+fn with_former_levels(now: &mut Value, then: &Value) -> bool {
+    let is_own_word = then["tier"].as_str().is_none_or(|tier| tier == "claimed");
+    let mut has_lost = now.is_object() && is_own_word && then["level"] == 3 && now["level"].is_null();
+    if has_lost {
+        now["level"] = json!(3);
+    }
+    match now {
+        Value::Array(all) => {
+            all.iter_mut().enumerate().for_each(|(at, one)| has_lost |= with_former_levels(one, &then[at]))
+        }
+        Value::Object(all) => {
+            all.iter_mut().for_each(|(key, one)| has_lost |= with_former_levels(one, &then[key]))
+        }
+        _ => {}
+    }
+    has_lost
 }
 
 /// Earlier releases counted a retention period differently in each party's home. Such a time must still be there.
@@ -402,9 +422,9 @@ fn their_pickup_codes_are_collected() {
 #[test]
 fn a_hub_still_has_its_pages_its_vault_and_the_inquiry_for_a_second_profile() {
     for (release, did, level) in [
-        (&RELEASES[1], "did:key:z6Mkq8yT953UNhv9cy7goQwrbniWZHMXUuM9urL1ad7oM17r", 4),
-        (&RELEASES[2], "did:key:z6MkmuBgmDmVi3gJLMLQpPLk5zTyqZ1RKsAsDx4pUxXccSGH", 3),
-        (&RELEASES[3], "did:key:z6MkfdtoCmnM1Z5ikB62fVCwA6toNfp4FaU9n2DSpU19k5Xc", 3),
+        (&RELEASES[1], "did:key:z6Mkq8yT953UNhv9cy7goQwrbniWZHMXUuM9urL1ad7oM17r", Some(4)),
+        (&RELEASES[2], "did:key:z6MkmuBgmDmVi3gJLMLQpPLk5zTyqZ1RKsAsDx4pUxXccSGH", None),
+        (&RELEASES[3], "did:key:z6MkfdtoCmnM1Z5ikB62fVCwA6toNfp4FaU9n2DSpU19k5Xc", None),
     ] {
         let guild = release.running("guild", &[]);
         let site = Site::of(&guild);
