@@ -206,7 +206,10 @@ mod tests {
     fn a_linkedin_export_includes_its_positions() {
         let positions = "Company Name,Title,Description\nSample Ltd,Welder,\"Welded pipes, tanks\"\n";
         let parts = open(&archive(&[("Positions.csv", positions), ("Skills.csv", "Name\nSQL\n")])).unwrap();
-        assert_eq!(parts[0].opened.as_ref().unwrap().text, "Name\nSQL\n\u{c}Welder\nWelded pipes, tanks\n");
+        assert_eq!(
+            parts[0].opened.as_ref().unwrap().text,
+            "Name\nSQL\n\u{c}Welder\nWelded pipes, tanks\n\u{c}\u{c}\u{c}\u{c}\u{c}Sample Ltd\n"
+        );
     }
 
     proptest! {
