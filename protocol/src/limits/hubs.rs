@@ -155,8 +155,6 @@ limits! {
     HUB_BYTES_PER_ORDER: usize = 4096;
     /// Mailboxes that one party may open without a code in a day, and confirmation codes that it may have sent.
     HUB_OPENINGS_PER_PARTY: u32 = 1000;
-    /// Its first messages in a day, unless the operator sets another budget.
-    HUB_PUTS_DEFAULT: u32 = 200;
     /// Confirmation codes for one mailbox, and for one e-mail address, in a day.
     MAIL_CODES_PER_DAY: u32 = 5;
     /// Tries to enter one confirmation code.

@@ -241,26 +241,13 @@ fn a_code_serves_its_kind_so_often_and_so_long() {
 }
 
 #[test]
-fn a_members_only_hub_serves_admitted_nodes_within_a_daily_budget() {
-    let (member, employer, conversation) = (key(1), key(20), key(4));
+fn an_employer_stays_admitted_until_the_operator_removes_it() {
+    let (member, employer) = (key(1), key(20));
     let mut bench = Bench::with_member(&member);
-    let settings = bench.hub.settings_mut();
-    (settings.members_only, settings.puts_per_day) = (true, 1);
-    let from = Contact { node: node(&employer), ..party(1) };
-    let put = |n, member| Action::Put { member, message: message(n), until: None };
-    for view in [member.public(), key(9).public()] {
-        assert_eq!(bench.order_from(&from, &conversation, put(1, view)), denied(Denial::NotMember));
-    }
-
     let expires = bench.now.plus_ms(DAY_MS);
     let code = bench.hub.invite(&mut bench.storage, [1; 16], Invited::Employers, 1, expires).unwrap();
     for _ in 0..2 {
         assert_eq!(bench.order(&employer, Action::Join { code: code.clone() }), DONE);
-    }
-    for n in 0..2 {
-        assert_eq!(bench.order_from(&from, &conversation, put(n, member.public())), DONE);
-        assert_eq!(bench.order_from(&from, &conversation, put(9, member.public())), denied(Denial::Busy));
-        bench.wait(DAY_MS);
     }
     bench.order(&member, Action::Open { code: String::new(), node: node(&employer) });
     bench.order(&member, Action::Close);

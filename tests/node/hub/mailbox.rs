@@ -205,6 +205,8 @@ fn continue_at_a_new_hub(end: fn(&mut Knack)) {
         member.json(&["hub", "use", &new]);
         member.json(&["hub", "leave", &old]);
     });
+    // Her new hub shows her only to employers that it has confirmed.
+    story.hub.confirm(&story.employer);
     story.turn(Party::Employer, |employer| {
         sees(employer, &["inquiry", "show", "1"], "/presented/verified", true)
     });

@@ -45,7 +45,7 @@ use knackmesh_protocol::{
 use tempfile::TempDir;
 use tokio::time::Instant;
 
-use self::party::Party;
+use self::party::{Party, about, choose_everybody, has_letter, reply};
 use crate::harness::{records::decrypted, world};
 use knackmesh_node::api::{
     inquiry::{AgreeToExtension, GetCv, GetStandings, RequestExtension, Track},
@@ -286,34 +286,6 @@ impl Story {
         let is_served = self.parties[who].address.is_none() || self.hubs[0].has_nothing_for(client).await?;
         Ok(is_carried && is_fetched && !is_queued && is_served)
     }
-}
-
-async fn choose_everybody(person: &Client) -> Result<(), Error> {
-    let mut visibility = person.publication().visibility().await?;
-    visibility.readers = knackmesh_protocol::consent::Readers::Everybody;
-    person.publication().set_visibility(visibility).await.map(drop)
-}
-
-fn reply(cv: &[u8]) -> Acceptance {
-    let mut reply = Acceptance::default();
-    (reply.name, reply.contact) = ("Sample Person".to_owned(), "person@example.org".to_owned());
-    (reply.cv, reply.bare) = (Some(Attachment::new("cv.txt", cv)), true);
-    reply
-}
-
-/// The number of the conversation about a role.
-async fn about(client: &Client, is_sent: bool, role: &str) -> Result<Option<u64>, Error> {
-    Ok(client.inquiry().list(is_sent).await?.into_iter().find(|row| row.role == role).map(|row| row.number))
-}
-
-async fn has_letter(client: &Client, number: u64, text: &str) -> Result<bool, Error> {
-    Ok(client
-        .inquiry()
-        .show(number, true)
-        .await?
-        .letters
-        .iter()
-        .any(|letter| !letter.own && letter.text == text))
 }
 
 async fn everything_arrives(column: Column) -> Result<(), Error> {

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::Safeguard;
 use crate::{
     hub::{HubAddress, moderation::Approval},
-    limits::{HUB_BYTES_DEFAULT, HUB_MAILBOXES_DEFAULT, HUB_PUTS_DEFAULT},
+    limits::{HUB_BYTES_DEFAULT, HUB_MAILBOXES_DEFAULT},
 };
 
 /// What the operator decides.
@@ -33,8 +33,6 @@ pub struct Settings {
     pub mailboxes_max: usize,
     /// The quota of bytes: messages, leases, folders, vaults and remembered ids.
     pub bytes_max: u64,
-    /// Its messages in conversations that are not established.
-    pub puts_per_day: u32,
     /// Whether the disk is nearly full. The hub then acts as if its quota of bytes were used up.
     pub is_disk_low: bool,
     /// Whose jobs wait for the operator before the board shows them.
@@ -63,7 +61,6 @@ impl Settings {
             trial_lacks: BTreeSet::new(),
             mailboxes_max: HUB_MAILBOXES_DEFAULT,
             bytes_max: HUB_BYTES_DEFAULT,
-            puts_per_day: HUB_PUTS_DEFAULT,
             is_disk_low: false,
             approval: Approval::default(),
             listed_senders_only: false,

@@ -1,4 +1,4 @@
-//! A home of the delivery table, and its node.
+//! A home of the delivery table, its node, and what it does in every story.
 
 use super::*;
 use knackmesh_node::api::{hub::GetReplica, share::GetHostedStatusList};
@@ -132,4 +132,32 @@ impl Party {
         });
         format!("http://{bound}")
     }
+}
+
+pub(super) async fn choose_everybody(person: &Client) -> Result<(), Error> {
+    let mut visibility = person.publication().visibility().await?;
+    visibility.readers = knackmesh_protocol::consent::Readers::Everybody;
+    person.publication().set_visibility(visibility).await.map(drop)
+}
+
+pub(super) fn reply(cv: &[u8]) -> Acceptance {
+    let mut reply = Acceptance::default();
+    (reply.name, reply.contact) = ("Sample Person".to_owned(), "person@example.org".to_owned());
+    (reply.cv, reply.bare) = (Some(Attachment::new("cv.txt", cv)), true);
+    reply
+}
+
+/// The number of the conversation about a role.
+pub(super) async fn about(client: &Client, is_sent: bool, role: &str) -> Result<Option<u64>, Error> {
+    Ok(client.inquiry().list(is_sent).await?.into_iter().find(|row| row.role == role).map(|row| row.number))
+}
+
+pub(super) async fn has_letter(client: &Client, number: u64, text: &str) -> Result<bool, Error> {
+    Ok(client
+        .inquiry()
+        .show(number, true)
+        .await?
+        .letters
+        .iter()
+        .any(|letter| !letter.own && letter.text == text))
 }
