@@ -12,7 +12,6 @@ use knackmesh_protocol::{
         HUB_CHALLENGE_TTL_MS, HUB_ORDERS_BURST, MAILBOX_MESSAGES_MAX, MESSAGE_BYTES_MAX, SEALED_BYTES_MAX,
         STRANGER_MESSAGES_KEPT, STRANGER_MESSAGES_PER_HUB,
     },
-    peer::Contact,
     wire,
 };
 use proptest::{prelude::*, test_runner::RngSeed};
