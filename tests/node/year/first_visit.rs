@@ -81,6 +81,29 @@ fn from_the_e_mail_to_findable_takes_nine_actions_and_450_words() {
 
 #[test]
 #[virtual_time]
+fn her_first_reply_has_her_name_and_address_and_one_tick_for_her_membership() {
+    let _app = phone::install_app();
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.open_workspace(&mut console, "Sample Hospice", RECRUITER, false);
+    let mut phone = until_the_preview(&guild, &mut Effort::default());
+    phone.proceed();
+    moves::contact(&mut desk, "Staff Nurse", "carry out wound care");
+    licensing::settle();
+    let request = phone.go(&format!("{APP}/inbox")).follow("Staff Nurse").words_in_view();
+    let reply = phone.follow("I'm interested").words_in_view();
+    assert_eq!(
+        [phone.value_of("Your name"), phone.value_of("E-mail or phone")],
+        [Some(&*name(0)), Some(&*address(0))]
+    );
+    let ticks = phone.submission("Send my reply").fields.into_iter().filter(|field| field.name == "share");
+    assert_eq!(ticks.count(), 1, "{}", phone.text());
+    let settings = phone.go(&format!("{APP}/settings")).words_in_view();
+    println!("request {request}, reply {reply}, settings {settings} words");
+    assert!(request <= 90 && reply <= 70 && settings <= 30, "{request}, {reply}, {settings}");
+}
+
+#[test]
+#[virtual_time]
 fn edit_shows_the_cv_s_lines_and_what_she_takes_out_stays_out() {
     let _app = phone::install_app();
     let (guild, _console) = Association::found();

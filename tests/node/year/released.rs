@@ -111,7 +111,12 @@ fn its_colleagues_and_members_come_back_with_what_they_had() {
     let mut fay = Browser::open(&guild.url("/app/home"));
     fay.fill("Your e-mail address", FAY).press("Send me a code");
     fay.fill("Code from the e-mail", guild.mail.read(FAY, "code").code()).proceed();
-    fay.sees("You can be found until").follow("My profile").sees("flower and garden specialised seller");
+    // She is led once through hiding and the preview, and is found meanwhile.
+    fay.sees("Who should not see you?").go(&guild.url("/app/home")).sees("You can be found until");
+    fay.follow("Review and publish").fill("Add an employer", "Sample Flowers").press("Continue");
+    fay.sees("Is this you?").proceed().sees("You can be found until");
+    assert!(!fay.text().contains("Review and publish"), "{}", fay.text());
+    fay.follow("My profile").sees("flower and garden specialised seller");
 }
 
 #[test]

@@ -108,13 +108,13 @@ fn one_press_renews_what_she_published_for_the_period_that_she_chose() {
     let (guild, _) = Association::found();
     let mut phone = guild.join(COOK);
     phone
-        .follow("See or renew")
+        .follow("See what employers see")
         .sees("400 days after your last visit")
         .tick("30 days")
         .proceed()
         .sees(VISIBLE);
     guild.advance_to(10);
-    phone.follow("See or renew").tick("Keep the end date").proceed().sees(VISIBLE);
+    phone.follow("See what employers see").tick("Keep the end date").proceed().sees(VISIBLE);
     phone.go(&format!("{APP}/profile")).fill("Town", "Bristol, GB").proceed().sees("Review and publish");
     drop(phone);
 
@@ -285,8 +285,8 @@ fn an_empty_browser_reports_no_changes_that_nobody_made() {
     );
     world::sleep(Duration::from_secs(5));
     let mut phone = Browser::open(guild.mail.read(&address(COOK), &guild.name).link("~"));
-    phone.sign_in(&guild.mail, &address(COOK)).press("Collect my certificate");
-    phone.go(&format!("{APP}/start/cv")).attach("Choose my CV", "sample-cv.txt", FULL_CV).press("Read my CV");
+    phone.sign_in(&guild.mail, &address(COOK));
+    phone.attach("Choose my CV", "sample-cv.txt", FULL_CV).press("Read my CV");
     phone.fill("Town", "Leeds").keep_wishes().sees("do not fit on the card");
     phone.proceed().sees(VISIBLE);
     drop(phone);

@@ -35,7 +35,10 @@ fn opens_by_code(guild: &Association, address: &str) -> bool {
 fn no_control_ends_her_code_by_e_mail_before_her_link_has_worked() {
     let controls: [fn(&mut Browser) -> &mut Browser; 5] = [
         |phone| open(phone, "/settings").press("Remove the e-mail address"),
-        |phone| open(phone, "/others-see").press("My employer must not recognise me"),
+        |phone| {
+            open(phone, "/others-see").tick("You can hide from nobody").expect_refusal().proceed();
+            phone.press("My employer must not recognise me")
+        },
         |phone| open(phone, "/notify").tick("Only with my sign-in link").proceed(),
         |phone| {
             open(phone, "/profiles").fill("Name of the profile", "Evenings");
@@ -149,7 +152,8 @@ fn the_hub_gets_neither_her_cv_nor_her_name_and_her_key_only_for_a_code_by_e_mai
     let cv = format!("Sample CV\n\nExperience\nElectrician, {WORKPLACE} Ltd, 2015 to now\n");
     phone.follow("Create my profile").attach("Choose my CV", "sample-cv.txt", &cv).press("Read my CV");
     phone.tick("Do not keep my key").sign_in(&guild.mail, &address(1));
-    phone.fill("Town", "Leeds").keep_wishes().proceed();
+    // The hub would get the name of an employer that she hides from.
+    phone.fill("Town", "Leeds").press("Continue").untick(WORKPLACE).press("Continue").proceed();
     let link = phone.save_link();
     assert_lacks(&mut phone, &link, &[WORKPLACE]);
 

@@ -199,7 +199,7 @@ impl App {
     pub(super) async fn create(&mut self, form: Form) -> Result<Option<Response<Body>>, Error> {
         let refusal = self.enter(form).await?;
         if refusal.is_none() {
-            (self.device.invitation, self.device.entrance) = Default::default();
+            (self.device.invitation, self.device.entrance, self.device.listed_address) = Default::default();
             self.device.stage = Stage::SignedIn;
         }
         Ok(refusal)

@@ -17,7 +17,7 @@ use knackmesh_protocol::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::{App, Form, Language, Visit, account::Answer, go, screens};
+use super::{App, Device, Form, Language, Visit, account::Answer, go, screens};
 use crate::{
     api::{Error, ProfileOrder},
     client::issuer::CollectionState,
@@ -231,9 +231,11 @@ impl App {
             self.device.entrance.found = None;
         }
         let (language, first_step) = (form.language, self.device.entrance.first_step.clone());
+        let Device { entrance, listed_address, .. } = &self.device;
+        let is_listed = entrance.found().is_some() && entrance.address.eq_ignore_ascii_case(listed_address);
         match self.create(form).await? {
             Some(refusal) => Ok(refusal),
-            None if !std::mem::take(&mut self.device.listed_address).is_empty() => {
+            None if is_listed && !self.device.collection.is_empty() => {
                 Box::pin(self.collect_membership(language)).await
             }
             None => Box::pin(self.resume(first_step, language)).await,

@@ -117,6 +117,7 @@ pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
     let (title, standing) = standing(site, language, true).await?;
     let body = html! {
         (standing)
+        @if status.published_until.is_some() && !is_upgraded && !is_removed { p { a href="/others-see" { (language.say("profile-preview")) } } }
         @if is_upgraded { p.note.care { (language.say("home-upgraded")) " " a href="/others-see" { (language.say("changes-review")) } } }
         (collecting::arrived(site, language).await?)
         (waiting)
