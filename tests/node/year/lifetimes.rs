@@ -252,7 +252,7 @@ fn a_member_who_opens_her_invitation_late_learns_whom_to_ask_and_gets_a_new_one(
     let mut phone = Browser::open(first.link("~"));
     phone.fill("Your e-mail address", &address(1)).proceed();
     phone.fill("Code from the e-mail", guild.mail.read(&address(1), "sign-in code").code());
-    phone.expect_refusal().proceed().sees(&format!("write to {OFFICE}")).proceed();
+    phone.expect_refusal().proceed().sees(&format!("write to {OFFICE}"));
     phone.expect_refusal().proceed().sees("look for a new e-mail");
     drop(phone);
     guild.join(1);
