@@ -78,6 +78,7 @@ fn save_job(employer: &Knack) {
 fn matches(employer: &Knack) -> Value {
     let client = Client::open(employer.home()).expect("a home");
     world::block_on(client.hiring().search(1)).expect("searched");
+    drop(client);
     employer.json(&["job", "candidates", "1"])
 }
 
