@@ -63,6 +63,7 @@ fn her_employer_finds_neither_her_nor_its_certificate_and_others_see_her_skill_a
     let client = Client::open(ada.home()).expect("a home");
     let employers = ["Sample Bakery".to_owned(), "Sample Inn".to_owned()];
     let offers = world::block_on(client.publication().hide_offers(&employers)).expect("offers");
+    drop(client);
     assert_eq!(
         Vec::from_iter(offers.iter().map(|one| (one.entry.to_string(), one.why))),
         [
@@ -269,9 +270,16 @@ fn a_renewal_after_the_upgrade_adds_no_reader_card_or_hide_list() {
         let before = home.status();
         let client = Client::open(home.home()).expect("a home");
         assert!(world::block_on(client.publication().renew()).expect("renewed"));
+        drop(client);
         let after = home.status();
         assert_ne!(after["published_until"], before["published_until"]);
-        assert_eq!((&after["readers"], &after["published"]), (&json!(readers), &before["published"]));
+        // Each lease binds its proofs again.
+        let stated = |status: &Value| {
+            let mut content = status["published"].clone();
+            content["proofs"] = Value::Null;
+            content
+        };
+        assert_eq!((&after["readers"], stated(&after)), (&json!(readers), stated(&before)));
         assert_eq!((&after["has_card"], &after["is_audience_unconfirmed"]), (&Value::Null, &json!(true)));
         assert_eq!(home.json(&["preview"])["readers"], readers);
     }
