@@ -100,6 +100,7 @@ fn a_profile_is_hidden_and_reports_cross_without_their_reporter() {
     settle();
     let matches = save_job(&mut desk).follow("Jobs").target(TITLE);
     let view = text(&north.run_at(AGENCY, &["query", "cook"]).ok().json()["results"][0]["view"]);
+    north.run_at(AGENCY, &["hub", "report", "--candidate", &view]).ok();
     let number = knackmesh_node::api::search::number::person(&view);
     let mut finds_her = || {
         settle();
@@ -108,13 +109,14 @@ fn a_profile_is_hidden_and_reports_cross_without_their_reporter() {
         [saved, found].map(|page| page.contains(&number))
     };
     assert_eq!(finds_her(), [true; 2]);
-    olga.follow("Members").fill("Candidate number", &number).press("Find").sees("Their hub: Sample South");
+    olga.follow("Reports").follow("Review").sees("Sample South");
     olga.tick("Hide it and tell its hub").fill("Reason", "A copied profile.").press("Decide");
     assert_eq!(finds_her(), [false; 2]);
     sam.follow("Reports").sees("Passed on by Sample Guild").follow("Review").sees("A copied profile.");
     sam.sees("Remove the member").tick("No action").press("Decide");
     olga.press("Undo");
     assert_eq!(finds_her(), [true; 2]);
+    olga.follow("Reports").follow("Review").tick("No action").press("Decide");
 
     desk.go(&matches).press("Contact").press("Send to 1 person");
     settle();
