@@ -34,7 +34,7 @@ fn a_member_publishes_for_ninety_days_shows_less_and_withdraws() {
     let preview = member.run(&["preview", "--verbose"]).ok();
     assert!(preview.stdout.contains(&text(&hub.status()["peer_id"])), "{preview:?}");
     assert!(
-        preview.stderr.contains("you are a member of") && preview.stderr.contains("dishonest"),
+        preview.stderr.contains("can read your summary") && preview.stderr.contains("dishonest"),
         "{preview:?}"
     );
 

@@ -118,7 +118,7 @@ fn a_badge_on_a_phone_is_verified_on_day_400_and_until_it_is_revoked() {
         .attach("Upload your CV or certificates", "badge.json", &file)
         .proceed();
     phone
-        .sees("Knack will contact the issuer")
+        .sees("This app will contact the issuer")
         .proceed()
         .fill("Your e-mail address", "earlier@example.org")
         .proceed();

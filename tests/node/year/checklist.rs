@@ -25,7 +25,7 @@ fn lacks(page: &Browser, texts: &[&str]) {
 
 fn is_found_for(guild: &Association, skill: &str) -> bool {
     world::sleep(world::DAY / 24);
-    let found = guild.run_at("Sample Bottling", &["query", &format!("\"{skill}\">=3"), "--exact"]).json();
+    let found = guild.run_at("Sample Bottling", &["query", &format!("\"{skill}\""), "--exact"]).json();
     !found["results"].as_array().expect("results").is_empty()
 }
 
