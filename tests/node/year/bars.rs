@@ -117,7 +117,6 @@ fn a_profile_is_hidden_and_reports_cross_without_their_reporter() {
     olga.press("Undo");
     assert_eq!(finds_her(), [true; 2]);
     olga.follow("Reports").follow("Review").tick("No action").press("Decide");
-    olga.follow("Reports").follow("Review").tick("No action").press("Decide");
 
     desk.go(&matches).press("Contact").press("Send to 1 person");
     settle();
