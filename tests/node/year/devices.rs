@@ -169,7 +169,8 @@ fn a_copy_that_has_left_her_hub_applies_withdraws_and_publishes_there_only_witho
         let findable_after = |old: &Knack, command: &[&str]| {
             eprintln!("{:?}", old.run(command));
             world::sleep(world::DAY / 96);
-            guild.findable()
+            // Without a hub the copy publishes for everybody.
+            guild.findable() + guild.hub.status()["index"]["summaries"].as_u64().expect("a count")
         };
         old.up(guild.hub.listen());
         old.run(&["hub", "leave"]).ok();
