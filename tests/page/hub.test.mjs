@@ -87,7 +87,7 @@ test("a pasted link makes a member, who is found while her computer is off", asy
   await page.getByRole("link", { name: "Seen by" }).click();
   await page.getByText("Sample Lakeside Hospital").waitFor();
   await look(page, "seen");
-  await page.getByRole("link", { name: "Home" }).click();
+  await visit(page, "/home");
 
   await page.getByRole("link", { name: "Hub settings" }).click();
   await page.getByLabel("Your e-mail address").fill("maren@example.org");

@@ -60,7 +60,8 @@ fn from_the_e_mail_to_findable_takes_nine_actions_and_450_words() {
     println!("{} actions, {} words", effort.actions, effort.words);
     assert!(effort.actions <= 9 && effort.words <= 450, "{} actions, {} words", effort.actions, effort.words);
 
-    let found = desk.go(&guild.work("/find")).fill("skill", "nurse").proceed().sees("10+ years").text();
+    let found =
+        desk.go(&guild.work("/find")).fill("skill", "nurse").proceed().sees("Experience 10+ years").text();
     assert!(!found.contains("Lakeside") && !found.contains("Intermediate:"), "{found}");
     phone
         .go(&format!("{APP}/seen"))
@@ -68,9 +69,16 @@ fn from_the_e_mail_to_findable_takes_nine_actions_and_450_words() {
         .sees("Confirmed by Sample Guild")
         .sees(EMPLOYER);
     phone.press("Hide me").sees("All agencies");
-    assert!(!desk.go(&guild.work("/find")).fill("skill", "nurse").proceed().text().contains("10+ years"));
+    assert!(
+        !desk
+            .go(&guild.work("/find"))
+            .fill("skill", "nurse")
+            .proceed()
+            .text()
+            .contains("Experience 10+ years")
+    );
     phone.follow("Change").untick("Sample Hospice").press("Save").sees(EMPLOYER);
-    desk.go(&guild.work("/find")).fill("skill", "nurse").proceed().sees("10+ years");
+    desk.go(&guild.work("/find")).fill("skill", "nurse").proceed().sees("Experience 10+ years");
 
     for (screen, page) in phone.go(&format!("{APP}/home")).crawl() {
         let page = String::from_utf8_lossy(&page);
