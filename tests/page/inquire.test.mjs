@@ -192,6 +192,7 @@ test("after a yes without a certificate both can write, in German at 360 px too,
   await person.getByRole("link", { name: "Ward nurse" }).click();
   await look(person, "request-de");
   await person.getByRole("link", { name: "Ich habe Interesse" }).click();
+  await person.getByText(/^Mit Ihren Nachweisen/).click();
   for (const box of await person.getByRole("checkbox").all()) await box.uncheck();
   await person.getByRole("button", { name: "Antwort senden" }).click();
   await person.getByLabel("Ihre Nachricht").fill("Gibt es Frühdienste?");
