@@ -49,6 +49,7 @@ async function switchTo(name) {
 
 async function publish() {
   await go(own, "/others-see");
+  if (own.url().includes("/start/hide")) await press(own, "Continue");
   await press(own, "Publish my profile");
   await own.locator(".sign.on").waitFor();
 }
@@ -137,12 +138,17 @@ after(async () => {
 
 test("a discreet card has no issuer, month or area, and is verified after acceptance", async () => {
   await go(own, "/others-see");
+  await press(own, "Continue");
+  await own.getByText("Who sees it, and for how long").click();
+  await own.getByRole("radio", { name: /^Everybody/ }).check();
+  await press(own, "Publish my profile");
+  await own.getByText("Nothing was published yet").first().waitFor();
   assert.equal(await own.locator("#exposed li").count(), 5);
   await look(own, "exposed");
   await own.getByRole("switch", { name: "My employer must not recognise me", checked: false }).click();
   await own.getByRole("switch", { checked: true }).waitFor();
   assert.doesNotMatch(await shown(own), /\bsafe|anonymous/i);
-  await own.locator("details:has(.keep) > summary").click();
+  for (const fold of ["Who sees it, and for how long", "Leave out the job title"]) await own.getByText(fold).click();
   await own.getByRole("checkbox", { name: /translate/i }).uncheck();
   await look(own, "discreet");
   await own.locator("button.main-action").click();

@@ -56,10 +56,13 @@ async function graduate(issuer, holder) {
   await issuer.down();
   await issuer.ask("inquiry", "inbox");
 
+  await holder.ask("profile", "--claim", "nurse");
   await holder.up();
   await eventually(async () => (await holder.ask("preview")).proof_offers?.length === 1);
   const page = await enter(chromium, holder);
   await page.goto(new URL("/others-see", page.url()).href);
+  await page.getByRole("button", { name: "Continue" }).click();
+  await page.getByText("Who sees it, and for how long").click();
   assert.ok(await page.getByRole("checkbox", { name: `${SCHOOL} can tell that this profile is yours` }).isChecked());
   await accessible(page);
   await shot(page, "review-proofs");

@@ -119,7 +119,7 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
     };
     let other_forms = html! { (exposure::form(sent)) @if !live.0.is_empty() { form #pause hidden method="post" action="/hide" {} } };
     let exposed = site.client().privacy().exposure(preview.as_ref().map(|preview| &preview.content)).await?;
-    let (warnings, is_discreet) = (exposed.warnings.clone(), exposed.discreet);
+    let (warnings, is_discreet, returns) = (exposed.warnings.clone(), exposed.discreet, exposed.returns);
     let (links_profiles, exposed) =
         (exposed.facts.iter().any(|fact| fact.links_profiles()), exposure::section(language, &exposed));
     let Some(preview) = preview else {
@@ -194,6 +194,8 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
             @if !asked.0.is_empty() { div.flow { h2.label { (language.say("notify-title")) } (asked) } }
             @if is_public || is_discreet || links_profiles {
                 details open[is_discreet || links_profiles] data-wide { summary { (language.say("review-fold-discreet")) } (exposed) }
+            } @else if returns {
+                p.hint { (language.say("renew-offer")) " " a href="/profiles/renew" { (language.say("renew")) } }
             }
             details #options open[is_open] {
                 summary { (language.say(if hubs.is_empty() { "review-fold-duration" } else { "review-fold-audience" })) }
