@@ -69,7 +69,11 @@ fn lost_hub() -> (Knack, [Knack; 4]) {
     members.iter_mut().for_each(Knack::kill);
     members[2].json(&["inquiry", "inbox"]);
     assert_eq!(members[2].json(&["hub", "list"])["hubs"][0]["lost"], true);
-    assert!(members[2].status()["published_until"].is_null(), "a removal withdraws the profile");
+    assert_eq!(
+        members[2].status()["obstacle"]["reason"],
+        "mailbox_lost",
+        "she is told that nobody finds her"
+    );
 
     hub.stop();
     (hub, members)
@@ -223,7 +227,7 @@ fn without_its_log_a_restored_hub_announces_only_members_who_confirm_again() {
     assert_eq!(hub.json(&["hub", "status"])["series"], 1);
     let reader = hub.reader();
     assert_eq!(until("one is found", || reader.finds("rust").pop()), members[0].view());
-    assert!(members[2].status()["published_until"].is_null());
+    assert!(members[2].run(&["status"]).stdout.contains("visible    no: "));
     assert_eq!(members[3].status()["obstacle"]["reason"], "hub_restored");
     assert!(members[3].run(&["status"]).stdout.contains("visible    no: "));
     fixture::start_member(&mut members[3]);
@@ -342,14 +346,17 @@ fn a_credential_that_expires_ends_its_claims_and_not_the_profile() {
     assert_eq!((&published["expiring"], published.get("ends_with")), (&json!(["Systems programming"]), None));
     assert!(member.status()["published"].to_string().contains("rust"));
     member.stop();
-    finds(&hub, "rust", 1);
+    let mut reader = hub.reader();
+    finds(&reader, "rust", 1);
+    reader.stop();
 
     let later = shifted_clock("+6d");
     hub.stop();
-    hub.environment = later;
+    (hub.environment, reader.environment) = (later.clone(), later);
     fixture::start_hub(&mut hub);
-    finds(&hub, "python", 1);
-    finds(&hub, "rust", 0);
+    fixture::start_employer(&mut reader, &hub);
+    finds(&reader, "python", 1);
+    finds(&reader, "rust", 0);
 }
 
 #[test]
@@ -374,10 +381,11 @@ fn a_skill_that_she_also_claims_stays_self_declared_after_its_credential_expires
     member.stop();
 
     crate::harness::world::advance(6);
-    finds(&hub, "rust", 1);
+    let reader = hub.reader();
+    finds(&reader, "rust", 1);
     fixture::start_member(&mut member);
     assert!(!is_backed(&member));
-    finds(&hub, "rust", 1);
+    finds(&reader, "rust", 1);
 }
 
 #[test]
@@ -390,12 +398,13 @@ fn a_member_whose_clock_is_ahead_is_found_and_told() {
     fixture::start_member(&mut member);
     let said = member.run(&["publish"]).ok().stderr;
     assert!(said.contains("ahead of that of hub"), "{said}");
-    finds(&hub, "rust", 1);
+    let reader = hub.reader();
+    finds(&reader, "rust", 1);
     assert_eq!(member.status().get("obstacle"), None);
     assert_eq!(check(&member, "time")["state"], "wrong");
     assert!(Visitor::of(&member).get("/home").contains("The clocks of this computer and of"));
     member.json(&["withdraw"]);
-    finds(&hub, "rust", 0);
+    finds(&reader, "rust", 0);
 
     member.stop();
     member.environment = year;
@@ -406,7 +415,7 @@ fn a_member_whose_clock_is_ahead_is_found_and_told() {
     member.environment.clear();
     fixture::start_member(&mut member);
     assert_eq!(member.json(&["publish"]).get("begins"), None, "the wrong clock has used up no sequences");
-    finds(&hub, "rust", 1);
+    finds(&reader, "rust", 1);
 }
 
 #[test]
