@@ -86,6 +86,9 @@ pub struct MatchFacts {
     /// The band of the score, before licences are considered.
     #[serde(default)]
     pub band: Option<knackmesh_protocol::ranking::Band>,
+    /// The band that its row shows.
+    #[serde(default)]
+    pub shown_band: Option<knackmesh_protocol::ranking::Band>,
     #[serde(default)]
     pub is_further: bool,
     /// Whether it has a required licence of the job's trade.

@@ -415,9 +415,10 @@ impl Candidates {
             ));
         }
         say_uncompared(&client.hiring().draft(number).await?.advert, screen);
-        if crate::client::hub::HubSearch::are_refusing(&page.job.hubs) {
+        if page.job.unconfirmed {
             screen.say(crate::query::UNCONFIRMED);
-        } else if let Some(missing) = crate::query::missing_hubs(&page.job.hubs) {
+        }
+        if let Some(missing) = crate::query::missing_hubs(&page.job.hubs) {
             screen.say(&missing);
         } else if page.job.partial {
             screen.say("people may be missing: the last search did not reach all of the network");

@@ -10,7 +10,7 @@ use std::{
     time::Instant,
 };
 
-use knackmesh_node::hiring::fit::{Criteria, holdings};
+use knackmesh_node::hiring::fit::{Criteria, Group, holdings};
 use knackmesh_protocol::{
     id::Id,
     keywords::OwnWords,
@@ -216,7 +216,7 @@ fn searches(
 }
 
 /// The part of a list in which each person stands.
-type Groups = BTreeMap<usize, (bool, bool)>;
+type Groups = BTreeMap<usize, Group>;
 
 /// One advert or title of a collection. People are numbered by their place in `cvs`.
 struct Search<'a> {
@@ -240,7 +240,8 @@ impl Search<'_> {
             if ranking::matches(query, summary, &standing, vocabulary) {
                 found.push((at, ranker.points(summary, &standing) as f64));
                 let band = ranker.closeness(summary).map(|closeness| closeness.band);
-                groups.extend(criteria.as_ref().map(|job| (at, job.place(&holdings(summary), band).group())));
+                let words = summary.content().own_words();
+                groups.extend(criteria.as_ref().map(|job| (at, job.group(&holdings(summary), words, band))));
             }
         }
         (found, groups)

@@ -35,6 +35,12 @@ impl Code {
     pub const SAVED_JOB_NOT_FOUND: Code = Code::new("saved_job_not_found");
     /// The job has no usable title, asks for nothing, or is too large.
     pub const SAVED_JOB_INVALID: Code = Code::new("saved_job_invalid");
+    /// A question for applicants is about the person, and not the work.
+    pub const SCREENING_ABOUT_PERSON: Code = Code::new("screening_about_person");
+    /// The job has as many questions for applicants as it can have.
+    pub const SCREENING_FULL: Code = Code::new("screening_full");
+    /// A question for applicants is empty, too long or repeated, or has invisible characters.
+    pub const SCREENING_INVALID: Code = Code::new("screening_invalid");
     /// The home has as many saved jobs as it can keep.
     pub const SAVED_JOBS_FULL: Code = Code::new("saved_jobs_full");
     /// The position is filled, so the job is no longer searched, edited or offered.
@@ -124,6 +130,9 @@ pub struct SavedJob {
     /// The hubs that were asked for their members' profiles, each as it last answered.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub hubs: Vec<crate::api::hub::search::HubSearch>,
+    /// Whether members' profiles are missing because no hub has confirmed the searcher as an employer.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub unconfirmed: bool,
     /// Whether more people match than a job keeps.
     pub has_more: bool,
     /// How many people in the local index fit, but live farther away.

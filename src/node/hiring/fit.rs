@@ -3,7 +3,7 @@
 //! A job query returns anybody with one typical skill, such as a cook who works shifts. She is listed after the matches: see
 //! `docs/dev/decisions/hiring.md`.
 
-use std::collections::BTreeSet;
+use std::{cmp::Reverse, collections::BTreeSet};
 
 use knackmesh_protocol::{
     growth::{Coverage, Holding, Need, RequirementCount},
@@ -39,10 +39,19 @@ const SIMILAR_SKILL: i32 = 750;
 pub struct Placement {
     /// Everybody else is listed under "Further people".
     pub is_match: bool,
-    /// Whether they hold a required licence of the job's trade, which puts them first.
+    /// Whether they hold a required licence of the job's trade, which puts them first in their band.
     pub is_licensed: bool,
     /// The band that is shown.
     pub band: Option<Band>,
+}
+
+/// A part of a list, the lowest first. Within a part the score decides.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Group {
+    /// Whether its people are no matches.
+    pub is_further: bool,
+    band: Reverse<Option<Band>>,
+    is_unlicensed: bool,
 }
 
 /// Judges people for one job.
@@ -83,6 +92,16 @@ impl<'a> Criteria<'a> {
             }
             Band::Close if self.has_another_speciality(holdings, words) => Some(Band::Partial),
             band => Some(band),
+        }
+    }
+
+    /// The part of a search's list in which somebody stands.
+    pub fn group(&self, holdings: &[Holding], words: &OwnWords, band: Option<Band>) -> Group {
+        let Placement { is_match, is_licensed, .. } = self.place(holdings, band);
+        Group {
+            is_further: !is_match,
+            band: Reverse(self.band(holdings, words, band)),
+            is_unlicensed: !is_licensed,
         }
     }
 
@@ -217,13 +236,6 @@ impl<'a> Criteria<'a> {
             }
         };
         [&self.advert.required, &self.advert.preferred].map(|needs| needs.iter().map(fit).collect())
-    }
-}
-
-impl Placement {
-    /// The part of the list, lowest first. Within a part the score decides.
-    pub fn group(&self) -> (bool, bool) {
-        (!self.is_match, !self.is_licensed)
     }
 }
 

@@ -268,8 +268,9 @@ impl<'a> Scorer<'a> {
         }
         let lines = ranker.lines(summary.body(), &standing);
         let ranking::Score { points, terms } = lines.as_slice().into();
+        let shown_band = self.criteria.band(&held, summary.body().content().own_words(), band);
         // Whoever does the same work loses no places by keeping her town to herself.
-        let is_nearby = within.is_none() || area.is_some() || band == Some(ranking::Band::Close);
+        let is_nearby = within.is_none() || area.is_some() || shown_band == Some(ranking::Band::Close);
         let relevant = self.criteria.relevant(&held);
         let is =
             |skill: &SkillId, state| proofs.iter().any(|proof| proof.skill == *skill && proof.state == state);
@@ -280,6 +281,7 @@ impl<'a> Scorer<'a> {
             is_licensed: placement.is_licensed,
             km,
             band,
+            shown_band,
             has_certificate: backed.clone().any(|one| one.named || one.award.is_some()),
             has_verified: backed.any(|one| is(&one.skill, Verification::Verified)),
             career: summary.body().content().introduction().career(),

@@ -251,6 +251,7 @@ impl OpenHome {
             counts,
             partial: (record.is_partial || record.reading.is_partial()) && record.filled.is_none(),
             hubs: record.reading.hubs.clone(),
+            unconfirmed: record.filled.is_none() && self.is_unconfirmed(&record.reading.hubs),
             has_more: record.has_more || record.reading.has_more,
             farther_away: record.farther_away,
         }

@@ -1,6 +1,9 @@
 //! The order of a job's matches. Ratings move people who resemble the rated ones.
 
-use knackmesh_protocol::{ranking::Resemblance, vocabulary::Vocabulary};
+use knackmesh_protocol::{
+    ranking::{Band, Resemblance},
+    vocabulary::Vocabulary,
+};
 
 use crate::{
     api::Error,
@@ -44,6 +47,7 @@ impl<'a> MatchOrder<'a> {
         }
         pack(
             [one.is_nearby, rating == Some(true), one.facts.is_licensed],
+            one.facts.shown_band.or(one.facts.band),
             points,
             one.facts.met,
             one.facts.km,
@@ -63,13 +67,26 @@ impl<'a> MatchOrder<'a> {
 }
 
 /// The criteria in one integer, the most significant first.
-fn pack([is_nearby, is_good_fit, is_licensed]: [bool; 3], points: i64, met: usize, km: Option<u32>) -> i64 {
-    let fields: [(i64, u32); 6] = [
+fn pack(
+    [is_nearby, is_good_fit, is_licensed]: [bool; 3],
+    band: Option<Band>,
+    points: i64,
+    met: usize,
+    km: Option<u32>,
+) -> i64 {
+    let band = match band {
+        Some(Band::Close) => 0,
+        Some(Band::Partial) => 1,
+        Some(Band::Distant) => 2,
+        None => 3,
+    };
+    let fields: [(i64, u32); 7] = [
         (i64::from(!is_nearby), 1),
         (i64::from(!is_good_fit), 1),
+        (band, 2),
         (i64::from(!is_licensed), 1),
         ((1_i64 << 36).saturating_sub(points), 37),
-        (255 - i64::try_from(met).unwrap_or(255), 8),
+        (63 - i64::try_from(met).unwrap_or(63), 6),
         (km.map_or(i64::MAX, i64::from), 15),
     ];
     fields.into_iter().fold(0, |key, (value, bits)| key << bits | value.clamp(0, (1 << bits) - 1))
@@ -95,15 +112,17 @@ mod tests {
     #[test]
     fn each_criterion_outweighs_all_later_ones() {
         let best_first = [
-            pack([true, true, false], i64::MIN, 0, None),
-            pack([true, false, true], i64::MIN, 0, None),
-            pack([true, false, false], 1, 0, None),
-            pack([true, false, false], 0, 1, None),
-            pack([true, false, false], 0, 0, Some(0)),
-            pack([true, false, false], 0, 0, Some(20_000)),
-            pack([true, false, false], 0, 0, None),
-            pack([true, false, false], -1, usize::MAX, Some(0)),
-            pack([false, true, true], i64::MAX, usize::MAX, Some(0)),
+            pack([true, true, false], None, i64::MIN, 0, None),
+            pack([true, false, false], Some(Band::Close), i64::MIN, 0, None),
+            pack([true, false, true], Some(Band::Partial), i64::MAX, usize::MAX, Some(0)),
+            pack([true, false, true], None, i64::MIN, 0, None),
+            pack([true, false, false], None, 1, 0, None),
+            pack([true, false, false], None, 0, 1, None),
+            pack([true, false, false], None, 0, 0, Some(0)),
+            pack([true, false, false], None, 0, 0, Some(20_000)),
+            pack([true, false, false], None, 0, 0, None),
+            pack([true, false, false], None, -1, usize::MAX, Some(0)),
+            pack([false, true, true], Some(Band::Close), i64::MAX, usize::MAX, Some(0)),
         ];
         assert!(best_first.is_sorted_by(|a, b| a < b));
     }

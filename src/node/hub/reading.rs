@@ -15,6 +15,7 @@ use crate::{
     api::{
         Error,
         hub::{
+            OwnHubs,
             membership::label_of,
             search::{Held, HubOutcome, HubSearch, Readable},
         },
@@ -63,6 +64,24 @@ impl OpenHome {
         partners.retain(|one| is_joined(&one.via) && !is_joined(&one.node) && named.insert(one.node.clone()));
         let silent = self.silent_hubs()?.into_iter().map(|(hub, _)| hub).collect();
         Ok(Some(Readable { hubs, partners, silent }))
+    }
+
+    /// Whether none of this home's hubs lets it read profiles. `asked` are the hubs of a search.
+    pub(crate) fn is_unconfirmed(&self, asked: &[HubSearch]) -> bool {
+        if HubSearch::searched(asked).1 > 0 {
+            return HubSearch::are_refusing(asked);
+        }
+        let has_hub =
+            |own: OwnHubs| !own.joined.is_empty() || own.memberships.iter().any(|one| one.is_used());
+        self.own_hubs().is_ok_and(has_hub) && matches!(self.readable(), Ok(None))
+    }
+
+    /// The name or domain of one of this home's hubs, or of a partner of theirs.
+    fn hub_label(&self, hub: &NodeId) -> Option<String> {
+        let own = self.own_hubs().ok()?;
+        let used = own.memberships.iter().find(|one| one.hub.node == *hub).map(|one| shown(&one.label()));
+        used.or_else(|| own.joined.iter().find(|one| one.hub.node == *hub).map(|one| one.label()))
+            .or_else(|| Some(self.partner_hubs().ok()?.into_iter().find(|one| one.node == *hub)?.label))
     }
 
     fn silent_hubs(&self) -> Result<Vec<(NodeId, knackmesh_protocol::time::Timestamp)>, StoreError> {
@@ -153,7 +172,10 @@ impl OpenHome {
             }
             let unknown = || shown(&label_of(&knackmesh_protocol::hub::HubAddress::of(hub.clone()), ""));
             all.push(HubCards {
-                label: asked.map_or_else(unknown, |asked| asked.label.clone()),
+                label: asked
+                    .map(|asked| asked.label.clone())
+                    .or_else(|| self.hub_label(hub))
+                    .unwrap_or_else(unknown),
                 node,
                 cards,
             });

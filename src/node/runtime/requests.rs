@@ -208,15 +208,13 @@ impl Node {
                         };
                         let mut report = self.own.search_report(report, &outcome);
                         (report.partial, report.hubs) = (self.is_partial(&hubs, &outcome.coverage), hubs);
+                        report.hubs.extend(self.index_hubs_asked(&trace));
                         (report.cards, report.more_profiles) =
                             (self.own.cards_by_hub(&trace.cards, &report.hubs), has_more);
                         let is_employer = HubSearch::searched(&report.hubs).1 > 0;
-                        report.unconfirmed = match is_employer {
-                            true => HubSearch::are_refusing(&report.hubs),
-                            false => !report.cards.is_empty(),
-                        };
+                        report.unconfirmed = self.own.is_unconfirmed(&report.hubs)
+                            || (!is_employer && !report.cards.is_empty());
                         report.first_reading = is_employer && self.own.tells_of_reading();
-                        report.hubs.extend(self.index_hubs_asked(&trace));
                         report.status_as_of = self.own.status_date(&outcome);
                         if let Searcher::Listing(sender, advert) = searcher {
                             let listing =

@@ -28,7 +28,7 @@ use crate::{
         },
     },
     clock::now,
-    hiring::fit::{Criteria, in_force},
+    hiring::fit::{Criteria, Group, in_force},
     open_home::OpenHome,
 };
 
@@ -135,11 +135,12 @@ impl OpenHome {
         self.remember_rows(&mut report, all.iter().zip(&encoded).map(row).collect(), outcome, Some(&scoring));
 
         let explained = std::mem::take(&mut report.results);
-        let entry = |((one, bytes), group @ (is_further, _)): ((&Unexplained, &Vec<u8>), (bool, bool))| {
+        let entry = |((one, bytes), group): ((&Unexplained, &Vec<u8>), Group)| {
             let is_erased =
                 has_presented(one) && explained.iter().all(|candidate| candidate.rank != one.rank);
             let view = one.result.summary.body().view().to_string();
-            (!is_erased).then(|| (group, Entry { view, is_further, content: Bytes(bytes.clone()) }))
+            (!is_erased)
+                .then(|| (group, Entry { view, is_further: group.is_further, content: Bytes(bytes.clone()) }))
         };
         let mut entries: Vec<_> = all.iter().zip(&encoded).zip(groups).filter_map(entry).collect();
         entries.sort_by_key(|(group, _)| *group);
@@ -147,9 +148,9 @@ impl OpenHome {
         Listing { report, entries, ranked: count, scoring: Some(Bytes(wire::encode(&scoring))) }
     }
 
-    /// The `Placement::group` of each result.
-    fn groups(&self, ranked: &[Ranked], scoring: &Scoring, advert: Option<&Advert>) -> Vec<(bool, bool)> {
-        let Some(advert) = advert else { return vec![(false, false); ranked.len()] };
+    /// The part of the list of each result.
+    fn groups(&self, ranked: &[Ranked], scoring: &Scoring, advert: Option<&Advert>) -> Vec<Group> {
+        let Some(advert) = advert else { return vec![Group::default(); ranked.len()] };
         let criteria = Criteria::new(advert, &self.vocabulary);
         let ranker = Ranker::new(&scoring.query, &self.vocabulary, scoring.time);
         let group = |one: &Ranked| {
@@ -161,7 +162,8 @@ impl OpenHome {
             };
             let proofs = self.result_proofs(&one.standing, &one.published, &one.proof);
             let holdings = in_force(one.standing.iter().map(holding).collect(), &proofs);
-            criteria.place(&holdings, ranker.closeness(summary).map(|closeness| closeness.band)).group()
+            let band = ranker.closeness(summary).map(|closeness| closeness.band);
+            criteria.group(&holdings, summary.content().own_words(), band)
         };
         ranked.iter().map(group).collect()
     }

@@ -87,23 +87,26 @@ fn matches(employer: &Knack) -> Value {
 fn twelve_hubs_give_the_best_of_all_and_name_the_silent_and_the_refusing_one() {
     const QUERY: &str = "rust OR python OR sql";
     knackmesh::descriptors::raise();
-    let mut all =
-        Vec::from_iter((0..12).map(|number| hubs::plain(number, &format!("Sample Guild {number}"))));
-    (1..).zip(&all[1..]).for_each(|(number, hub)| become_partners((&all[0], 0), (hub, number)));
+    let (guild, mut console) = Association::numbered(0, "Sample Guild 0");
+    let mut partners =
+        Vec::from_iter((1..12).map(|number| hubs::plain(number, &format!("Sample Guild {number}"))));
+    let all = Vec::from_iter([&guild.hub].into_iter().chain(&partners));
+    (1..).zip(&all[1..]).for_each(|(number, hub)| become_partners((all[0], 0), (*hub, number)));
     let members = Vec::from_iter((0..54).map(|at| {
         let levels = [
             format!("rust={}", 1 + at % 5),
             format!("python={}", 1 + at / 5 % 5),
             format!("sql={}", 1 + at / 25),
         ];
-        member(&all[at % 10], &Vec::from_iter(levels.iter().flat_map(|claim| ["--claim", claim])))
+        member(all[at % 10], &Vec::from_iter(levels.iter().flat_map(|claim| ["--claim", claim])))
     }));
     let best = ["--claim", "rust=5", "--claim", "python=5", "--claim", "sql=5"];
-    let (_unheard, refused) = (member(&all[10], &best), member(&all[11], &best));
-    let works = employer(&all[0], "Sample Works");
+    let (_unheard, refused) = (member(all[10], &best), member(all[11], &best));
+    let works = employer(all[0], "Sample Works");
+    let mut desk = guild.open_workspace(&mut console, "Sample Studio", RECRUITER, false);
     settle();
     all[11].json(&["hub", "readers", "--partner", "Sample Guild 0", "--reads", "no"]);
-    all[10].stop();
+    partners[9].stop();
 
     let began = now();
     let outcome = works.run(&["query", QUERY, "--top", "20", "--json"]).ok();
@@ -136,18 +139,41 @@ fn twelve_hubs_give_the_best_of_all_and_name_the_silent_and_the_refusing_one() {
     assert!(views[..undisputed].iter().all(|view| column(&report["results"], "view").contains(view)));
     let delivered = views.iter().zip(&scores).filter(|(view, _)| seen.contains(&text(view)));
     assert!(delivered.map(|(_, score)| score).eq(&scores[..50]));
+
+    desk.go(&guild.work("/find")).fill("Job title or skills", "python").press("Search");
+    assert_eq!(desk.go(&guild.work("/find/1?page=3")).results_with(""), 10);
+    assert_eq!(desk.press("Show more").results_with(""), 14, "it goes on at the same page");
+    assert!(!desk.text().contains("Show more"));
 }
 
 #[test]
 #[virtual_time]
 fn she_hides_from_her_employer_and_others_find_her_first_until_she_withdraws() {
-    let hub = hubs::plain(0, "Sample Guild");
-    let _others = ["Java", "Python", "PHP", "Ruby", "C#=2"].map(|skill| {
-        member(&hub, &[&LEEDS[..], &["--claim", "software developer", "--claim", skill]].concat())
-    });
-    let far = member(&hub, &[&["--town", "London, GB"], &SENIOR[..]].concat());
-    let senior = member(&hub, &[&LEEDS[..], &SENIOR].concat());
-    let (boss, other) = (employer(&hub, "Sample Lakeside"), employer(&hub, "Sample Works"));
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.open_workspace(&mut console, "Sample Staffing", RECRUITER, false);
+    let hub = &guild.hub;
+    let developer = |claim: &str, title: &str, keyword: &str| {
+        let stated =
+            ["--claim", "software developer", "--claim", claim, "--title", title, "--keyword", keyword];
+        member(hub, &[&LEEDS[..], &stated].concat())
+    };
+    let stacks = [
+        ("Java", "Spring"),
+        ("Python", "Django"),
+        ("PHP", "Laravel"),
+        ("JavaScript", "React"),
+        ("Swift", "iOS"),
+        ("Ruby", "Rails"),
+        ("C++", "Qt"),
+    ];
+    let others = stacks.into_iter().cycle().take(40);
+    let _others = Vec::from_iter(
+        others.map(|(skill, keyword)| developer(skill, &format!("{skill} Developer"), keyword)),
+    );
+    let _junior = developer("C#=2", "Junior .NET Developer", ".NET");
+    let far = member(hub, &[&["--town", "London, GB"], &SENIOR[..]].concat());
+    let senior = member(hub, &[&LEEDS[..], &SENIOR].concat());
+    let (boss, other) = (employer(hub, "Sample Lakeside"), employer(hub, "Sample Works"));
     let by_town = |home: &Knack| home.json(&["query", "C#", "--near", "Leeds, GB"]);
     save_job(&boss);
     assert_eq!(place_of(&senior, &matches(&boss)["candidates"]), Some(0));
@@ -161,13 +187,46 @@ fn she_hides_from_her_employer_and_others_find_her_first_until_she_withdraws() {
     assert!(!was_seen(&far), "a distant match is not fetched");
 
     // A close match without a town comes before the partial ones.
-    let townless = member(&hub, &SENIOR);
+    let townless = member(hub, &SENIOR);
     assert!(place_of(&townless, &matches(&other)["candidates"]).is_some_and(|place| place < 2));
 
     senior.json(&["withdraw", "--yes"]);
     let report = by_town(&other);
     assert_eq!((place_of(&senior, &report["results"]), &report["partial"]), (None, &json!(false)));
     assert_eq!(place_of(&senior, &matches(&other)["candidates"]), None);
+
+    // Homes that are confirmed under one name share a limit: 43 profiles for each of eight are more than a day's.
+    let read_all =
+        |()| employer(hub, "Sample Staffing").json(&["query", "software developer", "--top", "100"]);
+    let [first, .., last] = [(); 8].map(read_all);
+    assert_eq!(column(&first["hubs"], "profiles"), ["complete"]);
+    assert_eq!(column(&last["hubs"], "profiles"), ["limited"]);
+    desk.go(&guild.work("/find")).fill("Job title or skills", "Java").press("Search");
+    desk.sees("You have reached your limit of new profiles at Sample Guild. It ends");
+}
+
+#[test]
+#[virtual_time]
+fn a_close_match_precedes_partial_ones_with_more_points_and_search_filters_by_pay() {
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.open_workspace(&mut console, "Sample Works", RECRUITER, false);
+    let profile = [&LEEDS[..], &SENIOR].concat();
+    let _partial = member(&guild.hub, &[&profile[..], &["--pay", "70000 GBP a year"]].concat());
+    let stated =
+        ["--claim", "software developer", "--claim", "driving licence", "--title", "Senior .NET Developer"];
+    let close = member(&guild.hub, &[&LEEDS[..], &stated].concat());
+    let works = employer(&guild.hub, "Sample Lakeside");
+    let advert = works.file("advert.txt");
+    fs::write(&advert, format!("{ADVERT}- Driving licence\n")).expect("written");
+    works.json(&["job", "save", &advert]);
+    let rows = &matches(&works)["candidates"];
+    assert_eq!((place_of(&close, rows), column(rows, "view").len()), (Some(0), 2), "{rows}");
+
+    settle();
+    desk.go(&guild.work("/find")).fill("Job title or skills", "software developer");
+    assert_eq!(desk.fill("#pay", "70,000 GBP").press("Search").results_with(""), 2);
+    assert_eq!(desk.fill("#pay", "60,000 GBP").press("Search").results_with(""), 1);
+    desk.fill("#pay", "plenty").expect_refusal().press("Search").sees("Enter an amount with its currency");
 }
 
 #[test]
@@ -198,7 +257,17 @@ fn cards_are_no_results_and_only_an_unconfirmed_searcher_gets_them() {
         assert_eq!(column(&report["cards"], "label"), ["Sample Guild"]);
         assert_eq!(column(&report["cards"][0]["cards"], "region"), ["GB"; 5]);
         assert!(home.run(&["query", "nurse"]).stderr.contains("no hub has confirmed you"));
+        let nobody = home.json(&["query", "rust"]);
+        assert_eq!((&nobody["cards"], &nobody["unconfirmed"]), (&json!([]), &json!(true)));
+        save_job(&home);
+        assert_eq!(matches(&home)["job"]["unconfirmed"], true);
     }
+    // A node that is connected to the hub does not ask it to search.
+    let mut connected = joining(&hubs::domain(0));
+    connected.up_with(&[]);
+    connected.knows(1);
+    settle();
+    assert_eq!(column(&connected.json(&["query", "nurse"])["cards"], "label"), ["Sample Guild"]);
     let report = employer(&hub, "Sample Works").json(&["query", "nurse"]);
     assert_eq!((column(&report["results"], "view").len(), &report["cards"]), (5, &json!([])));
 }

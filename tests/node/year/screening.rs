@@ -15,7 +15,10 @@ fn a_no_shows_on_the_row_and_turns_nobody_down() {
     desk.go(&format!("{WORK}/hire/new")).fill("Job advert", ADVERT).press("Read the advert");
     desk.press("Save and find matches").follow("Post this job").proceed().follow("Review requirements");
     desk.fill_id("question-0", "Do you have children?").expect_refusal().press("Ask applicants");
-    desk.sees("not asked about").fill_id("question-0", QUESTION).press("Ask applicants").sees(QUESTION);
+    assert!(desk.text_of("question-0-fault").contains("not asked about"));
+    desk.fill_id("question-0", &"Why? ".repeat(40)).expect_refusal().press("Ask applicants");
+    assert!(desk.text_of("question-0-fault").contains("Enter a short question"));
+    desk.fill_id("question-0", QUESTION).press("Ask applicants").sees(QUESTION);
     settle();
 
     let link = Browser::open("https://localhost:8443/jobs").follow("Canteen Cook").target("Apply");

@@ -13,7 +13,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::jobs::JobCondition,
+    api::{Code, jobs::JobCondition},
     client::jobs::{Advert, ConditionDecision},
 };
 
@@ -83,8 +83,14 @@ pub(super) async fn show(site: &Site, number: u64, form: &Form) -> Outcome {
                             @let field = format!("question-{at}");
                             @let typed = Some(form.sent.get(&field)).filter(|typed| !typed.is_empty());
                             label for=(field) { (language.say("settle-question")) }
-                            input id=(field) name=(field) value=(typed.unwrap_or(&one.text)) maxlength=(SCREENING_QUESTION_CHARS_MAX);
+                            (form.at(&field))
+                            @let fault = form.is_faulty(&field).then(|| format!("{field}-fault"));
+                            input id=(field) name=(field) value=(typed.unwrap_or(&one.text)) maxlength=(SCREENING_QUESTION_CHARS_MAX)
+                                aria-invalid=[fault.is_some().then_some("true")] aria-describedby=[fault.as_deref()];
                             p.actions { (button(ConditionDecision::Ask)) }
+                        } @else {
+                            @let field = format!("question-{at}");
+                            @if form.is_faulty(&field) { p id=(field) { (form.at(&field)) } }
                         }
                     } @else {
                         p.actions {
@@ -135,7 +141,13 @@ pub(super) async fn settle(site: &Site, number: u64, mut form: Form) -> Outcome 
         };
         match settled {
             Ok(_) => return Ok(Answer::Go(format!("/hire/{number}/requirements#condition-{at}"))),
-            Err(error) => form.error("", &error),
+            Err(error) => {
+                let of_questions =
+                    [Code::SCREENING_ABOUT_PERSON, Code::SCREENING_FULL, Code::SCREENING_INVALID];
+                let field =
+                    if of_questions.contains(&error.code) { format!("question-{at}") } else { String::new() };
+                form.error(&field, &error);
+            }
         }
     }
     show(site, number, &form).await

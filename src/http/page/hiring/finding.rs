@@ -37,9 +37,11 @@ use crate::{
         jobs::Input,
         partial::Partial,
     },
+    page::profile::wishes,
 };
 
-const FIELDS: [&str; 13] = [
+/// [`position_of`] reads the last two.
+const FIELDS: [&str; 15] = [
     "skill",
     "town",
     "distance",
@@ -47,12 +49,14 @@ const FIELDS: [&str; 13] = [
     "level",
     "region",
     "advert",
-    "project",
-    "position",
     "experience",
     "education",
     "contract",
     "sponsor",
+    "pay",
+    "per",
+    "project",
+    "position",
 ];
 /// The fields that filter by particulars, each named as its key in a query, with its label.
 const CONDITIONS: [(&str, &str); 4] = [
@@ -173,7 +177,7 @@ pub(super) fn show(site: &Site, form: &Form, found: Option<(Markup, bool)>) -> O
                 (places::distance_field(form, "distance", "places-distance"))
                 (places::languages_field(form, "language", "places-languages"))
             }
-            details open[is_set("level") || is_set("region") || CONDITIONS.iter().any(|(name, _)| is_set(name))] {
+            details open[is_set("level") || is_set("region") || is_set("pay") || CONDITIONS.iter().any(|(name, _)| is_set(name))] {
                 summary { (language.say("find-more")) }
                 div.line {
                     (form.field("level", "find-least-level").options([("0".to_owned(), language.say("find-any-level"))].into_iter().chain(levels)))
@@ -182,6 +186,7 @@ pub(super) fn show(site: &Site, form: &Form, found: Option<(Markup, bool)>) -> O
                 div.line {
                     @for (name, label) in CONDITIONS { (form.field(name, label).options(condition_options(language, name))) }
                 }
+                div.line { (wishes::pay_fields(form, "find-pay")) }
                 p.hint { (language.say("find-conditions-hint")) }
             }
             details open[is_set("advert")] {
@@ -241,6 +246,7 @@ pub(super) async fn begin(site: &Site, mut form: Form) -> Outcome {
     let is_chosen =
         |one: &Condition| CONDITIONS.iter().any(|(name, _)| form.sent.get(name) == one.to_string());
     find.conditions = Condition::choices().filter(is_chosen).collect();
+    find.conditions.extend(wishes::pay(&mut form, find.advert.town).map(Condition::Pay));
     let language = form.language;
     let typed_bytes = typed.iter().map(|(text, _)| text.len()).sum();
     let read = move |site: &Site| search_terms::read(Labels::new(site, language), language, &typed, &find);

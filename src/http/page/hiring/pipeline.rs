@@ -287,7 +287,7 @@ fn nobody(site: &Site, language: Language, job: &SavedJob, stage: Stage, is_conn
     html! {
         h3 { (language.say(if has_had_any { "hire-empty-rest" } else { "hire-empty-matches" })) }
         @if !is_connected { (cards::not_connected(site, language)) }
-        @if HubSearch::are_refusing(&job.hubs) { (hubs::unconfirmed(language)) }
+        @if job.unconfirmed { (hubs::unconfirmed(language)) }
         // Hubs send distant matches only on request.
         @if (job.farther_away > 0 || (job.distance_km.is_some() && HubSearch::searched(&job.hubs).0 > 0)) && recruits {
             @if job.farther_away > 0 { p { (language.with("hire-farther", [("people", job.farther_away.into())])) } }

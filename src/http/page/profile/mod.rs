@@ -25,7 +25,7 @@ mod seen_by;
 mod steps;
 pub(super) mod upload;
 pub(super) mod visibility;
-mod wishes;
+pub(super) mod wishes;
 
 use super::{admin::recognising, dates, form, frame, labels, parts, places, sent, site, words};
 

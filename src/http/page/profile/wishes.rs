@@ -144,7 +144,6 @@ pub(super) fn fields(form: &Form, median: Option<&Pay>) -> Markup {
     let hours = Hours::ALL.map(|one| (one.as_str(), language.say(&format!("wish-hours-{one}"))));
     let starts = Start::ALL.map(|one| (one.as_str(), language.say(&format!("wish-start-{one}"))));
     let answers = ["no", "yes"].map(|one| (one, language.say(&format!("wish-{one}"))));
-    let periods = PERIODS.map(|(_, name)| (name.to_owned(), language.say(&format!("wish-per-{name}"))));
     html! {
         div.duo {
             div { (places::town_field(form, "town", "places-town")) }
@@ -155,8 +154,7 @@ pub(super) fn fields(form: &Form, median: Option<&Pay>) -> Markup {
         }
         (segments(form, "hours", "places-hours", &hours))
         div.duo {
-            (form.field("pay", "wish-pay"))
-            (form.field("per", "wish-per").options(periods))
+            (pay_fields(form, "wish-pay"))
             @if let Some(pay) = median { p.hint { (language.with("wish-median", [("pay", pay_text(pay, language).into())])) } }
         }
         (segments(form, "start", "wish-start", &starts))
@@ -229,11 +227,17 @@ fn chosen<T: std::str::FromStr>(form: &mut Form, name: &str) -> Option<T> {
     })
 }
 
-fn pay(form: &mut Form, place: &Place) -> Option<PayWish> {
+/// An amount and its period, which [`pay`] reads.
+pub(crate) fn pay_fields(form: &Form, label: &str) -> Markup {
+    let periods = PERIODS.map(|(_, name)| (name.to_owned(), form.language.say(&format!("wish-per-{name}"))));
+    html! { (form.field("pay", label)) (form.field("per", "wish-per").options(periods)) }
+}
+
+pub(crate) fn pay(form: &mut Form, town: Option<place::Town>) -> Option<PayWish> {
     let typed = Some(form.sent.get("pay")).filter(|typed| !typed.is_empty())?;
     let per =
         PERIODS.into_iter().find(|(_, name)| *name == form.sent.get("per")).map_or(Per::Year, |(per, _)| per);
-    let wish = read_pay_wish(typed, per, place.town);
+    let wish = read_pay_wish(typed, per, town);
     if wish.is_none() {
         form.fault("pay", form.language.say("wish-pay-wrong"));
     }
@@ -257,7 +261,7 @@ pub(super) fn read(form: &mut Form, place: &Place, languages: &[terms::Language]
         experience: chosen(form, "experience"),
         education: chosen(form, "education"),
         start: chosen(form, "start"),
-        pay: pay(form, place),
+        pay: pay(form, place.town),
     };
     stated.tidied().unwrap_or_else(|error| {
         let (field, message) = match error {

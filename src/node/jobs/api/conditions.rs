@@ -107,14 +107,16 @@ impl Advert {
     /// Has applicants answer `question` about the condition with the words `text`.
     ///
     /// # Errors
-    /// [`Code::SAVED_JOB_INVALID`] when there is no such condition, it or the question is about the person and not the work,
-    /// or the questions would be out of bounds.
+    /// [`Code::SAVED_JOB_INVALID`] when there is no such condition, [`Code::SCREENING_ABOUT_PERSON`] when it or the question
+    /// is about the person and not the work, and [`Code::SCREENING_FULL`] or [`Code::SCREENING_INVALID`] when the questions
+    /// would be out of bounds.
     pub fn ask_applicants(&mut self, text: &str, question: &str) -> Result<(), Error> {
         let question = Vec::from_iter(question.split_whitespace()).join(" ");
         if is_about_person(text) || is_about_person(&question) {
             return Err(invalid(
                 "applicants are not asked about age, health, family, religion, origin or present pay",
-            ));
+            )
+            .with_code(Code::SCREENING_ABOUT_PERSON));
         }
         let mut edited = self.clone();
         edited.settle(text, ConditionDecision::Open, None)?;
@@ -123,10 +125,16 @@ impl Advert {
         {
             (one.condition.decision, one.condition.question) = (ConditionDecision::Ask, Some(question));
         }
-        if !screening::are_legal(&edited.screening_questions()) {
-            return Err(invalid(&format!(
-                "a job has at most {SCREENING_QUESTIONS_MAX} different questions, each of 1 to {SCREENING_QUESTION_CHARS_MAX} characters"
-            )));
+        let questions = edited.screening_questions();
+        if questions.len() > SCREENING_QUESTIONS_MAX {
+            let message = format!("a job has at most {SCREENING_QUESTIONS_MAX} questions");
+            return Err(invalid(&message).with_code(Code::SCREENING_FULL));
+        }
+        if !screening::are_legal(&questions) {
+            let message = format!(
+                "a question has 1 to {SCREENING_QUESTION_CHARS_MAX} visible characters, and is asked only once"
+            );
+            return Err(invalid(&message).with_code(Code::SCREENING_INVALID));
         }
         *self = edited;
         Ok(())

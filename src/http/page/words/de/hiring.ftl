@@ -256,6 +256,9 @@ hire-delete-waiting = { $people ->
 }
 error-saved-job-not-found = Diese Stelle gibt es nicht mehr.
 error-saved-job-invalid = Eine Stelle braucht einen kurzen Titel, einen Beruf oder mindestens eine Kenntnis und eine Anzeige üblicher Länge.
+error-screening-about-person = Nach Alter, Gesundheit, Familie, Religion, Herkunft oder bisherigem Gehalt wird nicht gefragt. Fragen Sie nach der Arbeit.
+error-screening-full = Diese Stelle hat schon so viele Fragen wie möglich. Entfernen Sie zuerst eine.
+error-screening-invalid = Geben Sie eine kurze Frage ein, die diese Stelle noch nicht stellt.
 error-saved-jobs-full = Sie haben zu viele Stellen gespeichert. Löschen Sie eine, die Sie nicht mehr brauchen.
 error-position-filled = Diese Stelle ist bereits besetzt.
 error-not-a-candidate = Eine ausgewählte Person hat ihr Profil zurückgezogen oder passt nicht mehr. Es wurde nichts geändert oder gesendet.
@@ -272,6 +275,7 @@ find-experience = Erfahrung, mindestens
 find-education = Abschluss, mindestens
 find-years = { $n }+ Jahre
 find-any = Egal
+find-pay = Vollzeitgehalt bis
 find-conditions-hint = Wer dazu nichts angibt, bleibt in der Liste. Eine Berufsausbildung zählt wie jeder Studienabschluss.
 find-any-level = jedes Niveau
 find-by-advert = Mit einer Stellenanzeige suchen

@@ -256,6 +256,9 @@ hire-delete-waiting = { $people ->
 }
 error-saved-job-not-found = This job no longer exists.
 error-saved-job-invalid = A job needs a short title, an occupation or at least one skill, and an advert of ordinary length.
+error-screening-about-person = Applicants are not asked about age, health, family, religion, origin or present pay. Ask about the work.
+error-screening-full = This job has as many questions as it can have. Remove one first.
+error-screening-invalid = Enter a short question that this job does not ask yet.
 error-saved-jobs-full = You have too many saved jobs. Delete one that you no longer need.
 error-position-filled = This position is already filled.
 error-not-a-candidate = A selected person has withdrawn their profile or no longer matches. Nothing was changed or sent.
@@ -272,6 +275,7 @@ find-experience = Experience, at least
 find-education = Education, at least
 find-years = { $n }+ years
 find-any = Any
+find-pay = Full-time pay, up to
 find-conditions-hint = People who do not say stay in the list. Vocational training counts as any degree.
 find-any-level = any level
 find-by-advert = Search with a job advert
