@@ -119,8 +119,9 @@ pub(crate) async fn repeat(site: &Site, number: u64) -> Result<(), Error> {
 
 /// The id of the project, and the name of its position, for which a search was begun.
 pub(crate) fn position_of(site: &Site, number: u64) -> Option<(String, String)> {
-    let [.., (_, project), (_, position)] = site.searches().get(number)?.values;
-    (!project.is_empty()).then_some((project, position))
+    let values = site.searches().get(number)?.values;
+    let value = |field: &str| values.iter().find(|(name, _)| *name == field).map(|(_, value)| value.clone());
+    value("project").filter(|project| !project.is_empty()).zip(value("position"))
 }
 
 impl Search {
