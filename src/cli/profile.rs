@@ -129,7 +129,8 @@ pub struct Args {
     #[arg(long, value_name = "LANGUAGE=FLUENCY")]
     fluency: Vec<String>,
 
-    /// An occupation, a licence or a skill, with a level only if you state one, claimed without proof; may be repeated
+    /// An occupation, a licence or a skill, with a level only if you state one, claimed without proof; OCCUPATION=earlier
+    /// marks earlier work; may be repeated
     #[arg(long, value_name = "NAME[=LEVEL]", value_parser = optional_level)]
     claim: Vec<(String, Option<Level>)>,
 
@@ -193,8 +194,18 @@ pub(super) fn claim(text: &str) -> Result<(String, Level), String> {
     }
 }
 
+/// In place of a level, it marks an occupation as earlier or lesser work.
+pub(crate) const EARLIER: &str = "earlier";
+
 fn optional_level(text: &str) -> Result<(String, Option<Level>), String> {
     match text.rsplit_once('=') {
+        Some((name, EARLIER)) => {
+            let found = crate::client::wallet::profile::claim_without_level(name).map(|(id, _)| id);
+            match found.or_else(|| name.parse().ok()).is_some_and(|id| id.is_occupation()) {
+                true => Ok((name.to_owned(), Some(level("2")?))),
+                false => Err(format!("only an occupation can be `{EARLIER}`")),
+            }
+        }
         Some((name, number)) => Ok((name.to_owned(), Some(level(number)?))),
         None => Ok((text.to_owned(), None)),
     }
@@ -329,7 +340,13 @@ impl Args {
             data!("modes      {}", list(terms.modes.iter().map(ToString::to_string).collect()));
             data!("available  {}", list(terms.available.iter().map(ToString::to_string).collect()));
             stated(&profile.particulars, place.town).iter().for_each(|line| data!("you state  {line}"));
-            let claims = profile.claims.iter().map(ToString::to_string).collect();
+            let claims = profile.claims.iter().map(|row| {
+                match knackmesh_protocol::summary::Claim::bare(row.skill.clone(), row.level).weight() {
+                    Some(_) => format!("{} (earlier work)", row.label),
+                    None => row.to_string(),
+                }
+            });
+            let claims = claims.collect();
             data!("claims     {}", list(claims));
             for (kind, texts) in [("job titles", own.titles()), ("keywords", own.keywords())] {
                 if !texts.is_empty() {

@@ -268,6 +268,31 @@ fn published_badges_are_read() {
 }
 
 #[test]
+fn the_weight_of_an_earlier_occupation_is_never_shown_as_a_level() {
+    let home = Knack::new("home");
+    let cv = "Sam Sample\n\nWork experience\n\nRegistered Nurse, Sample Clinic, 2018 - present\n\n\
+        Head Chef, Sample Inn, 2012 - 2018\n\nKitchen Assistant, Sample Diner, 2009 - 2012\n";
+    let file = write(&home, "cv.txt", cv.to_owned());
+    let said = home.run(&["import", &file]).ok().stdout;
+    assert!(said.contains("=earlier'") && !said.contains("=1'") && !said.contains("=2'"), "{said}");
+    let (_, rows) = import(&home, &[&file, "--claim-all"]);
+    for claims in [&rows[0]["claims"]["skills"], &home.json(&["profile"])["claims"]] {
+        let claims = claims.as_array().expect("claims");
+        let earlier = Vec::from_iter(claims.iter().filter(|one| one["weight"].is_u64()));
+        assert!(!earlier.is_empty(), "{claims:?}");
+        assert!(earlier.iter().all(|one| one["level"].is_null() && one["outcome"]["level"].is_null()));
+    }
+
+    let typed = Knack::new("typed");
+    for claim in ["nurse=2", "nurse=earlier"] {
+        assert!(typed.run(&["profile", "--claim", claim]).ok().stdout.contains("(earlier work)"));
+        assert_eq!(typed.json(&["profile"])["claims"][0]["weight"], 2);
+        assert_eq!(typed.json(&["profile", "--claim", "nurse=4"])["claims"][0]["level"], 4);
+    }
+    assert!(typed.run(&["profile", "--claim", "python=earlier"]).stderr.contains("only an occupation"));
+}
+
+#[test]
 fn of_a_curriculum_only_confirmed_skills_are_claimed() {
     let home = Knack::new("home");
     let resume = json!({

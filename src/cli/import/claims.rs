@@ -15,6 +15,7 @@ use crate::{
     api::skills::language_note,
     batch::import::option,
     client::wallet::{Claim, ClaimOutcome, Claims, PaperCertificate},
+    profile::EARLIER,
     screen::{GOOD, STRONG, WEAK, counted},
 };
 
@@ -83,8 +84,8 @@ fn print_other_work(claims: &Claims, known: &[&Claim]) {
     );
     data!(
         "    knack profile {} {}",
-        option("claim", &format!("{other}=3")),
-        option("claim", &format!("{own}=1"))
+        option("claim", other),
+        option("claim", &format!("{own}={EARLIER}"))
     );
 }
 
@@ -130,7 +131,7 @@ fn print_offers(offers: &Offers, all: bool, screen: &Screen) {
     let keywords = keywords.map(|list| format!(" --keyword \"{list}\"")).unwrap_or_default();
     if !proposed.is_empty() {
         data!(
-            "  your own words help recruiters to find you. Anybody can read them, so remove what would identify you, and run:"
+            "  your own words help recruiters to find you. Your profile's readers see them, so remove what would identify you, and run:"
         );
         data!("    knack profile{title}{keywords}");
     }
@@ -198,11 +199,11 @@ fn print_claimed(claims: &Claims, known: &[&Claim]) {
             (_, Some(said)) => (None, format!(", without a level, since `{said}` is not understood as one")),
             _ => (None, String::new()),
         };
-        let level = match (level.filter(|_| !is_licence(claim)), &claim.skill) {
-            (Some(weight), Some(id)) if id.is_occupation() && weight < Level::UNSTATED => {
-                ", as earlier or lesser work".to_owned()
-            }
-            (level, _) => level.map(|level| format!(" {level}")).unwrap_or_default(),
+        let is_new = matches!(claim.outcome, Some(ClaimOutcome::Claimed(_)));
+        let level = match level.filter(|_| !is_licence(claim)) {
+            Some(level) => format!(" {level}"),
+            None if is_new && claim.weight.is_some() => ", as earlier or lesser work".to_owned(),
+            None => String::new(),
         };
         data!("  {}{level}{WEAK}{why}  ({}){WEAK:#}", title_of(claim), source(claim));
     }
@@ -237,8 +238,8 @@ fn print_proposed(claims: &Claims, known: &[&Claim], all: bool) {
 
 fn print_command(claim: &Claim) {
     let Some(skill) = &claim.skill else { return };
-    let command =
-        command(if claim.is_label_unique { title_of(claim) } else { skill.as_str() }, skill, claim.level);
+    let name = if claim.is_label_unique { title_of(claim) } else { skill.as_str() };
+    let command = command(name, skill, claim.level.or(claim.weight));
     let label =
         if command.contains(title_of(claim)) { String::new() } else { format!("{}; ", title_of(claim)) };
     data!("    {command}  {WEAK}({label}{}){WEAK:#}", source(claim));
@@ -272,6 +273,7 @@ pub(super) fn command(name: &str, skill: &SkillId, level: Option<Level>) -> Stri
     let name = if name.chars().all(is_plain) { name } else { skill.as_str() };
     let level = match level {
         _ if licence::is_exact(skill) => String::new(),
+        Some(weight) if skill.is_occupation() && weight < Level::UNSTATED => format!("={EARLIER}"),
         Some(level) => format!("={level}"),
         None => String::new(),
     };

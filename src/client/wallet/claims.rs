@@ -130,6 +130,8 @@ fn of_review(file: &str, review: Review, vocabulary: &Vocabulary) -> Claims {
     let claim = |ClaimedSkill { name, skill, place, level, unclear_level }| {
         let level =
             skill.as_ref().map_or(level, |id| knackmesh_protocol::extraction::claimed_level(id, level));
+        let bare = skill.clone().map(|id| knackmesh_protocol::summary::Claim::bare(id, level));
+        let (level, weight) = bare.map_or((level, None), |bare| (bare.level(), bare.weight()));
         let label = skill.as_ref().map(|skill| vocabulary.label(skill).to_owned());
         let is_label_unique =
             label.as_ref().is_some_and(|label| names::claim(label, vocabulary).ok() == skill);
@@ -140,6 +142,7 @@ fn of_review(file: &str, review: Review, vocabulary: &Vocabulary) -> Claims {
             skill,
             label,
             level,
+            weight,
             unclear_level,
             place,
             sentence,
@@ -197,6 +200,7 @@ pub(super) fn add_drafts(claims: &mut Claims, model: &Model, text: &str, vocabul
                 label: Some(label),
                 skill: Some(skill),
                 level: None,
+                weight: None,
                 unclear_level: None,
                 place: format!("drafted by {model}"),
                 sentence: Some(shown(&passage)),

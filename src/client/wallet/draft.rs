@@ -247,7 +247,7 @@ impl ProfileDraft {
             match &claim.skill {
                 None => self.unread.push(claim.name.clone()),
                 Some(id) if id.is_occupation() => {
-                    self.add_job(words, id, claim.level.unwrap_or(Level::UNSTATED), claim.is_stated());
+                    self.add_job(words, id, Level::counted(claim.level.or(claim.weight)), claim.is_stated());
                 }
                 Some(id) if claim.is_guess => {
                     if self.skills.iter().all(|known| known.skill != *id) {

@@ -237,6 +237,10 @@ fn with_former_levels(now: &mut Value, then: &Value) -> bool {
     if has_lost {
         now["level"] = json!(3);
     }
+    // An earlier release printed the weight of an earlier occupation as its level.
+    if now["level"].is_null() && now["weight"].is_u64() && now["weight"] == then["level"] {
+        now["level"] = then["level"].clone();
+    }
     match now {
         Value::Array(all) => {
             all.iter_mut().enumerate().for_each(|(at, one)| has_lost |= with_former_levels(one, &then[at]))

@@ -210,6 +210,10 @@ pub struct Claim {
     /// How well it is said to be mastered; null when that is not said, or not understood.
     #[schemars(with = "Option<schemas::Level>")]
     pub level: Option<Level>,
+    /// 1 or 2 for an occupation that is earlier or lesser work. It is no level.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<schemas::Level>")]
+    pub weight: Option<Level>,
     /// What is said of that and not understood.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unclear_level: Option<String>,

@@ -1,13 +1,13 @@
 //! What the holder states without a credential.
 
 use knackmesh_protocol::{
-    skill::Level,
-    summary::{Particulars, Terms},
+    skill::{Level, SkillId},
+    summary::{Claim, Particulars, Terms},
 };
 use schemars::JsonSchema;
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-use crate::api::schemas;
+use crate::api::{SkillRow, schemas};
 
 /// What to do with the profile. What is not set stays.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -42,5 +42,42 @@ pub struct ProfileReport {
     #[schemars(with = "schemas::Particulars")]
     pub particulars: Particulars,
     /// Skills claimed with nothing behind them: URI, label, level.
-    pub claims: Vec<crate::api::SkillRow>,
+    #[serde(serialize_with = "write_claims", deserialize_with = "read_claims")]
+    #[schemars(with = "Vec<ProfileClaim>")]
+    pub claims: Vec<SkillRow>,
+}
+
+/// A claim of the profile, with the weight of an earlier occupation apart from levels.
+#[derive(Serialize, Deserialize, JsonSchema)]
+struct ProfileClaim {
+    /// The skill's URI.
+    #[schemars(with = "String")]
+    skill: SkillId,
+    /// Its label.
+    label: String,
+    /// The level; null where the holder states none.
+    #[schemars(with = "Option<schemas::Level>")]
+    level: Option<Level>,
+    /// 1 or 2 for an occupation that is earlier or lesser work. An order gives it in place of the level.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<schemas::Level>")]
+    weight: Option<Level>,
+}
+
+fn write_claims<S: Serializer>(rows: &[SkillRow], serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.collect_seq(rows.iter().map(|row| {
+        let (skill, label, claim) =
+            (row.skill.clone(), row.label.clone(), Claim::bare(row.skill.clone(), row.level));
+        ProfileClaim { skill, label, level: claim.level(), weight: claim.weight() }
+    }))
+}
+
+fn read_claims<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<SkillRow>, D::Error> {
+    let row = |ProfileClaim { skill, label, level, weight }| SkillRow {
+        skill,
+        label,
+        level: level.or(weight),
+        evidence: false,
+    };
+    Ok(Vec::<ProfileClaim>::deserialize(deserializer)?.into_iter().map(row).collect())
 }
