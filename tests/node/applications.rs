@@ -351,7 +351,8 @@ fn a_refusal_names_each_way_to_apply_that_the_posting_has() {
         (&["job", "apply", "Bursar"][..], "apply without one, with `--send`".to_owned()),
         (&APPLY[..], format!("apply at {PAGE}")),
     ] {
-        let refused = nurse.run(command);
-        assert!(refused.stderr.lines().any(|line| line.ends_with(&hint)), "{refused:?}");
+        let said = nurse.run(command);
+        assert!(said.stderr.lines().any(|line| line.ends_with(&hint)), "{said:?}");
+        assert_eq!(said.code == Some(0), !command.contains(&"--send"), "a preview does not fail: {said:?}");
     }
 }

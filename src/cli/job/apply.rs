@@ -2,7 +2,7 @@
 
 use std::{path::PathBuf, process::ExitCode};
 
-use knackmesh_protocol::{key::PublicKey, retention, text::shown};
+use knackmesh_protocol::{growth::requirements, key::PublicKey, retention, text::shown};
 use serde::Serialize;
 
 use super::applications;
@@ -146,21 +146,33 @@ impl Args {
             return self.send(key, &questions, home, screen).await;
         }
         let holdings = Having::default().holdings(home, &vocabulary, screen).await?;
-        let application = client(home).jobs().application(job, &holdings, &vocabulary)?;
-        let shows = match &self.out {
-            Some(out) => {
+        let application = client(home).jobs().application(job, &holdings, &vocabulary);
+        let (shows, proves, lacks) = match (application, &self.out) {
+            (Ok(application), Some(out)) => {
                 let row = client(home).jobs().apply(&application).await?;
                 write_new(out, format!("{}\n", row.presentation).as_bytes())?;
-                row.credentials
+                (row.credentials, application.proves, application.lacks)
             }
-            None => client(home).jobs().preview(&application).await?,
+            (Ok(application), None) => {
+                let shows = client(home).jobs().preview(&application).await?;
+                (shows, application.proves, application.lacks)
+            }
+            // Only a file needs a credential.
+            (Err(error), None) if error.code == Code::JOB_UNPROVEN => {
+                screen.say(&error.hint);
+                let required = requirements(job.role.must());
+                let lacks: Vec<String> =
+                    required.iter().map(|need| vocabulary.label(need.skill()).to_owned()).collect();
+                (Vec::new(), Vec::new(), lacks)
+            }
+            (Err(error), _) => return Err(error),
         };
         let report = Report {
             title: shown(job.role.title()),
             by: job.notice.by.to_string(),
             page: job.role.apply().map(shown).unwrap_or_default(),
-            proves: application.proves,
-            lacks: application.lacks,
+            proves,
+            lacks,
             credentials: self.out.is_some().then(|| shows.clone()),
             shows,
             file: self.out.map(|out| out.display().to_string()),
@@ -237,6 +249,10 @@ impl Args {
 
 fn print(report: &Report, by: &str) {
     data!("{STRONG}{}{STRONG:#}, posted by {by}", report.title);
+    if report.shows.is_empty() {
+        data!("an application would show your profile and no credential; nothing was sent");
+        return;
+    }
     let shows = if report.file.is_some() { "the application shows" } else { "an application would show" };
     data!("{shows} your DID and {}:", counted(report.shows.len(), "credential"));
     report.shows.iter().for_each(|line| data!("  {line}"));

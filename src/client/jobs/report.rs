@@ -214,27 +214,26 @@ fn because(line: &Line, credit: Option<Credit<'_>>, vocabulary: &Vocabulary) -> 
     if !credit.can_meet() {
         let advice = match line.state {
             State::Prove => format!("; prove it, tier {asked} is asked for"),
-            State::Raise => "; your stated level is too low".to_owned(),
+            State::Raise => "; a higher level is asked for".to_owned(),
             State::Ask => "; claim it if you have it".to_owned(),
             _ => String::new(),
         };
         return format!("partial credit for {label}: {reason}{advice}");
     }
+    // A holding's level is the one that it counts with, which nobody need have stated.
     let have = if held.skill.is_occupation() {
         format!("experience as {label}")
-    } else if licence::is_exact(&held.skill) {
-        label.to_owned()
-    } else if held.skill == *line.need.skill() {
-        held.level.to_string()
+    } else if held.skill == *line.need.skill() && !licence::is_exact(&held.skill) {
+        "it".to_owned()
     } else {
-        format!("{label} {}", held.level)
+        label.to_owned()
     };
     match (line.state, credit.basis) {
         (State::Met, Basis::Exact) => format!("you have {have} ({tier})"),
         (State::Met, _) => format!("you have {have} ({tier}): {reason}"),
         (State::Prove, Basis::Exact) => format!("you say so: prove it, tier {asked} is asked for"),
         (State::Prove, _) => format!("you have {have} ({reason}): prove it, tier {asked} is asked for"),
-        (_, Basis::Exact) => format!("go further in it: you have {have}"),
+        (_, Basis::Exact) => format!("go further in it: you have {have}, but level {} is asked for", line.need.level()),
         _ => format!("go further in it: you have {have} ({reason})"),
     }
 }
