@@ -18,7 +18,7 @@ use crate::{
     },
     client::{
         Client,
-        publication::{Field, Publish, Visibility, Withheld},
+        publication::{Field, HiddenMatch, Publish, Visibility, Withheld},
     },
     home::Home,
 };
@@ -58,7 +58,7 @@ pub(super) struct Choice {
     #[arg(long, value_name = "NAME|DOMAIN", value_delimiter = ',')]
     hide_from: Vec<String>,
 
-    /// Remove an entry from your hide list
+    /// Remove what this name, domain or DID covers from your hide list
     #[arg(long, value_name = "NAME|DOMAIN", value_delimiter = ',')]
     show_to: Vec<String>,
 
@@ -187,6 +187,31 @@ pub(super) fn hiding(readers: Readers, hidden: &[Hidden]) -> Option<String> {
     })
 }
 
+/// Whom the entries of a hide list mean today, where their own words do not say it.
+pub(super) async fn tell_matches(session: &Client, hidden: &[Hidden], screen: &Screen) -> Result<(), Error> {
+    for HiddenMatch { entry, listed, similar } in session.publication().match_hidden(hidden).await? {
+        let name = shown(&entry.to_string());
+        if listed.is_empty() {
+            screen.say(&format!("`{name}` is not at your hub yet; hidden if it joins"));
+        } else if listed.iter().any(|one| *one != name) {
+            screen.say(&format!("`{name}` covers {}", listed.join("; ")));
+        }
+        for other in similar {
+            let text = other.to_string();
+            let is_hidden = hidden.contains(&other) || hidden.iter().any(|one| one.covers(None, &text, &[]));
+            screen.say(&match is_hidden {
+                true => {
+                    format!("`{name}` is close to `{text}`, so you hide from that too; --show-to undoes it")
+                }
+                false => {
+                    format!("`{name}` is close to `{text}`, which can read your profile; --hide-from adds it")
+                }
+            });
+        }
+    }
+    Ok(())
+}
+
 /// What becomes of a credential of a hidden issuer.
 pub(super) fn withheld(one: &Withheld) -> String {
     let Withheld { credential, title, issuer, shown } = one;
@@ -251,6 +276,7 @@ impl Args {
         let Some(visibility) = self.choice.applied(&session).await? else {
             let visibility = session.publication().visibility().await?;
             screen.show(&serde_json::json!({ "visibility": visibility }), || print(&visibility));
+            tell_matches(&session, &visibility.hidden, screen).await?;
             return Ok(ExitCode::SUCCESS);
         };
         let report = session.publication().set_visibility(visibility).await?;
@@ -258,6 +284,7 @@ impl Args {
             print(&report.visibility);
             lease::print_receipts(&report.hubs, "has confirmed");
         });
+        tell_matches(&session, &report.visibility.hidden, screen).await?;
         warn_of_unconfirmed(&report.visibility.hidden, &report.hubs, screen);
         tell_changes(report.was_narrowed, report.offers_new_number, screen);
         if let Some(notice) = lease::draft_notice(&session, &session.call(GetPublication).await?).await {

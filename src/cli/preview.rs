@@ -90,6 +90,7 @@ impl Args {
             exposure::notices(&exposure).iter().for_each(|line| screen.say(line));
         });
         lease::warn_of_hubs(&hubs, preview.readers, screen);
+        audience::tell_matches(&client(home), &preview.hidden, screen).await?;
         audience::tell_discretion(&client(home), screen).await?;
         if client(home).call(GetPublication).await?.differs_from(&preview.content) {
             screen.say("this is a draft: until `knack publish`, others see what `knack status` lists");

@@ -156,6 +156,7 @@ impl Args {
             && preview.readers != Readers::Everybody
             && !preview.hidden.is_empty();
         audience::tell_changes(was_narrowed, offers_new_number, screen);
+        audience::tell_matches(&session, &preview.hidden, screen).await?;
         audience::tell_discretion(&session, screen).await?;
         preview.withheld.iter().for_each(|one| screen.say(&audience::withheld(one)));
         if preview.readers == Readers::Everybody {

@@ -22,7 +22,7 @@ pub use crate::api::{
     publication::proofs::{OfferedPreview, ProofOffer},
     publication::report::{ErasureReport, PublishReport, RecordCheck, WithdrawReport},
     publication::visibility::{
-        Field, HideOffer, HideReason, Outlook, Visibility, VisibilityReport, Withheld,
+        Field, HiddenMatch, HideOffer, HideReason, Outlook, Visibility, VisibilityReport, Withheld,
     },
 };
 use crate::api::{
@@ -112,7 +112,8 @@ impl Publication<'_> {
         self.refresh_directories_for(&publish).await?;
         let mut offered = self.drafted(publish).await?;
         let readers = offered.preview.readers;
-        if readers != Readers::Everybody {
+        // The hub counts by the list that it holds, so its number is wrong for one that is only tried out.
+        if readers != Readers::Everybody && offered.preview.hidden == self.visibility().await?.hidden {
             offered.preview.employers = self.outlook(None).await?.and_then(|outlook| outlook.of(readers));
         }
         Ok(offered)
@@ -206,8 +207,10 @@ impl Publication<'_> {
 
     /// Records that the owner has seen who reads her.
     async fn choose_audience(&self, publish: &Publish) -> Result<(), Error> {
+        // First, since the directories say which employers have a name like one on her list.
+        self.refresh_directories_for(publish).await?;
         self.client.call(SetVisibility { visibility: publish.visibility.clone(), is_reviewed: true }).await?;
-        self.refresh_directories_for(publish).await
+        Ok(())
     }
 
     /// Publishes for the stored audience. That of an upgraded home stays unconfirmed.

@@ -119,9 +119,9 @@ pub mod profiles {
 /// Publishing and withdrawing the holder's summary, and the records of consent.
 pub mod publication {
     pub use knackmesh_client::publication::{
-        ClaimsOrder, ErasureReport, Field, HideOffer, HideReason, OfferedPreview, Outlook, ProofOffer,
-        ProofsOrder, Publication, Publish, PublishReport, RecordCheck, Visibility, VisibilityReport,
-        WithdrawReport, Withheld, verify_records,
+        ClaimsOrder, ErasureReport, Field, HiddenMatch, HideOffer, HideReason, OfferedPreview, Outlook,
+        ProofOffer, ProofsOrder, Publication, Publish, PublishReport, RecordCheck, Visibility,
+        VisibilityReport, WithdrawReport, Withheld, verify_records,
     };
     pub use knackmesh_node::api::publication::{
         certified::{ChooseLevel, LevelChoice},

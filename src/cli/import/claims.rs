@@ -82,11 +82,7 @@ fn print_other_work(claims: &Claims, known: &[&Claim]) {
     data!(
         "  your latest jobs are different work, and {own} is taken as the one that you look for. If it is {other}, run:"
     );
-    data!(
-        "    knack profile {} {}",
-        option("claim", other),
-        option("claim", &format!("{own}={EARLIER}"))
-    );
+    data!("    knack profile {} {}", option("claim", other), option("claim", &format!("{own}={EARLIER}")));
 }
 
 fn print_certificate(claims: &Claims, certificate: &PaperCertificate, skills: &[&Claim]) {

@@ -54,6 +54,7 @@ impl Args {
             let report = session.publication().apply_visibility(visibility).await?;
             let hiding = audience::hiding(report.visibility.readers, &report.visibility.hidden);
             hiding.iter().for_each(|line| screen.say(line));
+            audience::tell_matches(&session, &report.visibility.hidden, screen).await?;
             audience::tell_changes(report.was_narrowed, report.offers_new_number, screen);
             for hub in report.hubs.iter().filter(|hub| !hub.confirmed) {
                 screen.say(&format!("hub {} has not confirmed that yet; `knack up` keeps trying", hub.label));

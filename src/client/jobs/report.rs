@@ -233,7 +233,9 @@ fn because(line: &Line, credit: Option<Credit<'_>>, vocabulary: &Vocabulary) -> 
         (State::Met, _) => format!("you have {have} ({tier}): {reason}"),
         (State::Prove, Basis::Exact) => format!("you say so: prove it, tier {asked} is asked for"),
         (State::Prove, _) => format!("you have {have} ({reason}): prove it, tier {asked} is asked for"),
-        (_, Basis::Exact) => format!("go further in it: you have {have}, but level {} is asked for", line.need.level()),
+        (_, Basis::Exact) => {
+            format!("go further in it: you have {have}, but level {} is asked for", line.need.level())
+        }
         _ => format!("go further in it: you have {have} ({reason})"),
     }
 }

@@ -5,11 +5,12 @@ use std::{collections::BTreeSet, time::Duration};
 use knackmesh_protocol::{
     consent::Readers,
     hub::{
-        audience::{Hidden, Sighting},
+        audience::{Hidden, LEGAL_FORMS, Sighting},
         request::{Action, Response},
     },
     key::Did,
     skill::SkillId,
+    text::shown,
 };
 use tokio::time::timeout;
 
@@ -18,8 +19,8 @@ use crate::{
     api::{
         Code, Error, Exit,
         publication::{
-            FindOrganisations, GetVisibility, HidesFrom, ListHideOffers, SetVisibility,
-            visibility::{HideOffer, Outlook, Visibility, VisibilityReport, Withheld},
+            FindOrganisations, GetVisibility, HidesFrom, ListHideOffers, MatchHidden, SetVisibility,
+            visibility::{HiddenMatch, HideOffer, Outlook, Visibility, VisibilityReport, Withheld},
         },
     },
     hub::transport::unexpected,
@@ -88,7 +89,13 @@ impl Publication<'_> {
             visibility.hide(entry, has_hub);
         }
         for typed in show_to {
-            visibility.show_to(typed);
+            // The command line splits "Sample, Inc." at its comma.
+            let word = typed.trim().replace('.', "").to_lowercase();
+            let is_rest = show_to.len() > 1 && LEGAL_FORMS.split(' ').any(|form| form == word);
+            if !visibility.show_to(typed) && !is_rest {
+                let message = format!("nothing was changed: `{}` is not on your hide list", shown(typed));
+                return Err(invalid(message, "`knack consent audience` shows the list"));
+            }
         }
         Ok(visibility)
     }
@@ -102,16 +109,19 @@ impl Publication<'_> {
         let visibility = self.visibility().await?;
         let hubs = self.client.hub();
         let deliver = async {
-            // The list does not wait for the directory, which only says whose certificates are withheld.
+            // The list does not wait for the directory, which adds similar names and says whose certificates are withheld.
             let first = hubs.deliver_series().await?;
             if visibility.hidden.is_empty() {
                 return Ok(first);
             }
             self.client.associations().refresh().await;
+            self.client.call(SetVisibility { visibility: None, is_reviewed: false }).await?;
             hubs.deliver_series().await
         };
         let delivery = if hubs.is_member().await? { hubs.with_node(deliver).await } else { deliver.await }?;
+        let visibility = self.visibility().await?;
         Ok(VisibilityReport {
+            matches: self.match_hidden(&visibility.hidden).await?,
             hubs: delivery.of_visibility(),
             offers_new_number,
             was_narrowed: before.readers == Readers::Everybody && replaces_discretion(&visibility),
@@ -141,6 +151,14 @@ impl Publication<'_> {
     /// When the home cannot be read.
     pub async fn hide_offers(&self, employers_in_cv: &[String]) -> Result<Vec<HideOffer>, Error> {
         self.client.call(ListHideOffers { employers: employers_in_cv.to_vec() }).await
+    }
+
+    /// Whom each entry means in the hubs' directories; nothing without a hub. No hub learns the entries.
+    ///
+    /// # Errors
+    /// When the home cannot be read.
+    pub async fn match_hidden(&self, entries: &[Hidden]) -> Result<Vec<HiddenMatch>, Error> {
+        self.client.call(MatchHidden { entries: entries.to_vec() }).await
     }
 
     /// The organisations in the hubs' directories whose name or domain contains `text`. No hub learns the text.

@@ -10,7 +10,9 @@ pub mod visibility;
 
 use serde::{Deserialize, Serialize};
 
-pub use self::visibility::{Field, HideOffer, HideReason, Outlook, Visibility, VisibilityReport, Withheld};
+pub use self::visibility::{
+    Field, HiddenMatch, HideOffer, HideReason, Outlook, Visibility, VisibilityReport, Withheld,
+};
 use crate::api::Code;
 pub use crate::store::{NETWORK, Shared};
 

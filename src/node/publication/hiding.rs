@@ -17,10 +17,11 @@ use knackmesh_protocol::{
     text::shown,
 };
 
+use super::similar::{are_close, distinctive};
 use crate::{
     api::{
         Error,
-        publication::visibility::{HideOffer, HideReason, Visibility, Withheld},
+        publication::visibility::{HiddenMatch, HideOffer, HideReason, Visibility, Withheld},
     },
     clock::now,
     open_home::OpenHome,
@@ -173,6 +174,61 @@ impl OpenHome {
             offer(entry, &|known| names(name, known), HideReason::EarlierEmployer, false);
         }
         Ok(offers)
+    }
+
+    /// Whom each entry means in the directories; nothing without a hub.
+    #[operation]
+    pub(crate) fn match_hidden(&self, entries: Vec<Hidden>) -> Result<Vec<HiddenMatch>, Error> {
+        if entries.is_empty() || self.used_hubs()?.is_empty() {
+            return Ok(Vec::new());
+        }
+        let vouching = self.vouching();
+        let all: Vec<&Organisation> = vouching.merged.organisations.values().collect();
+        let hiring = all.iter().copied().filter(|one| one.hires != Hires::No);
+        let hiring: Vec<(&Organisation, Vec<String>)> =
+            hiring.map(|one| (one, distinctive(&one.name))).collect();
+        let mut matches = Vec::new();
+        for entry in entries {
+            let is_covered = |one: &&Organisation| {
+                let domains = Vec::from_iter(one.domains.iter().chain(&one.domain).cloned());
+                entry.covers(Some(&one.did), &one.name, &domains)
+            };
+            let covered: Vec<&Organisation> = all.iter().copied().filter(is_covered).collect();
+            let mut similar = Vec::new();
+            // A namesake that reads no profiles does not settle whom she means.
+            if let Hidden::Name(name) = &entry
+                && !covered.iter().any(|one| one.confirmed && one.hires != Hires::No)
+            {
+                let words = distinctive(name);
+                for (one, own) in &hiring {
+                    if are_close(&words, own) && !is_covered(one) {
+                        similar.push(Hidden::Organisation { did: one.did.clone(), name: shown(&one.name) });
+                    }
+                }
+            }
+            let listed = covered.iter().map(|one| shown(&one.name)).collect();
+            matches.push(HiddenMatch { entry, listed, similar });
+        }
+        Ok(matches)
+    }
+
+    /// Adds the employers whose names are close to one on the list, except those that she has said she does not mean.
+    pub(super) fn hide_from_similar(&self, wanted: &mut Visibility) -> Result<(), Error> {
+        let not_meant = std::mem::take(&mut wanted.not_meant);
+        for entry in self.match_hidden(wanted.hidden.clone())?.into_iter().flat_map(|one| one.similar) {
+            let Hidden::Organisation { did, name } = &entry else { continue };
+            if wanted.not_meant.contains(did)
+                || wanted.hidden.iter().any(|one| one.covers(Some(did), name, &[]))
+            {
+                continue;
+            }
+            if not_meant.contains(did) {
+                wanted.not_meant.push(did.clone());
+            } else if wanted.hidden.len() < HIDDEN_MAX {
+                wanted.hidden.push(entry);
+            }
+        }
+        Ok(())
     }
 
     /// The organisations in the directories whose name or domain contains `text`, as entries for the hide list.

@@ -84,6 +84,7 @@ impl OpenHome {
         for entry in std::mem::take(&mut wanted.hidden) {
             wanted.hide(entry, false);
         }
+        self.hide_from_similar(&mut wanted)?;
         let hubs = self.used_hubs()?;
         let refused = |code: Code, message: &str, hint: &str| {
             Err(Error::new(Exit::Refused, message.to_owned(), hint.to_owned()).with_code(code))

@@ -95,6 +95,50 @@ fn her_employer_finds_neither_her_nor_its_certificate_and_others_see_her_skill_a
 
 #[test]
 #[virtual_time]
+fn a_near_miss_hides_from_the_listed_employer_until_she_shows_herself_to_it() {
+    const PRIME: &str = "Prime Samplers Inc.";
+    let (guild, mut console) = Association::found();
+    guild.open_workspace(&mut console, PRIME, "hr@prime.example", false);
+    guild.open_workspace(&mut console, CLINIC, RECRUITER, false);
+    let ada = nurse(&guild, "ada");
+    let finds = || {
+        settle();
+        [PRIME, CLINIC].map(|reader| found(&guild, reader, "nurse").len())
+    };
+    assert_eq!(ada.json(&["preview"])["employers"], 2);
+    let said = ada.run(&["publish", "--hide-from", "Prime Samplers Electric"]).ok().stderr;
+    assert!(said.contains("not at your hub yet") && said.contains(PRIME), "{said}");
+    assert_eq!((finds(), &ada.json(&["preview"])["employers"]), ([0, 1], &json!(1)));
+
+    ada.json(&["consent", "audience", "--show-to", PRIME]);
+    ada.json(&["publish"]);
+    assert_eq!(finds(), [1, 1], "the similar name stays, and does not bring it back");
+
+    ada.json(&["consent", "audience", "--hide-from", PRIME]);
+    let report = ada.json(&["consent", "audience", "--show-to", "Prime Samplers"]);
+    assert_eq!(report["visibility"]["hidden"], json!([]));
+    assert!(refusal(&ada, &["consent", "audience", "--show-to", PRIME]).contains("not on your hide list"));
+}
+
+#[test]
+#[virtual_time]
+fn the_form_shows_the_employer_that_a_typo_may_mean_and_she_can_untick_it() {
+    const FORM: &str = "https://localhost:8443/app/start/hide?back=seen";
+    let _app = phone::install_app();
+    let (guild, mut console) = Association::found();
+    guild.open_workspace(&mut console, HOSPITAL, "hr@lakeside.example", false);
+    let mut phone = guild.join(0);
+    phone.go(FORM).fill("Add an employer", "Sample Lakesdie").proceed();
+    phone.sees("Not at your hub yet").sees(HOSPITAL);
+    assert!(found(&guild, HOSPITAL, TRADES[0]).is_empty());
+    phone.untick(HOSPITAL).proceed();
+    assert!(!phone.go(FORM).text().contains(HOSPITAL));
+    settle();
+    assert_eq!(found(&guild, HOSPITAL, TRADES[0]).len(), 1);
+}
+
+#[test]
+#[virtual_time]
 fn no_request_of_a_hidden_employer_arrives_but_she_may_apply() {
     let (guild, _console) = Association::found();
     let mut ada = nurse(&guild, "ada");

@@ -15,7 +15,7 @@ use super::{
 };
 use crate::api::{
     Error,
-    publication::{HasChosenVisibility, HideOffer, HideReason, Visibility},
+    publication::{HasChosenVisibility, HiddenMatch, HideOffer, HideReason, Visibility},
 };
 
 pub(super) const PLACE: &str = "/start/hide";
@@ -51,10 +51,32 @@ pub(super) async fn show(site: &Site, mut form: Form) -> Outcome {
         form.sent.push("hidden", value(entry));
     }
     form.sent.set("agencies", if held.allows_agencies { "" } else { "hidden" });
-    draw(&form, &held, &offers)
+    let chosen = entries(&form.sent, "hidden");
+    let matches = site.client().publication().match_hidden(&chosen).await?;
+    for entry in matches.iter().flat_map(|one| &one.similar) {
+        if !matches!(entry, Hidden::Organisation { did, .. } if held.not_meant.contains(did)) {
+            form.sent.push("hidden", value(entry));
+        }
+    }
+    let matches = matches_of(site, &form, &held, &offers).await?;
+    draw(&form, &held, &offers, &matches)
 }
 
-fn draw(form: &Form, held: &Visibility, offers: &[HideOffer]) -> Outcome {
+/// Whom each line of the form means.
+async fn matches_of(
+    site: &Site,
+    form: &Form,
+    held: &Visibility,
+    offers: &[HideOffer],
+) -> Result<Vec<HiddenMatch>, Error> {
+    let mut all = entries(&form.sent, "hidden");
+    all.extend(offers.iter().map(|offer| &offer.entry).chain(&held.hidden).cloned());
+    all.sort();
+    all.dedup();
+    site.client().publication().match_hidden(&all).await
+}
+
+fn draw(form: &Form, held: &Visibility, offers: &[HideOffer], matches: &[HiddenMatch]) -> Outcome {
     let (language, sent, ticked) = (form.language, &form.sent, entries(&form.sent, "hidden"));
     let mut listed: Vec<&Hidden> = Vec::new();
     for entry in offers.iter().map(|offer| &offer.entry).chain(&held.hidden).chain(&ticked) {
@@ -72,7 +94,7 @@ fn draw(form: &Form, held: &Visibility, offers: &[HideOffer]) -> Outcome {
             @for entry in &listed { input type="hidden" name="listed" value=(value(entry)); }
             @if !listed.is_empty() {
                 div.firms role="group" aria-label=(language.say("hide-list")) {
-                    @for entry in listed { (line(language, entry, offers, ticked.contains(entry))) }
+                    @for entry in listed { (line(language, entry, offers, matches, ticked.contains(entry))) }
                 }
             }
             (form.field("another", "hide-another").hint("hide-another-hint").suggest("/start/hide/names"))
@@ -88,15 +110,33 @@ fn draw(form: &Form, held: &Visibility, offers: &[HideOffer]) -> Outcome {
     Screen::with_form(title, if is_step { steps::place() } else { "/seen" }, form, body)
 }
 
-fn line(language: Language, entry: &Hidden, offers: &[HideOffer], is_ticked: bool) -> Markup {
+fn line(
+    language: Language,
+    entry: &Hidden,
+    offers: &[HideOffer],
+    matches: &[HiddenMatch],
+    is_ticked: bool,
+) -> Markup {
     let why = offers.iter().find(|offer| offer.entry == *entry).map(|offer| match offer.why {
         HideReason::LatestEmployer => "hide-latest",
         HideReason::EarlierEmployer => "hide-earlier",
         HideReason::Issuer => "hide-issuer",
     });
+    let like = matches.iter().find(|one| one.similar.contains(entry)).map(|one| one.entry.to_string());
+    let own = matches.iter().find(|one| one.entry == *entry);
+    let standing = own.map(|own| match (&like, own.listed.as_slice()) {
+        (Some(name), _) => language.with("hide-similar", [("name", name.as_str().into())]),
+        (None, []) => language.say("hide-unlisted"),
+        (None, [name]) if *name == entry.to_string() => language.say("hide-listed"),
+        (None, names) => language.with("hide-listed-as", [("names", names.join("; ").into())]),
+    });
     html! {
         label {
-            span { b { (entry) } @if let Some(why) = why { " " small { (language.say(why)) } } }
+            span {
+                b { (entry) }
+                @if let Some(why) = why { " " small { (language.say(why)) } }
+                @if let Some(standing) = standing { " " small { (standing) } }
+            }
             input type="checkbox" name="hidden" value=(value(entry)) checked[is_ticked];
         }
     }
@@ -128,18 +168,28 @@ pub(super) async fn save(site: &Site, mut form: Form) -> Outcome {
     let held = publication.visibility().await?;
     let (listed, ticked, mut wanted) =
         (entries(&form.sent, "listed"), entries(&form.sent, "hidden"), held.clone());
-    wanted.hidden.retain(|entry| ticked.contains(entry) || !listed.contains(entry));
+    listed.iter().filter(|entry| !ticked.contains(entry)).for_each(|entry| wanted.unhide(entry));
     let has_hub = !publication.hubs().await?.is_empty();
     ticked.into_iter().chain(added).for_each(|entry| wanted.hide(entry, has_hub));
     wanted.allows_agencies = form.sent.get("agencies").is_empty();
     if !form.has_faults() {
+        let chosen = wanted.hidden.clone();
         match publication.set_visibility(wanted).await {
             Ok(report) => {
-                let next = if form.sent.get("back").is_empty() { "/others-see?step=4" } else { "/seen" };
+                // She sees the employers that were added for their similar names, and can untick them.
+                let has_grown = report.visibility.hidden.iter().any(|entry| !chosen.contains(entry));
+                let next = match (has_grown, form.sent.get("back").is_empty()) {
+                    (true, true) => PLACE,
+                    (true, false) => "/start/hide?back=seen",
+                    (false, true) => "/others-see?step=4",
+                    (false, false) => "/seen",
+                };
                 return Ok(super::seen::after_hiding(site, &report, next));
             }
             Err(error) => form.error("another", &error),
         }
     }
-    draw(&form, &held, &offers(site).await?)
+    let offers = offers(site).await?;
+    let matches = matches_of(site, &form, &held, &offers).await?;
+    draw(&form, &held, &offers, &matches)
 }

@@ -16,7 +16,7 @@ use crate::api::publication::{Visibility, VisibilityReport};
 const PLACE: &str = "/seen";
 
 pub(super) fn after_hiding(site: &Site, report: &VisibilityReport, next: &str) -> Answer {
-    site.profile().offers_new_number = report.offers_new_number;
+    site.profile().offers_new_number |= report.offers_new_number;
     Answer::Go(next.to_owned())
 }
 

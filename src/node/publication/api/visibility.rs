@@ -6,6 +6,7 @@ use knackmesh_protocol::{
     consent::Readers,
     hub::audience::{Hidden, Sighting},
     id::{Id, NodeId},
+    key::Did,
     money::Pay,
     peer::Publication,
     summary::Particulars,
@@ -36,6 +37,11 @@ pub struct Visibility {
     /// The organisations that get neither the profile nor a way to write. Without a hub, only their requests are blocked.
     #[schemars(with = "Vec<serde_json::Value>")]
     pub hidden: Vec<Hidden>,
+    /// The DIDs of organisations whose name is close to one in `hidden`, and that the owner does not mean. Any other such
+    /// organisation is added to `hidden`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(with = "Vec<String>")]
+    pub not_meant: Vec<Did>,
     /// Whether agencies may read the profile although the owner hides from somebody.
     pub allows_agencies: bool,
     /// Whether strangers get a card. There is none while the owner hides from anybody.
@@ -52,6 +58,7 @@ impl Default for Visibility {
         Visibility {
             readers: Readers::Employers,
             hidden: Vec::new(),
+            not_meant: Vec::new(),
             allows_agencies: false,
             card: true,
             shown_anyway: Vec::new(),
@@ -72,15 +79,36 @@ impl Visibility {
         }
     }
 
-    /// Removes the entries with this name, domain or DID.
+    /// Removes an entry, and keeps a similar name on the list from bringing it back.
     #[doc(hidden)]
-    pub fn show_to(&mut self, typed: &str) {
-        let (typed, parsed) = (typed.trim(), Hidden::parse(typed).ok());
-        self.hidden.retain(|entry| {
-            Some(entry) != parsed.as_ref()
-                && entry.to_string().to_lowercase() != typed.to_lowercase()
-                && !matches!(entry, Hidden::Organisation { did, .. } if did.as_str() == typed)
-        });
+    pub fn unhide(&mut self, entry: &Hidden) {
+        self.hidden.retain(|one| one != entry);
+        if let Hidden::Organisation { did, .. } = entry {
+            self.not_meant.push(did.clone());
+        }
+    }
+
+    /// Removes the entries that this name, domain or DID covers, and says whether there was one.
+    #[doc(hidden)]
+    pub fn show_to(&mut self, typed: &str) -> bool {
+        let is_typed = |entry: &Hidden| entry.to_string().to_lowercase() == typed.trim().to_lowercase();
+        // An organisation's full name means it alone, and not all whose names begin alike.
+        let named =
+            self.hidden.iter().find(|one| matches!(one, Hidden::Organisation { .. }) && is_typed(one));
+        let meant = named.cloned().or_else(|| Hidden::parse(typed).ok());
+        let is_covered = |entry: &Hidden| {
+            meant.as_ref().is_some_and(|meant| match entry {
+                Hidden::Organisation { did, name } => meant.covers(Some(did), name, &[]),
+                Hidden::Name(name) => meant.covers(None, name, &[]),
+                Hidden::Domain(_) => meant == entry,
+            })
+        };
+        let gone: Vec<Hidden> =
+            self.hidden.iter().filter(|one| is_typed(one) || is_covered(one)).cloned().collect();
+        for entry in &gone {
+            self.unhide(entry);
+        }
+        !gone.is_empty()
     }
 
     /// Splits particulars into what the audience gets, and the stated fields that it does not.
@@ -185,12 +213,27 @@ impl FromStr for Field {
 pub struct VisibilityReport {
     /// The choice.
     pub visibility: Visibility,
+    /// Whom each entry of the hide list means today; empty without a hub.
+    pub matches: Vec<HiddenMatch>,
     /// Her hubs. One that has confirmed holds the hide list, and shows no more than she chose.
     pub hubs: Vec<HubReceipt>,
     /// Whether she has just begun to hide, under a pseudonym that was public. Copies may remain, so a new one is safer.
     pub offers_new_number: bool,
     /// Whether hiding has turned a profile for everybody into one for employers.
     pub was_narrowed: bool,
+}
+
+/// An entry of the hide list, held against the directories of the owner's hubs.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct HiddenMatch {
+    /// The entry.
+    #[schemars(with = "serde_json::Value")]
+    pub entry: Hidden,
+    /// The names of the listed organisations that it covers.
+    pub listed: Vec<String>,
+    /// The employers with a name close to it, if it covers none. They join the list unless they are `not_meant`.
+    #[schemars(with = "Vec<serde_json::Value>")]
+    pub similar: Vec<Hidden>,
 }
 
 /// An organisation that the owner may want to hide from.
