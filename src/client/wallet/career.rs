@@ -2,7 +2,7 @@
 
 use knackmesh_protocol::{
     career::{Education, Fluency},
-    keywords::Offers,
+    credential::cv::Review,
     terms::Language,
     titles::Employment,
     vocabulary::{Vocabulary, namesakes::has_words},
@@ -29,11 +29,25 @@ pub(super) fn suggest(
     }
 }
 
-/// Takes the titles and keywords that name an employer out of the offers. A product keeps the name of its maker.
-pub(super) fn leave_out_employers(offers: &mut Offers, employers: &[String], vocabulary: &Vocabulary) {
+/// Takes out the titles and keywords that name an employer, and the skills that were read in such a name. A product keeps the
+/// name of its maker.
+pub(super) fn leave_out_employers(review: &mut Review, employers: &[String], vocabulary: &Vocabulary) {
+    let Review { curriculum, sentences, offers, .. } = review;
     let names = Vec::from_iter(employers.iter().filter(|name| vocabulary.meaning(name).is_none()));
+    let mut parts = Vec::new();
+    curriculum.skills.retain(|claim| {
+        let sentence = claim.skill.as_ref().filter(|id| !id.is_occupation()).and_then(|id| sentences.get(id));
+        let is_in = |name: &&String| {
+            name.contains(&claim.name)
+                && sentence
+                    .is_some_and(|all| all.contains(*name) && !all.replace(*name, "").contains(&claim.name))
+        };
+        let is_part = names.iter().any(is_in);
+        parts.extend(is_part.then(|| claim.name.clone()));
+        !is_part
+    });
     for texts in [&mut offers.titles, &mut offers.keywords, &mut offers.further] {
-        texts.retain(|text| !names.iter().any(|name| has_words(text, name)));
+        texts.retain(|text| !parts.contains(text) && !names.iter().any(|name| has_words(text, name)));
     }
 }
 

@@ -68,7 +68,7 @@ pub(super) fn complete(
     let Circumstances { town, travel_km, hours } = Circumstances::read(review.curriculum.format, text);
     let now = year.map(|year| (year, crate::clock::today().month()));
     let career = career::suggest(std::mem::take(&mut review.employment), review.education.take(), now);
-    career::leave_out_employers(&mut review.offers, &career.employers, vocabulary);
+    career::leave_out_employers(&mut review, &career.employers, vocabulary);
     let mut claims = Claims { town, travel_km, hours, career, ..of_review(file, review, vocabulary) };
     for language in claims.skills.iter().filter_map(|claim| claim.working_language(vocabulary)) {
         if claims.languages.len() < LANGUAGES_MAX && !claims.languages.contains(&language) {

@@ -14,7 +14,7 @@ const NAMES: [(Education, &str); 5] = [
     ),
     (
         Education::Master,
-        "master of|master in|master s|masters|master degree|master en|master 2|msc|m sc|mba|meng|m eng|mtech|\
+        "master of|master in|master s|masters of|masters in|masters degree|master degree|master en|master 2|msc|m sc|mba|meng|m eng|mtech|\
         m tech|mca|mcom|m com|mphil|mres|llm|msn|msw|mph|mfa|magister|laurea magistrale|mestrado|\
         dipl ing",
     ),
@@ -38,11 +38,14 @@ const NAMES: [(Education, &str); 5] = [
     ),
 ];
 /// Abbreviations that are also states and products.
-const SHORT: [(Education, &str); 2] =
-    [(Education::Master, "MA MS ME MEd"), (Education::Bachelor, "BA BS BE BEd")];
+const SHORT: [(Education, &str); 3] = [
+    (Education::Master, "MA MS ME MEd"),
+    (Education::Bachelor, "BA BS BE BEd"),
+    (Education::Vocational, "AA"),
+];
 /// What says that it is not completed.
 const UNFINISHED: &str = "expected|anticipated|pursuing|candidate|in progress|ongoing|currently|enrolled|incomplete|unfinished|\
-    not completed|did not|dropped out|towards|toward|some college|credits|student|voraussichtlich|abgebrochen|ohne abschluss|\
+    not completed|did not|dropped out|towards|toward|some college|credits|student|reading for|undergraduate|voraussichtlich|abgebrochen|ohne abschluss|\
     en cours|en curso|cursando|in corso";
 /// Where somebody may have earned a degree that is not understood.
 const UNIVERSITIES: &str =
@@ -113,7 +116,7 @@ fn named(line: &str, plain: &str) -> Option<Education> {
     let alone = line
         .split(',')
         .next()
-        .filter(|first| first.eq_ignore_ascii_case("master"))
+        .filter(|first| ["master", "masters"].contains(&first.to_lowercase().as_str()))
         .map(|_| Education::Master);
     let words: Vec<&str> =
         line.split([' ', '(', ')', ':', '|', '/']).filter(|word| !word.is_empty()).collect();

@@ -207,7 +207,8 @@ pub(super) fn whole_sentences(line: &str, bytes_max: usize) -> Vec<&str> {
         let is_stop = matches!(c, '.' | '!' | '?')
             && line[end..].starts_with(' ')
             && !ends_with_one_of(&line[start..at], ABBREVIATIONS)
-            && !ends_with_initial(&line[start..at], &line[end..]);
+            && !ends_with_initial(&line[start..at], &line[end..])
+            && !precedes_dates(&line[start..at], &line[end..]);
         let is_long = (c == ',' && length > bytes_max / 2)
             || (c == ' ' && length > bytes_max * 3 / 4)
             || length >= bytes_max;
@@ -219,4 +220,9 @@ pub(super) fn whole_sentences(line: &str, bytes_max: usize) -> Vec<&str> {
         }
     }
     found
+}
+/// Whether a dot ends an employer's name, and a job's dates follow: `Sample Co. (2018 - 2022)`.
+fn precedes_dates(before: &str, after: &str) -> bool {
+    after.trim_start_matches([' ', '(', '|']).starts_with(|c: char| c.is_ascii_digit())
+        && ends_with_one_of(before, "co corp inc ltd")
 }

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::{Period, entry::pieces, is_among, language::words, tenure::Tenure};
-use crate::{career::Experience, limits::CV_TITLES_MAX, place, stems::normalised, text::shown};
+use crate::{career::Experience, place, stems::normalised, text::shown};
 
 /// Words of a line that holds only a part of a job's dates.
 const DATE_WORDS: usize = 3;
@@ -13,8 +13,12 @@ const NAME_WORDS: usize = 8;
 const NO_NAMES: &str = "company name city state employer remote hybrid freelance self employed full part time contract \
     permanent temporary internship to and till until date ongoing responsibilities duties achievements \
     description position role designation title duration period organisation organization location years \
-    year months month job from industry subject e mail professional work experience vollzeit teilzeit \
+    year months month held job from industry subject e mail professional work experience vollzeit teilzeit \
     bis";
+
+/// Legal forms, and other words with which organisations' names end.
+const ORGANISATIONS: &str = "ltd limited llc llp inc corp corporation co plc gmbh ag kg sa sarl srl bv pvt pte pty group trust \
+    hospital bank university council";
 
 /// Whether a job is the same work as the main one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -47,7 +51,7 @@ pub struct Employment {
 
 impl Employment {
     /// `jobs` are in order, the latest first. `untitled` are the lines of the work history whose dates belong to none of them.
-    pub(super) fn of(jobs: &[Job<'_>], lines: &[&str], untitled: &[usize]) -> Employment {
+    pub(super) fn of(jobs: &[Job<'_>], lines: &[&str], untitled: &[(usize, Kinship)]) -> Employment {
         let mut employment = Employment::default();
         for job in jobs {
             let near = [0, 1, -1, 2, -2].into_iter().filter_map(|step| job.line.checked_add_signed(step));
@@ -65,18 +69,21 @@ impl Employment {
                 lines.get(*at).is_some_and(|line| !is_duty(line))
                     && jobs.iter().all(|other| other.line != *at)
             };
-            let (below, above) = (Some(job.line + 1), job.line.checked_sub(1));
-            let beside = [Some(dated), below, above].into_iter().flatten().filter(is_free);
-            let name = [job.line].into_iter().chain(beside).find_map(|at| employer(lines[at], job.written));
+            let beside = [1, -1, 2, -2]
+                .into_iter()
+                .filter_map(|step| job.line.checked_add_signed(step))
+                .filter(is_free);
+            let names = [job.line].into_iter().chain(beside).flat_map(|at| names(lines[at], job.written));
+            let name = names.min_by_key(|name| doubt(name));
             employment.employers.extend(name.filter(|name| !employment.employers.contains(name)));
         }
-        let unclear =
-            untitled.iter().filter_map(|at| Some((tenure(lines, *at)?, Kinship::Unclear, String::new())));
-        employment.tenures.extend(unclear.take(CV_TITLES_MAX));
+        for (at, kinship) in untitled {
+            employment.tenures.extend(tenure(lines, *at).map(|tenure| (tenure, *kinship, shown(lines[*at]))));
+        }
         let is_latest = |job: &&Job<'_>| {
             !untitled
                 .iter()
-                .filter_map(|at| Period::of(lines[*at]))
+                .filter_map(|(at, _)| Period::of(lines[*at]))
                 .any(|period| period.ends_after(job.period))
         };
         employment.latest =
@@ -114,8 +121,8 @@ fn is_duty(line: &str) -> bool {
     line.split(' ').filter(|word| word.len() > 3 && word.chars().all(char::is_lowercase)).count() > 1
 }
 
-/// The first piece of a line that is written as a name, and is neither the job's title nor a place.
-fn employer(line: &str, title: &str) -> Option<String> {
+/// The pieces of a line that are written as names, and are neither the job's title nor a place.
+fn names(line: &str, title: &str) -> Vec<String> {
     let is_place = |name: &str| {
         name.len() == 2 || place::country(name).found().is_some() || place::find(name).found().is_some()
     };
@@ -125,12 +132,25 @@ fn employer(line: &str, title: &str) -> Option<String> {
         (1..=NAME_WORDS).contains(&all.len())
             && all[0].contains(char::is_uppercase)
             && 2 * capitalised > all.len()
-            && !words(&normalised(name)).all(|word| is_among(NO_NAMES, word))
+            && !words(&normalised(name)).all(|word| is_among(NO_NAMES, word) || is_among(ORGANISATIONS, word))
             && !super::is_title(name)
             && !is_place(name)
     };
-    pieces(&line.replacen(title, "|", 1)).iter().find_map(|piece| {
-        let parts = piece.split([',', '–', '—']).flat_map(|part| part.split(" - "));
-        parts.map(|part| part.trim_matches([' ', '-']).trim_start_matches("to ")).find(is_name).map(shown)
-    })
+    let pieces = pieces(&line.replacen(title, "|", 1));
+    let parts =
+        pieces.iter().flat_map(|piece| piece.split([',', '–', '—'])).flat_map(|part| part.split(" - "));
+    parts
+        .map(|part| part.trim_matches([' ', '-']).trim_start_matches("to "))
+        .filter(is_name)
+        .map(shown)
+        .collect()
+}
+
+/// Least for a name with a legal form, and most for one that may be a department: `Investment Compliance`.
+fn doubt(name: &str) -> u8 {
+    let plain = normalised(name);
+    match words(&plain).skip(1).any(|word| is_among(ORGANISATIONS, word)) {
+        true => 0,
+        false => 1 + u8::from(words(&plain).all(|word| word == "and" || super::is_title_word(word))),
+    }
 }

@@ -51,6 +51,8 @@ const FOREIGN_OVERLAP: u32 = 550;
 const OTHER_WORK: i32 = 300;
 /// The same where an error would change the years of experience.
 const UNRELATED_WORK: i32 = 150;
+/// The cosine of a job's duties with an occupation from which it is that work.
+const SAME_DUTIES: i32 = 220;
 /// Earlier work is proposed as the main one if it lasted so many years, and so many times as long as the latest job.
 const MAIN_YEARS: u16 = 5;
 const MAIN_FACTOR: u16 = 2;
@@ -198,31 +200,74 @@ impl History {
             .filter(|id| held.first().is_some_and(|main| main.occupation != *id));
         let mut untitled = untitled(&entries, &periods);
         untitled.retain(|at| is_history(*at));
-        let dates = Vec::from_iter(untitled.iter().copied().filter(|at| periods[*at].is_some()));
-        let employment = Employment::of(&jobs(&entries, language), lines, &dates);
+        let main = MainWork::of(&entries, lines, &periods, language);
+        let dated = untitled.iter().copied().filter(|at| periods[*at].is_some()).take(CV_TITLES_MAX);
+        let dates = Vec::from_iter(
+            dated.map(|at| (at, main.as_ref().map_or(Kinship::Unclear, |main| main.by_duties(at)))),
+        );
+        let employment = Employment::of(&jobs(&entries, main.as_ref(), language), lines, &dates);
         History { held, titles, other_work, untitled, employment }
     }
 }
 
-/// The entries with dates, the latest first.
-fn jobs(entries: &[Entry], language: usize) -> Vec<Job<'_>> {
-    let work = |entry: &Entry| entry.readings.first().map(|(work, _)| *work);
-    let main = entries.first().filter(|entry| !entry.is_guess).and_then(work);
-    // `Sales Director` and `Sales Representative`, but not every `Manager`.
-    let shares_subject = |entry: &Entry| {
+/// The work whose years are counted.
+struct MainWork<'c> {
+    title: &'c str,
+    occupation: usize,
+    lines: &'c [&'c str],
+    periods: &'c [Option<Period>],
+    is_english: bool,
+}
+
+impl<'c> MainWork<'c> {
+    fn of(
+        entries: &'c [Entry],
+        lines: &'c [&'c str],
+        periods: &'c [Option<Period>],
+        language: usize,
+    ) -> Option<Self> {
+        let first = entries.first()?;
+        let (title, occupation) = (first.title.text.as_str(), first.readings.first()?.0);
+        Some(MainWork { title, occupation, lines, periods, is_english: language == ENGLISH })
+    }
+
+    fn kinship(&self, entry: &Entry) -> Kinship {
+        match entry.readings.first().map(|(own, _)| cosine(self.occupation, *own)) {
+            Some(OTHER_WORK..) => Kinship::Same,
+            _ if self.shares_subject(&entry.title.text) => Kinship::Same,
+            Some(..UNRELATED_WORK) => Kinship::Other,
+            _ => self.by_duties(entry.line),
+        }
+    }
+
+    /// `Sales Director` and `Sales Representative`, but not every `Manager`.
+    fn shares_subject(&self, title: &str) -> bool {
         let is_subject =
             |word: &&str| word.len() > 3 && !is_head_word(ENGLISH, word) && !is_among(BROAD, word);
-        words(&entry.title.text).filter(is_subject).any(|word| is_among(&entries[0].title.text, word))
-    };
+        let is_apprenticeship = words(title).filter(|word| !is_among(LEARNERS, word)).eq(words(self.title));
+        is_apprenticeship || words(title).filter(is_subject).any(|word| is_among(self.title, word))
+    }
+
+    /// By the lines of a job, up to the next dates. The vectors are English.
+    fn by_duties(&self, at: usize) -> Kinship {
+        let is_own = |below: &usize| *below <= at + 2 || self.periods[*below].is_none();
+        let own = (at..self.lines.len()).take_while(is_own).flat_map(|at| words(self.lines[at]));
+        let duties = Vec::from_iter(
+            own.filter(|word| word.chars().all(char::is_alphabetic)).take(2 * ESTABLISHED_WORDS),
+        );
+        if !self.is_english || duties.len() < PASSING_WORDS {
+            return Kinship::Unclear;
+        }
+        let cosine = Embedding::of_text(&duties.join(" ")).cosine(&TOPIC_ROWS[self.occupation]);
+        if cosine >= SAME_DUTIES { Kinship::Same } else { Kinship::Unclear }
+    }
+}
+
+/// The entries with dates, the latest first.
+fn jobs<'c>(entries: &'c [Entry], main: Option<&MainWork<'_>>, language: usize) -> Vec<Job<'c>> {
     let mut jobs = Vec::new();
     for entry in entries.iter().filter(|entry| entry.is_dated()) {
-        let kinship = match main.zip(work(entry)).map(|(main, own)| cosine(main, own)) {
-            Some(cosine) if !entry.is_guess && (cosine >= OTHER_WORK || shares_subject(entry)) => {
-                Kinship::Same
-            }
-            Some(..UNRELATED_WORK) => Kinship::Other,
-            _ => Kinship::Unclear,
-        };
+        let kinship = main.map_or(Kinship::Unclear, |main| main.kinship(entry));
         let own = own::offered(&entry.written, &entry.title, language).filter(|_| entry.is_job);
         let (written, line) = (entry.written.as_str(), entry.line);
         jobs.extend(entry.period.map(|period| Job { written, own, line, period, kinship }));

@@ -68,6 +68,16 @@ fn a_cv_suggests_a_band_a_role_and_an_education_and_names_no_employer() {
 }
 
 #[test]
+fn an_employer_s_name_is_no_skill_and_an_apprenticeship_counts() {
+    let draft = draft(
+        "Experience\nElectrician, Mendel Electric, 2022 - present\n- Wired shops\n\
+         Apprentice Electrician, Sample Wiring Ltd, 2018 - 2022\n- Pulled cable\n",
+    );
+    assert!(!has(&draft, "mendel"), "{:?}", offered(&draft));
+    assert_eq!(draft.experience.map(|one| one.value), Some(Experience::From6));
+}
+
+#[test]
 fn one_line_of_work_gives_its_years_and_no_level() {
     let draft = draft("Sample CV\nSoftware Developer, 2009 - present\nSkills: C#, SQL, Docker, Git\n");
     assert_eq!(draft.experience.as_ref().map(|one| one.value), Some(Experience::From10));
