@@ -1,6 +1,7 @@
 //! The API for scripts: its answers are as its own description says, and as commands print them.
 
 mod board;
+mod cards;
 mod certificates;
 mod contracts;
 mod demand;

@@ -70,6 +70,18 @@ pub enum Milestone {
     Rejected,
 }
 
+/// An entry of a hide list.
+#[derive(JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum Hidden {
+    /// An entry of a directory, and its namesakes.
+    Organisation { did: String, name: String },
+    /// Every organisation whose name begins with these words.
+    Name(String),
+    /// Every organisation with this domain, or one below or above it.
+    Domain(String),
+}
+
 /// What an event refers to.
 #[derive(JsonSchema)]
 pub struct EventData {

@@ -163,7 +163,7 @@ fn bad_requests_are_refused_and_no_name_is_opened_as_a_path() {
         ("verify", json!({ "file": { "text": "{}" }, "proofs": [{ "bytes": "AAEC/w==" }] }), 400, "`proofs`"),
         ("trust/remove", json!({ "issuer": did }), 400, "not on the trust list"),
         ("trust", json!({ "issuer": mistyped }), 400, "`issuer`"),
-        ("profile", json!({ "claim": [{ "skill": "rust" }] }), 400, "level"),
+        ("profile", json!({ "claim": [{ "skill": "rust", "level": 6 }] }), 400, "level"),
         ("courses/withdraw", json!({ "names": [] }), 400, "`names`"),
         ("contracts/open", json!({ "invitation": "abc" }), 400, "ID@PEER"),
         ("contracts/abcd/forget", json!({}), 404, "contract"),

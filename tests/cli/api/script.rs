@@ -258,6 +258,7 @@ pub enum Story {
     Demand,
     Board,
     Readers,
+    Cards,
     Privacy,
     Roll,
 }
@@ -275,6 +276,7 @@ impl Story {
             | (["profile"], "post") => Story::Growth,
             (["board", ..], _) => Story::Board,
             (["readers", ..], _) => Story::Readers,
+            (["visibility"] | ["postings", "invite"], "post") => Story::Cards,
             (["roll" | "statistics"], _) => Story::Roll,
             (["contracts", ..], _) => Story::Contracts,
             (["maps" | "workforce", ..], _) => Story::Workforce,

@@ -40,7 +40,7 @@ pub struct PreviewReport {
     #[schemars(with = "schemas::Readers")]
     pub readers: Readers,
     /// Whom the owner hides from.
-    #[schemars(with = "Vec<serde_json::Value>")]
+    #[schemars(with = "Vec<schemas::Hidden>")]
     pub hidden: Vec<Hidden>,
     /// How many employers her hub has for that audience; null for everybody, or if it did not answer.
     pub employers: Option<u32>,

@@ -35,7 +35,7 @@ pub struct Visibility {
     #[schemars(with = "schemas::Readers")]
     pub readers: Readers,
     /// The organisations that get neither the profile nor a way to write. Without a hub, only their requests are blocked.
-    #[schemars(with = "Vec<serde_json::Value>")]
+    #[schemars(with = "Vec<schemas::Hidden>")]
     pub hidden: Vec<Hidden>,
     /// The DIDs of organisations whose name is close to one in `hidden`, and that the owner does not mean. Any other such
     /// organisation is added to `hidden`.
@@ -227,12 +227,12 @@ pub struct VisibilityReport {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct HiddenMatch {
     /// The entry.
-    #[schemars(with = "serde_json::Value")]
+    #[schemars(with = "schemas::Hidden")]
     pub entry: Hidden,
     /// The names of the listed organisations that it covers.
     pub listed: Vec<String>,
     /// The employers with a name close to it, if it covers none. They join the list unless they are `not_meant`.
-    #[schemars(with = "Vec<serde_json::Value>")]
+    #[schemars(with = "Vec<schemas::Hidden>")]
     pub similar: Vec<Hidden>,
 }
 
