@@ -30,8 +30,8 @@ NAME = "=1+1 <b>Sam</b>; Example, Jr"
 NOTE = '@SUM(A1) "calm" <script>alert(1)</script>'
 PLACE = "Ward 3; ask at the desk, \\n is no line break " + "ü" * 40
 CV = "Sam Example\nExperience\nNurse, 2019 - present\nSkills\nWound care, <img src=x>\n"
-MAY = "read,query,publish,inquire,issue,profile,verify,trust,team,workforce,demand,profiles,export,erase,board"
-OF_HUBS = ("/statistics", "/board/feeds")
+MAY = "read,query,publish,inquire,issue,profile,verify,trust,team,workforce,demand,profiles,export,erase,board,readers"
+OF_HUBS = ("/statistics", "/board/feeds", "/readers")
 
 
 def upload(name: str, text: str) -> dict[str, str]:

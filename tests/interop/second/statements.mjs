@@ -1,4 +1,5 @@
 // What travels signed: summaries, tombstones, acknowledgements and receipts as signed.md, summary.md, message.md and cell.md have them.
+// What a card may hold is not checked, since that needs the tables of licences.
 // Proofs in summaries are not read here: they are SD-JWTs, on which libraries of their own are tried.
 import {ed25519} from '@noble/curves/ed25519.js';
 import {blake3} from '@noble/hashes/blake3.js';
@@ -67,12 +68,17 @@ const key = bytes(32);
 const id = bytes(32);
 const instant = uint(0, INSTANT_MAX);
 const any = value => value;
+const flag = value => legal(typeof value === 'boolean', 'a flag') && value;
+const stated = value => legal(value === true, 'not true');
+const oneOf = (...names) => value => legal(names.includes(value), 'an unknown name') && value;
+const language = text(2, 3, /^[a-z]+$/);
+const isOccupation = skill => skill.startsWith('http://data.europa.eu/esco/occupation/');
 
 const did = text(7, 512, /^did:[a-z0-9]+:[A-Za-z0-9._:%-]*[A-Za-z0-9._%-]$/);
-const claim = value => {
+const claim = levels => value => {
   const read = record({
     skill: text(5, 256, /^(https?:\/\/|urn:)[!#-;=?-[\]_a-z~]+$/),
-    level: uint(1, 5),
+    ...levels,
     tier: text(4, 10, /^(claimed|evidence|peer|issuer|accredited)$/),
     'backing?': record({
       issuer: did, awarded: text(7, 7, /^(19[7-9]|[2-9]\d\d)\d-(0[1-9]|1[0-2])$/), commitment: id
@@ -81,6 +87,7 @@ const claim = value => {
   })(value);
   legal(read.backing || read.tier === 'claimed', 'a tier without backing');
   legal(read.backing || read.proof === undefined, 'a proof without backing');
+  legal(!read.weight || (!read.level && isOccupation(read.skill)), 'a weight beside a level, or of no occupation');
   return read;
 };
 
@@ -92,27 +99,63 @@ const area = value => {
 };
 
 const WORD = "[\\p{L}\\p{N}\\p{M}+#./&'’()-]+";
+const ownWord = (longest, further) =>
+  text(1, longest, new RegExp(`^(?=\\.?[\\p{L}\\p{N}])${WORD}( ${WORD})${further}$`, 'u'));
 /** Own titles or keywords, which differ in more than case and accents. */
 const ownWords = (most, longest, further) => list(
-  text(1, longest, new RegExp(`^(?=\\.?[\\p{L}\\p{N}])${WORD}( ${WORD})${further}$`, 'u')), 1, most,
-  entry => entry.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase());
+  ownWord(longest, further), 1, most, entry => entry.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase());
 
-/** The fields that format 1 lacks. */
+/** A list in the order of `rank`, each once. */
+const ordered = (type, most, rank) => value => {
+  const read = list(type, 1, most)(value);
+  return legal(read.every((one, at) => at === 0 || rank(read[at - 1]) < rank(one)), 'out of order') && read;
+};
+
+const CONTRACTS = ['permanent', 'fixed-term', 'contract', 'locum'];
+const fluency = value => {
+  const [name, grade] = list(any, 2, 2)(value);
+  return [language(name), oneOf('basic', 'working', 'fluent')(grade)];
+};
+
+const particulars = value => {
+  const read = record({
+    'experience?': oneOf('under-1', '1-2', '3-5', '6-9', '10-plus'),
+    'latest_role?': ownWord(64, '*'),
+    'education?': oneOf('school', 'vocational', 'bachelor', 'master', 'doctorate'),
+    'pay?': record({
+      currency: text(3, 3, /^[A-Z]+$/), minimum: uint(1, 10_000_000_000), per: oneOf('hour', 'day', 'month', 'year')
+    }),
+    'wanted_titles?': ownWords(3, 64, '*'),
+    'travel_km?': uint(0, 200),
+    'would_move?': stated,
+    'contracts?': ordered(oneOf(...CONTRACTS), 4, name => CONTRACTS.indexOf(name)),
+    'start?': oneOf('now', '1-month', '2-months', 'later'),
+    'needs_sponsor?': flag,
+    'fluency?': ordered(fluency, 8, ([name]) => name)
+  })(value);
+  return legal(value.size > 0, 'empty particulars') && read;
+};
+
+const claims = levels => list(claim(levels), 1, 32, ({skill}) => skill);
+
+/** The fields in which format 2 differs from format 1. */
 const DETAILS = {
+  claims: claims({'level?': uint(1, 5), 'weight?': uint(1, 2)}),
   'area?': area,
   'hours?': text(6, 9, /^(full-time|part-time|either)$/),
   'career?': text(5, 11, /^(training|entry|experienced|senior)$/),
   'introduction?': text(1, 4 * 280, /^(?=.{1,280}$)[^\p{Cc}\s]+( [^\p{Cc}\s]+)*$/u),
   'titles?': ownWords(3, 64, '*'),
-  'keywords?': ownWords(12, 32, '{0,2}')
+  'keywords?': ownWords(12, 32, '{0,2}'),
+  'particulars?': particulars
 };
 
 const content = details => record({
+  claims: claims({level: uint(1, 5)}),
   ...details,
-  claims: list(claim, 1, 32, ({skill}) => skill),
   headline: text(0, 200, /^\P{Cc}*$/u),
   terms: record({
-    'languages?': list(text(2, 3, /^[a-z]+$/), 1, 8),
+    'languages?': list(language, 1, 8),
     'region?': text(2, 6, /^[A-Z]{2}(-[A-Z0-9]{1,3})?$/),
     'modes?': list(text(6, 6, /^(remote|hybrid|onsite)$/), 1, 3),
     'available?': uint(0, 2932895)
@@ -123,7 +166,8 @@ const summary = value => {
   const read = record({
     'format?': uint(2, 2), view: key, sequence: uint(0, 2n ** 64n - 1n), issued: instant, expires: instant,
     content: content(value instanceof Map && value.has('format') ? DETAILS : {}),
-    reach: choice({direct: bytes(1, 64)}), present: text(3, 12, /^(ask|verified_org|anyone)$/), consent: id
+    reach: choice({direct: bytes(1, 64)}), present: text(3, 12, /^(ask|verified_org|anyone)$/), consent: id,
+    'card?': stated
   })(value);
   legal(within(read.expires - read.issued, 1, LEASE_MAX_MS), 'the lease');
   const {titles = [], keywords = []} = read.content;
