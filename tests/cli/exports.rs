@@ -282,7 +282,7 @@ fn structured_cvs_lose_no_skill() {
     for file in ["europass-skills.pdf", "europass-digital-skills.pdf"] {
         let read = import(&case(file));
         assert!(
-            ["'accountant=", "'Microsoft Excel=", "'SQL=", "'Python"]
+            ["'accountant'", "'Microsoft Excel'", "'SQL'", "'Python"]
                 .iter()
                 .all(|claim| read.contains(claim)),
             "{read}"
@@ -295,13 +295,13 @@ fn structured_cvs_lose_no_skill() {
     );
     fs::write(home.file("cv.pdf"), pdf).expect("written");
     let read = import(&home.file("cv.pdf"));
-    assert!(read.contains("'Kubernetes=") && read.contains("Awards"), "{read}");
-    assert!(import(&case("cv-from-html.docx")).contains("'first aid="));
+    assert!(read.contains("'Kubernetes'") && read.contains("Awards"), "{read}");
+    assert!(import(&case("cv-from-html.docx")).contains("'first aid'"));
     let resume =
         r#"{"basics": {}, "skills": [{"name": "Data", "keywords": [{"skill": "SQL"}, {"what": "Rust"}]}]}"#;
     let read = import(&written(&home, "resume.json", resume));
     assert!(
-        read.contains("'SQL=") && read.contains(r#"not understood: skills[0].keywords[1]: {"what":"Rust"}"#),
+        read.contains("'SQL'") && read.contains(r#"not understood: skills[0].keywords[1]: {"what":"Rust"}"#),
         "{read}"
     );
 }
