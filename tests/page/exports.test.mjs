@@ -205,6 +205,7 @@ test("a Europass PDF and a converted Word file give their skills", async () => {
   ]) {
     await go("/profile/upload");
     await page.locator("input[type=file]").first().setInputFiles(join(CASES, String(file)));
+    await page.getByText("Experience, skills and more").click();
     await page.getByRole("checkbox", { name: skill }).first().waitFor();
   }
 });

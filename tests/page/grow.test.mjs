@@ -58,6 +58,7 @@ test("somebody sees what a job asks for, which skill opens most, and which cours
 test("a line that was unticked is not published, and stays unticked", async () => {
   const page = await enter(chromium, nurse);
   await page.goto(new URL("/others-see", page.url()).href);
+  await page.getByText("For how long, and more").click();
   await page.getByText("Leave out the job title or single skills").click();
   await page.getByRole("checkbox", { name: /first aid/ }).uncheck();
   await page.getByRole("button", { name: "Update the card" }).click();

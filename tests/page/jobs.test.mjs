@@ -310,6 +310,7 @@ test("an attestor signs what was ticked of recorded work, and it counts as evide
 
   const own = await enter(chromium, nurse);
   await go(own, "/others-see");
+  await own.locator("#options > summary").click();
   await own.getByText(/^SQL.*\(Work evidence\)$/).waitFor();
   nurse.run("publish", "--present", "anyone");
   await go(page, "/find");
