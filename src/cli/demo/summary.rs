@@ -109,8 +109,10 @@ pub(super) fn print_others(WholeReport { report, through_hub, .. }: &WholeReport
             "One course gave {} the last of a job's requirements, and the employer found him.",
             growth.who
         ),
-        format!("{} was found and contacted while her computer was off, and replied later.", through_hub.who),
-        format!("She hides from her employer, {}, whose search did not find her.", through_hub.hidden_from),
+        format!(
+            "{}, hidden from her own employer, was found and contacted while offline, and replied later.",
+            through_hub.who
+        ),
     ];
     columns(lines.map(|line| ["-".to_owned(), line]));
 }
