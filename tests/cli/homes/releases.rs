@@ -533,7 +533,10 @@ fn the_latest_releases_http_api_keeps_every_route_permission_field_and_value() {
     let now = all(&Script::of(&home).description);
     let then =
         all(&finish(Command::new("gzip").args(["-dc", &LATEST.fixture("openapi.json.gz")])).ok().json());
-    let is_dropped = |line: &str| is_for_old_peers(line) || line.contains("/exposure/count");
+    // The status has `readers` in its place.
+    let is_replaced = |line: &str| line.starts_with(" /status ") && line.contains("/json .members_only ");
+    let is_dropped =
+        |line: &str| is_for_old_peers(line) || is_replaced(line) || line.contains("/exposure/count");
     let lost = Vec::from_iter(then.difference(&now).filter(|line| !is_dropped(line)).take(20));
     assert!(lost.is_empty() && then.len() > 10_000, "{lost:#?}");
 }
