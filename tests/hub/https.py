@@ -142,6 +142,7 @@ class Hub(Case):
         employer.up()
         employer.run("join", f"https://{self.domain}")
         self.assertEqual(employer.json("hub", "list")["hubs"], [], "a link without a code makes nobody a member")
+        employer.run("inquiry", "organisation", "--name", "Sample Clinic", "--contact", "jobs@clinic.example")
         self.hub.run("hub", "organisation", employer.json("status")["did"], "--confirm", "--name", "Sample Clinic")
         found = until("the employer finds her", lambda: employer.json("query", '"wound care"')["results"])
 

@@ -119,6 +119,7 @@ class Office(Case):
 
         employer = Home(self, "employer").init()
         self.assertTrue(employer.json("join", f"{DOMAIN}:443")["https_only"])
+        employer.run("inquiry", "organisation", "--name", "Sample Clinic", "--contact", "jobs@clinic.example")
         hub.run("hub", "organisation", employer.json("status")["did"], "--confirm", "--name", "Sample Clinic")
         self.search(employer, 2)
         employer.up()

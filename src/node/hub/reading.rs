@@ -41,18 +41,20 @@ pub(crate) fn held_among<'a>(summaries: impl IntoIterator<Item = &'a Signed<Summ
 
 #[knackmesh_macros::operations]
 impl OpenHome {
-    /// `None` unless this home is an employer: a hub has admitted it as one, or has confirmed it. Nobody else's searches show
-    /// the root key to a hub.
+    /// `None` unless this home is an employer: a hub has admitted or confirmed it, or it is an organisation and a guest.
+    /// Nobody else's searches show the root key to a hub.
     #[operation(name = GetReadable)]
     pub(crate) fn readable(&self) -> Result<Option<Readable>, Error> {
         let mut hubs = self.own_hubs()?;
         let is_confirmed = self.vouching().confirmed(self.identity.root.did().as_str()).is_some();
         // Otherwise a hub could confirm a DID that it has guessed, and see which member's search is signed with it.
-        let is_organisation = is_confirmed && self.read_organisation(false)?.is_some();
+        let is_stated = self.read_organisation(false)?.is_some();
+        let is_organisation = is_confirmed && is_stated;
         let is_admitted = hubs.joined.iter().any(|joined| !joined.is_guest);
-        let is_confirmed_guest = is_confirmed && hubs.memberships.is_empty();
+        // A guest need not follow the directory, so only the hub knows whether it is confirmed.
+        let may_try = (is_confirmed || is_stated) && hubs.memberships.is_empty() && !hubs.joined.is_empty();
         hubs.memberships.retain(|one| is_organisation && one.is_used());
-        if !is_admitted && !is_organisation && !is_confirmed_guest {
+        if !is_admitted && !is_organisation && !may_try {
             return Ok(None);
         }
         let mut partners = self.partner_hubs()?;
