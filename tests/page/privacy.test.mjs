@@ -49,6 +49,16 @@ async function switchTo(name) {
 
 async function publish() {
   await go(own, "/others-see");
+  // A profile that has only a certificate is asked for its job first.
+  if (own.url().includes("/start/cv")) {
+    await open(own, "Start without a CV");
+    await own.getByRole("combobox", { name: "Job title" }).fill("translator");
+    await own.keyboard.press("Escape");
+    await press(own, "Continue");
+    await own.getByLabel("Go on without a town").check();
+    await press(own, "Continue");
+    await own.waitForURL(/start\/hide/);
+  }
   if (own.url().includes("/start/hide")) await press(own, "Continue");
   await press(own, "Publish my profile");
   await own.locator(".sign.on").waitFor();

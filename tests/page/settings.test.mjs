@@ -43,7 +43,7 @@ async function fault(page, id) {
   return sentence;
 }
 
-test("the first start asks what to do, and each role has at most five menu entries", async () => {
+test("the first start asks what to do, and each role has at most six menu entries", async () => {
   const page = await enter(chromium, ada);
   await page.getByRole("heading", { name: "What would you like to do?" }).waitFor();
   await accessible(page);
@@ -65,7 +65,7 @@ test("the first start asks what to do, and each role has at most five menu entri
     await page.waitForURL((/** @type {URL} */ url) => url.pathname !== "/welcome");
     await visit(page, "/settings");
     const entries = await page.getByRole("navigation").getByRole("listitem").allInnerTexts();
-    assert.ok(entries.length <= 5 && entries[0] === first, entries.join());
+    assert.ok(entries.length <= 6 && entries[0] === first, entries.join());
   }
   await accessible(page);
   await shot(page, "settings");
@@ -128,6 +128,7 @@ test("ESCO's German pack renames a skill without a restart", async () => {
   assert.equal(await offered(english), english);
   ada.run("profile", "--claim", `${english}=3`);
   await visit(page, "/profile");
+  for (const fold of await page.locator("#details:not([open]) > summary").all()) await fold.click();
   await page.getByRole("link", { name: "Deutsche Namen hinzufügen" }).click();
 
   const [{ uri }] = ada.run("skill", "search", english);

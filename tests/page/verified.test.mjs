@@ -56,7 +56,6 @@ async function graduate(issuer, holder) {
   await issuer.down();
   await issuer.ask("inquiry", "inbox");
 
-  await holder.ask("profile", "--claim", "nurse");
   await holder.up();
   await eventually(async () => (await holder.ask("preview")).proof_offers?.length === 1);
   const page = await enter(chromium, holder);
