@@ -41,9 +41,14 @@ impl Browser {
 }
 
 pub fn contact(desk: &mut Browser, title: &str, skill: &str) {
+    save_job(desk, title, skill);
+    desk.press("Contact").press("Send to 1 person");
+}
+
+fn save_job(desk: &mut Browser, title: &str, skill: &str) {
     let advert = format!("{title}\nLocation: Leeds, United Kingdom\n\nRequirements:\n- {skill}\n");
     desk.go(&format!("{WORK}/hire/new")).fill("Job advert", &advert).press("Read the advert");
-    desk.press("Save and find matches").press("Contact").press("Send to 1 person");
+    desk.press("Save and find matches");
 }
 
 #[test]
@@ -68,9 +73,11 @@ fn members_go_on_with_their_phones_after_their_hub_has_ended() {
     north.mail.read(RECRUITER, "waits for you");
 
     let home = south.url("/app/home");
+    save_job(&mut desk, "Canteen Cook", "use cooking techniques");
     south.end();
     desk.follow("Messages").follow(&name(ELECTRICIAN)).fill("Your message", "Tuesday?").press("Send");
-    contact(&mut desk, "Canteen Cook", "use cooking techniques");
+    // The job keeps the matches of a hub that is silent.
+    desk.go(&format!("{WORK}/hire/2")).press("Contact").press("Send to 1 person");
     world::sleep(world::DAY / 3);
 
     // She stays hidden, so only her change of address can tell the recruiter where she is.
