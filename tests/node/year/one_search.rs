@@ -265,7 +265,7 @@ fn cards_are_no_results_and_only_an_unconfirmed_searcher_gets_them() {
     // A node that is connected to the hub does not ask it to search.
     let mut connected = joining(&hubs::domain(0));
     connected.up_with(&[]);
-    connected.knows(1);
+    connected.knows(5);
     settle();
     assert_eq!(column(&connected.json(&["query", "nurse"])["cards"], "label"), ["Sample Guild"]);
     let report = employer(&hub, "Sample Works").json(&["query", "nurse"]);
