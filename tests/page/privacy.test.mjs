@@ -55,7 +55,8 @@ async function publish() {
     await own.getByRole("combobox", { name: "Job title" }).fill("translator");
     await own.keyboard.press("Escape");
     await press(own, "Continue");
-    await own.getByLabel("Go on without a town").check();
+    await own.waitForURL(/start\/check/);
+    for (const tick of await own.getByLabel("Go on without a town").all()) await tick.check();
     await press(own, "Continue");
     await own.waitForURL(/start\/hide/);
   }

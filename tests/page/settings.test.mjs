@@ -144,6 +144,7 @@ test("ESCO's German pack renames a skill without a restart", async () => {
   await page.getByText("1 deutscher Name importiert").waitFor();
   assert.equal(await offered("schornsteine saeubern"), "Schornsteine säubern");
   await visit(page, "/profile");
+  for (const fold of await page.locator("#details:not([open]) > summary").all()) await fold.click();
   await page.getByText("Schornsteine säubern").first().waitFor();
 });
 
