@@ -50,7 +50,7 @@ fn a_public_hub_shows_its_members_to_confirmed_employers_and_tells_each_once() {
     settle();
     assert_eq!([&own, &stranger].map(has_ada), [true, false]);
     assert_eq!(stranger.status()["index"]["summaries"], 0);
-    assert_eq!(guild.days_of(released::FAY, "Only confirmed employers").len(), 1);
+    assert_eq!(guild.days_of(released::FAY, "protects your data").len(), 1);
 }
 
 #[test]
