@@ -56,7 +56,8 @@ async function publish() {
     await own.keyboard.press("Escape");
     await press(own, "Continue");
     await own.waitForURL(/start\/check/);
-    for (const tick of await own.getByLabel("Go on without a town").all()) await tick.check();
+    await own.getByRole("combobox", { name: "Town" }).fill("Hamburg");
+    await own.keyboard.press("Escape");
     await press(own, "Continue");
     await own.waitForURL(/start\/hide/);
   }
