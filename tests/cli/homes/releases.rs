@@ -535,8 +535,15 @@ fn the_latest_releases_http_api_keeps_every_route_permission_field_and_value() {
         all(&finish(Command::new("gzip").args(["-dc", &LATEST.fixture("openapi.json.gz")])).ok().json());
     // The status has `readers` in its place.
     let is_replaced = |line: &str| line.starts_with(" /status ") && line.contains("/json .members_only ");
-    let is_dropped =
-        |line: &str| is_for_old_peers(line) || is_replaced(line) || line.contains("/exposure/count");
+    // Only a credential's skills can rest on evidence, so no profile ever had the field.
+    let was_never_sent =
+        |line: &str| line.starts_with(" /profile ") && line.contains(" .claims items .evidence ");
+    let is_dropped = |line: &str| {
+        is_for_old_peers(line)
+            || is_replaced(line)
+            || was_never_sent(line)
+            || line.contains("/exposure/count")
+    };
     let lost = Vec::from_iter(then.difference(&now).filter(|line| !is_dropped(line)).take(20));
     assert!(lost.is_empty() && then.len() > 10_000, "{lost:#?}");
 }
