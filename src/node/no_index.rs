@@ -1,6 +1,6 @@
 //! The index of a browser, which nominates nobody: a member keeps no summaries of others, and tantivy needs threads.
 
-use std::{path::Path, sync::Arc};
+use std::{collections::BTreeSet, path::Path, sync::Arc};
 
 use knackmesh_protocol::{
     key::PublicKey, query::Query, summary::Summary, time::Timestamp, vocabulary::Vocabulary,
@@ -69,6 +69,16 @@ pub struct Snapshot;
 impl Snapshot {
     pub fn nominate(&self, _query: &Query, _limit: usize, _now: Timestamp) -> Result<Scored, IndexError> {
         Ok(Scored::default())
+    }
+
+    pub fn nominate_without(
+        &self,
+        query: &Query,
+        limit: usize,
+        now: Timestamp,
+        _unseen: &BTreeSet<PublicKey>,
+    ) -> Result<Scored, IndexError> {
+        self.nominate(query, limit, now)
     }
 
     pub fn shuffle(&self, _query: &Query, _now: Timestamp) -> Shuffle {

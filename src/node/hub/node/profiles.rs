@@ -269,6 +269,13 @@ impl Node {
         } else {
             self.keep_ceiling(view, ceiling);
         }
+        // The usual refresh begins with a transaction.
+        if let Err(error) = self.refresh_profile(view, self.own.blocklist().hides(&view)) {
+            warn!(%error, "a withdrawn profile is not out of the index yet");
+        }
+        if let Some(server) = &mut self.hub_server {
+            server.profiles.touch([view]);
+        }
         self.doorbell.note_erasure();
         self.own.erasures.has_stale_copies = true;
         if let Err(error) = self.own.forget_withdrawn(&[(view, ceiling)]) {

@@ -152,7 +152,8 @@ fn a_hub_starts_with_its_console_and_recovers_without_another_start() {
         assert_eq!(failed_checks(&guild.hub), [Value::Null; 0]);
         assert!(disk.0.join("network/items.db").exists() && disk.0.join("index/meta.json").exists());
         guild.hub.stop();
-        assert_eq!(guild.findable(), 1, "what was in memory is on the disk");
+        guild.hub.up(&[]);
+        assert_eq!(guild.findable(), 1, "the withdrawal is on the disk");
     });
 }
 
