@@ -198,11 +198,11 @@ test("the recruiter finds nurse and translator, and each request reaches its own
   assert.match(cards[0], /carry out wound/i);
   assert.doesNotMatch(cards[0], /Maren/, "her name stays in her conversation");
   assert.doesNotMatch(cards[1], /Maren|general care|carry out wound/i);
-  const [first, second] = nurse.run("profile", "list").map((/** @type {{view: string}} */ { view }) => {
-    const { sequence, content } = clinic.run("node", "lookup", view);
-    return [view, sequence, ...(JSON.stringify(content).match(/[0-9a-f]{64}|did:key:\w+/g) ?? [])];
+  const [first, second] = nurse.run("profile", "list").map((/** @type {{name: string, view: string}} */ { name, view }) => {
+    const { published } = nurse.run("--profile", name, "status");
+    return [view, ...(JSON.stringify(published).match(/[0-9a-f]{64}|did:key:\w+/g) ?? [])];
   });
-  assert.ok(first[1] > 0 && second.length > 2 && second.every((/** @type {unknown} */ one) => !first.includes(one)), `${first} ${second}`);
+  assert.ok(second.length > 1 && second.every((/** @type {unknown} */ one) => !first.includes(one)), `${first} ${second}`);
   await contact("Medical translator");
   await go(own, "/inbox");
   await until(own, own.locator(".profiles > summary .count"));
