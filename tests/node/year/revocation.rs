@@ -188,6 +188,8 @@ fn a_shortlist_entry_without_its_credentials_is_judged_by_the_profile_of_now() {
     let mut employer = guild.computer("employer", &["--name", "Sample Agency"]);
     let [ada, bea] = ["ada", "bea"].map(|name| guild.electrician(name));
     for member in [&ada, &bea] {
+        // A node holds only public profiles.
+        member.publish_openly(&[]);
         guild.certify(SCHOOL, member, &COURSE);
     }
     employer.up(&[]);

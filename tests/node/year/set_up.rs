@@ -182,10 +182,14 @@ fn after_an_upgrade_a_phone_opens_its_vault_and_goes_on() {
     let link = fs::read_to_string(format!("{RELEASE}/sign-in-link")).expect("a link");
     let findable = || hub.json(&["hub", "status"])["series"].as_u64().expect("a count");
     let before = findable();
-    Browser::open(link.trim()).sees("You can be found until").press("Pause");
+    let home = "https://localhost:18503/app/home";
+    let mut phone = Browser::open(link.trim());
+    phone.sees("Who should not see you?").go(home).sees("You can be found until").press("Pause");
+    drop(phone);
     assert_eq!(findable(), before - 1);
     let mut other = Browser::open(link.trim());
-    other.follow("Review and publish").sees("baker").proceed().sees("You can be found until");
+    other.go(home).follow("Review and publish").sees("Who should not see you?").press("Continue");
+    other.sees("baker").proceed().sees("You can be found until");
     assert_eq!(findable(), before);
 }
 
