@@ -272,7 +272,7 @@ fn the_weight_of_an_earlier_occupation_is_never_shown_as_a_level() {
     let home = Knack::new("home");
     let cv = "Sam Sample\n\nWork experience\n\nRegistered Nurse, Sample Clinic, 2018 - present\n\n\
         Head Chef, Sample Inn, 2012 - 2018\n\nKitchen Assistant, Sample Diner, 2009 - 2012\n";
-    let file = write(&home, "cv.txt", cv.to_owned());
+    let file = write(&home, "cv.txt", cv);
     let said = home.run(&["import", &file]).ok().stdout;
     assert!(said.contains("=earlier'") && !said.contains("=1'") && !said.contains("=2'"), "{said}");
     let (_, rows) = import(&home, &[&file, "--claim-all"]);
