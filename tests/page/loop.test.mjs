@@ -287,6 +287,7 @@ test("they finish, and the employer's search finds her by what she earned, prove
   await search(EARNED);
   assert.equal(await employer.locator(".match").count(), 0);
   await follow(nurse, "Review and publish");
+  await nurse.getByText("For how long, and more").click();
   await nurse.getByText("Who gets your certificates?").first().click();
   await nurse.getByRole("radio", { name: "Anyone who asks" }).check();
   await publish(EARNED);
