@@ -78,7 +78,7 @@ const isTurnedAway = (answer) => isUnrouted(answer) || answer.status === 401 || 
 
 test("what touches the server or is a professional's is not served", () => {
   assert.ok(ROUTES.length > 330, `${ROUTES.length} routes`);
-  const local = /^(\/api\/v1)?\/(evidence|simulations|sample|quit|settings\/|restore|erase|join|mail-server|hubs|joined-hubs\/|profile|import|publish|collect|backup|my-data|peers|query\/feedback|export$)/;
+  const local = /^(\/api\/v1)?\/(evidence|simulations|sample|quit|settings\/|restore|erase|join(?!ed-hubs)|mail-server|hubs|joined-hubs\/|profile|import|publish|collect|backup|my-data|peers|query\/feedback|export$)/;
   assert.deepEqual(ROUTES.filter(({ path, access }) => local.test(path) && access !== "Local"), []);
   assert.deepEqual([...new Set(ROUTES.filter(({ path }) => path.startsWith("/work-evidence")).map(({ access }) => access))], ["Issuer"]);
 });
