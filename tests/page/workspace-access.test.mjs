@@ -244,7 +244,7 @@ test("a mail scanner that opens links and submits their forms signs nobody in an
 
 test("an own server without mail: passwords, an authenticator app, and colleagues who hire", async () => {
   const home = setting.home();
-  await home.ask("join", guild.run("hub", "invite", "--employer").link);
+  await home.ask("join", guild.run("hub", "invite", "--name", "Own Clinic").link);
   const { url, invitation } = await setting.serve(home, "--owner", "olga@example.org");
   const olga = new Visitor(setting, url);
   assert.match((await olga.post(invitation, { name: "Olga", password: "too short", again: "too short" })).text, /at least 15 characters/);
