@@ -29,7 +29,8 @@ pub struct Args {
     #[arg(long, value_name = "SKILL", group = "decision")]
     require: Vec<String>,
 
-    /// Ask applicants this question about it, to answer by yes or no
+    /// Ask applicants this question about it, to answer by yes or no. Never about age, health, family, religion, origin or
+    /// present pay
     #[arg(long, value_name = "QUESTION", group = "decision")]
     ask: Option<String>,
 

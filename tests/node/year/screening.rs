@@ -3,7 +3,8 @@
 use super::{licensing::settle, *};
 
 const ADVERT: &str = "Canteen Cook\nLocation: Leeds, United Kingdom\n\nRequirements:\n- use cooking techniques\n\
-    - Willing to start at dawn on weekdays\n";
+    - Willing to start at dawn on weekdays\n- Recent graduate\n- Born after 1995\n";
+const LABEL: &str = "Question for applicants";
 const QUESTION: &str = "Can you start at <six>?";
 
 #[test]
@@ -14,11 +15,21 @@ fn a_no_shows_on_the_row_and_turns_nobody_down() {
     let mut desk = guild.open_workspace(&mut console, "Sample Canteen", RECRUITER, false);
     desk.go(&format!("{WORK}/hire/new")).fill("Job advert", ADVERT).press("Read the advert");
     desk.press("Save and find matches").follow("Post this job").proceed().follow("Review requirements");
+    assert_eq!(desk.value_of(LABEL), Some("Willing to start at dawn on weekdays"));
+    assert!(desk.text_of("condition-1").contains("Write your own question"));
+    assert!(desk.text_of("question-1-hint").contains("Do not ask about age"));
+    assert!(!desk.sees("Born after 1995").text_of("condition-2").contains("Ask applicants"));
     desk.fill_id("question-0", "Do you have children?").expect_refusal().press("Ask applicants");
     assert!(desk.text_of("question-0-fault").contains("not asked about"));
     desk.fill_id("question-0", &"Why? ".repeat(40)).expect_refusal().press("Ask applicants");
     assert!(desk.text_of("question-0-fault").contains("Enter a short question"));
     desk.fill_id("question-0", QUESTION).press("Ask applicants").sees(QUESTION);
+    assert_eq!(
+        desk.value_of(LABEL),
+        Some(""),
+        "a line that is not known to be about the work is not offered"
+    );
+    desk.expect_refusal().press("Ask applicants").sees("Enter a short question");
     settle();
 
     let link = Browser::open("https://localhost:8443/jobs").follow("Canteen Cook").target("Apply");

@@ -29,6 +29,7 @@ mod support;
 mod tally;
 mod topic;
 mod words;
+mod work;
 
 use std::{
     ops::Range,
@@ -249,7 +250,15 @@ pub fn is_trait(label: &str) -> bool {
     tally::is_trait(label)
 }
 
-/// Whether a requirement or a question may be about age, health, family, religion, origin or present pay.
+/// Whether a requirement is recognisably about the work alone: its hours or place, a licence, experience or a qualification.
+pub fn is_about_work(text: &str) -> bool {
+    text.len() <= crate::limits::EXTRACTION_SENTENCE_BYTES_MAX
+        && work::is_about_work(text, &words::split(text))
+        && !is_about_person(text)
+}
+
+/// Whether a requirement or a question has a known word for age, health, family, religion, origin or present pay. Other
+/// wordings pass, so only [`is_about_work`] can clear a line.
 pub fn is_about_person(text: &str) -> bool {
     personal::is_asked_of_person(&words::split(prefix(text, crate::limits::EXTRACTION_SENTENCE_BYTES_MAX)))
 }

@@ -63,7 +63,8 @@ pub(super) struct ConditionSettlement {
     /// With `require`: the names of the skills or licences that it means, of which any one is enough.
     #[serde(default)]
     skills: Vec<String>,
-    /// With `ask`: the question; by default the words of the requirement.
+    /// With `ask`: the question, which must not be about age, health, family, religion, origin or present pay. It can be
+    /// left out if the requirement is recognisably about the work, and then has its words.
     question: Option<String>,
 }
 

@@ -55,6 +55,22 @@ fn decided(language: Language, one: &JobCondition) -> Shown {
     Shown::new().fact(&one.text, &(one.decision.as_str(), &one.skills, &one.question), now)
 }
 
+/// The field of a question for applicants, which starts with the words `offered`.
+fn question(form: &Form, field: &str, offered: &str) -> Markup {
+    let typed = Some(form.sent.get(field)).filter(|typed| !typed.is_empty());
+    let is_faulty = form.is_faulty(field);
+    let described = if is_faulty { format!("{field}-fault {field}-hint") } else { format!("{field}-hint") };
+    html! {
+        div.field {
+            label for=(field) { (form.language.say("settle-question")) }
+            span.hint id={ (field) "-hint" } { (form.language.say("settle-question-topics")) }
+            (form.at(field))
+            input id=(field) name=(field) value=(typed.unwrap_or(offered)) maxlength=(SCREENING_QUESTION_CHARS_MAX)
+                aria-invalid=[is_faulty.then_some("true")] aria-describedby=(described);
+        }
+    }
+}
+
 pub(super) async fn show(site: &Site, number: u64, form: &Form) -> Outcome {
     let (language, labels) = (form.language, Labels::new(site, form.language));
     let advert = site.client().hiring().draft(number).await?.advert;
@@ -79,18 +95,16 @@ pub(super) async fn show(site: &Site, number: u64, form: &Form) -> Outcome {
                     @if one.decision == ConditionDecision::Open {
                         (labels::picker(form, &field, "settle-skill", Wanted::Skill))
                         p.actions { (button(ConditionDecision::Require)) (button(ConditionDecision::Interview)) (button(ConditionDecision::NotNeeded)) }
-                        @if one.may_be_asked() && has_room {
-                            @let field = format!("question-{at}");
-                            @let typed = Some(form.sent.get(&field)).filter(|typed| !typed.is_empty());
-                            label for=(field) { (language.say("settle-question")) }
-                            (form.at(&field))
-                            @let fault = form.is_faulty(&field).then(|| format!("{field}-fault"));
-                            input id=(field) name=(field) value=(typed.unwrap_or(&one.text)) maxlength=(SCREENING_QUESTION_CHARS_MAX)
-                                aria-invalid=[fault.is_some().then_some("true")] aria-describedby=[fault.as_deref()];
-                            p.actions { (button(ConditionDecision::Ask)) }
-                        } @else {
-                            @let field = format!("question-{at}");
+                        @let field = format!("question-{at}");
+                        @if !has_room || !one.may_be_asked() {
                             @if form.is_faulty(&field) { p id=(field) { (form.at(&field)) } }
+                        } @else if one.is_offered() {
+                            (question(form, &field, &one.text)) p.actions { (button(ConditionDecision::Ask)) }
+                        } @else {
+                            details open[form.is_faulty(&field)] {
+                                summary { (language.say("settle-own-question")) }
+                                (question(form, &field, "")) p.actions { (button(ConditionDecision::Ask)) }
+                            }
                         }
                     } @else {
                         p.actions {

@@ -1,7 +1,7 @@
 //! Requirements of an advert that no profile is compared with, and what the recruiter decides about each.
 
 use knackmesh_protocol::{
-    extraction::is_about_person,
+    extraction::{is_about_person, is_about_work},
     growth::Need,
     limits::{ROLE_NEEDS_MAX, SCREENING_QUESTION_CHARS_MAX, SCREENING_QUESTIONS_MAX},
     screening,
@@ -12,6 +12,8 @@ use serde::{Deserialize, Serialize};
 
 use super::Advert;
 use crate::api::{Code, Error, Exit};
+
+const NOT_ASKED: &str = "applicants are not asked about age, health, family, religion, origin or present pay";
 
 /// A requirement that was not read as a skill or a licence, such as a degree or years of experience.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -30,7 +32,13 @@ pub struct JobCondition {
 }
 
 impl JobCondition {
-    /// Whether applicants may be asked about it: not about age, health, family, religion, origin or present pay.
+    /// Whether its words are offered as a question for applicants. Only a line that is recognisably about the work is.
+    pub fn is_offered(&self) -> bool {
+        is_about_work(&self.text) && screening::are_legal([&self.text])
+    }
+
+    /// Whether the recruiter may write a question about it: not if it is known to be about age, health, family, religion,
+    /// origin or present pay.
     pub fn may_be_asked(&self) -> bool {
         !is_about_person(&self.text)
     }
@@ -113,10 +121,7 @@ impl Advert {
     pub fn ask_applicants(&mut self, text: &str, question: &str) -> Result<(), Error> {
         let question = Vec::from_iter(question.split_whitespace()).join(" ");
         if is_about_person(text) || is_about_person(&question) {
-            return Err(invalid(
-                "applicants are not asked about age, health, family, religion, origin or present pay",
-            )
-            .with_code(Code::SCREENING_ABOUT_PERSON));
+            return Err(invalid(NOT_ASKED).with_code(Code::SCREENING_ABOUT_PERSON));
         }
         let mut edited = self.clone();
         edited.settle(text, ConditionDecision::Open, None)?;
@@ -145,20 +150,26 @@ impl Advert {
     ///
     /// # Errors
     /// [`Code::SAVED_JOB_INVALID`] when there is no such condition, `need` does not go with the decision, or the job would
-    /// have too many requirements.
+    /// have too many requirements. [`ConditionDecision::Ask`] takes the words as the question, and fails with
+    /// [`Code::SCREENING_INVALID`] unless they [are offered](JobCondition::is_offered).
     pub fn settle(
         &mut self,
         text: &str,
         decision: ConditionDecision,
         need: Option<Need>,
     ) -> Result<(), Error> {
-        if decision == ConditionDecision::Ask && need.is_none() {
-            return self.ask_applicants(text, text);
-        }
         let mut stored = self.stored();
         let Some(at) = stored.iter().position(|one| one.condition.text == text) else {
             return Err(invalid("the job has no such requirement to settle"));
         };
+        if decision == ConditionDecision::Ask && need.is_none() {
+            if stored[at].condition.is_offered() {
+                return self.ask_applicants(text, text);
+            }
+            let message =
+                format!("this requirement is not offered as a question: write your own; {NOT_ASKED}");
+            return Err(invalid(&message).with_code(Code::SCREENING_INVALID));
+        }
         if need.is_some() != (decision == ConditionDecision::Require) {
             return Err(invalid("`require` needs a skill or a licence, and no other decision takes one"));
         }

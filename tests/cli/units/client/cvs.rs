@@ -5,7 +5,7 @@ use knackmesh_node::files;
 use knackmesh_protocol::{
     career::{Education, Experience, Fluency},
     credential::import::Form,
-    extraction::is_about_person,
+    extraction::{is_about_person, is_about_work},
     vocabulary::Vocabulary,
 };
 use serde_json::{Value, json};
@@ -188,5 +188,36 @@ fn applicants_are_asked_about_the_work_and_not_about_their_person() {
         ["Three years in critical care", "Can you work nights?", "A degree in law", "Can you lift 25 kg?"]
     {
         assert!(!is_about_person(line), "{line}");
+    }
+    for line in [
+        "Able to work nights and weekends",
+        "Right to work in the UK",
+        "Full UK driving licence",
+        "Three days a week in our York office",
+        "Willing to travel up to 25%",
+        "3+ years of retail experience",
+        "Bachelor's degree in Business or a related field",
+        "Führerschein Klasse B",
+    ] {
+        assert!(is_about_work(line), "{line}");
+    }
+    for line in [
+        "Born after 1995",
+        "No caring responsibilities",
+        "Native speaker",
+        "Physically fit",
+        "Recent graduate with a driving licence",
+        "Must be 21 with a driving licence",
+        "Available for nights, no ties",
+        "Degree in the last 2 years",
+        "Degree in law graduating this summer",
+        "Up to 2 years of experience",
+        "Experience in retail or school leaver",
+        "Experience of homelessness",
+        "Experience as a mother",
+        "Able to work in the UK for 5 years",
+        "Belastbar und ungebunden",
+    ] {
+        assert!(!is_about_work(line), "{line}");
     }
 }
