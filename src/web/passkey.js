@@ -32,7 +32,7 @@ export async function usePasskey(allowCredentials = []) {
 export async function createPasskey(name) {
   const credential = await navigator.credentials.create({
     publicKey: {
-      rp: { name: "Knack" },
+      rp: { name: location.hostname },
       user: { id: random(), name, displayName: name },
       challenge: random(),
       pubKeyCredParams: ALGORITHMS.map((alg) => ({ type: "public-key", alg })),

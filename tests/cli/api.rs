@@ -231,7 +231,7 @@ fn answers_are_as_described_and_as_commands_print_them() {
     own.call("post", "hubs", &json!({ "address": hub.listen()[1], "mail": "ada@example.org" }));
     let mailed_code = || {
         let text = std::fs::read_to_string(&mails).ok()?;
-        Some(text.split_once("in Knack:")?.1.split_whitespace().next()?.to_owned())
+        Some(text.split_once("in the app:")?.1.split_whitespace().next()?.to_owned())
     };
     let code = until("the code is sent", mailed_code);
     assert_eq!(own.call("post", "hubs/confirm", &json!({ "code": code }))["mail_confirmed"], true);

@@ -46,7 +46,7 @@ async function look(page, name) {
  * A part of an e-mail from the hub, by default a confirmation code.
  * @param {RegExp} [pattern]
  */
-async function mailed(pattern = /in Knack:\s+(\S+)\s/) {
+async function mailed(pattern = /in the app:\s+(\S+)\s/) {
   for (const end = Date.now() + 30_000; Date.now() < end; await setTimeout(100)) {
     const code = existsSync(guild.mails) && readFileSync(guild.mails, "utf8").match(pattern)?.[1];
     if (code) return code;
@@ -118,7 +118,7 @@ test("an employer gets an e-mail about a reply while her computer is off", async
   await visit(page, "/settings");
   await page.locator("#joined-hubs").getByLabel("Your e-mail address").fill("jobs@clinic.example");
   await page.getByRole("button", { name: "Send me a code" }).click();
-  await page.getByLabel("Code from the e-mail").fill(await mailed(/To: <jobs@.*?in Knack:\s+(\S+)\s/s));
+  await page.getByLabel("Code from the e-mail").fill(await mailed(/To: <jobs@.*?in the app:\s+(\S+)\s/s));
   await look(page, "employer");
   await page.getByRole("button", { name: "Confirm the address" }).click();
   await page.getByText("You get an e-mail at jobs@clinic.example").waitFor();

@@ -34,7 +34,9 @@ fn until_the_preview(guild: &Association, effort: &mut Effort) -> Browser {
     assert!(!phone.text().contains(&name(0)), "her name comes after the code");
     effort.on(&mut phone, "invites you", 1).press("Send me a code");
     // The page's script sends the code once it is complete, and the CV once it is chosen.
-    let code = guild.mail.read(&address(0), "sign-in code").code().to_owned();
+    let mail = guild.mail.read(&address(0), "sign-in code");
+    assert!(!mail.text.contains("Knack"), "{}", mail.text);
+    let code = mail.code().to_owned();
     effort.on(&mut phone, "Enter the code", 1).fill("Code from the e-mail", &code).proceed().sees(&name(0));
     effort
         .on(&mut phone, "Let good employers find you", 1)

@@ -47,7 +47,7 @@ test("a browser that stores nothing says so, and one that refuses downloads keep
   await phone.look("stores-nothing");
 
   await phone.proceed(/not published yet/);
-  const [refused] = await Promise.all([page.waitForEvent("download"), phone.proceed(/Check that knack-sign-in\.html is among your downloads/)]);
+  const [refused] = await Promise.all([page.waitForEvent("download"), phone.proceed(/Check that sign-in-link\.html is among your downloads/)]);
   assert.ok(await refused.failure());
   await phone.look("key-file");
   const link = await page.locator("#sign-in-link").innerText();

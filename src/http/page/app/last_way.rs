@@ -211,7 +211,7 @@ impl App {
             // A page cannot learn whether a download succeeded, so the link stays on the screen.
             ("/key", true) => {
                 let headers = [
-                    (header::CONTENT_DISPOSITION.as_str(), "attachment; filename=\"knack-sign-in.html\""),
+                    (header::CONTENT_DISPOSITION.as_str(), "attachment; filename=\"sign-in-link.html\""),
                     ("knack-next", "/key?file"),
                 ];
                 (headers, Html(screens::link_file(language, key, self.gate.origin()))).into_response()
