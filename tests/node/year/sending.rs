@@ -50,6 +50,8 @@ fn a_link_of_two_thousand_bytes_can_be_tapped_wherever_it_was_written() {
     for link in [&work, &call, &place] {
         assert_eq!([&desk.target(link), &phone.target(link)], [link; 2]);
     }
+    let screen = phone.text();
+    assert!(screen.find("Accept this time") < screen.find("Join us"), "the open question is first: {screen}");
     assert!(phone.press("Accept this time").text_of("interview").contains(&place));
     phone.follow("Add to calendar");
     assert!(phone.text().replace(' ', "").contains(&format!("LOCATION:{place}")));

@@ -79,42 +79,51 @@ pub(super) async fn show(site: &Site, number: u64, form: &Form) -> Outcome {
     let button = |decision: ConditionDecision| {
         html! { button name="decision" value=(decision.as_str()) { (language.say(&format!("settle-{}", decision.as_str()))) } }
     };
+    let deciding = |at: usize, one: &JobCondition, controls: Markup| {
+        html! {
+            form.flow method="post" action={ "/hire/" (number) "/requirements" } {
+                (controls)
+                input type="hidden" name="text" value=(one.text);
+                (decided(language, one))
+                input type="hidden" name="at" value=(at);
+            }
+        }
+    };
     let body = html! {
         div.head { h1 { (title) } p { (language.say("settle-how")) } }
         (form.summary())
         @for (at, one) in advert.conditions().iter().enumerate() {
-            @let field = format!("skill-{at}");
-            form.job-form id={ "condition-" (at) } method="post" action={ "/hire/" (number) "/requirements" } {
-                input type="hidden" name="text" value=(one.text);
-                (decided(language, one))
-                input type="hidden" name="at" value=(at);
+            @let (skill, field) = (format!("skill-{at}"), format!("question-{at}"));
+            div.job-form id={ "condition-" (at) } {
                 fieldset.panel {
                     legend.label { q { (one.text) } }
                     @let compared = Vec::from_iter(advert.required.iter().filter_map(|need| advert.wording(need)).filter(|words| one.text.contains(words)));
                     @if !compared.is_empty() && one.skills.is_empty() { p.soft { (language.say("settle-compared")) ": " (compared.join(", ")) } }
                     @if one.decision == ConditionDecision::Open {
-                        (labels::picker(form, &field, "settle-skill", Wanted::Skill))
-                        p.actions { (button(ConditionDecision::Require)) (button(ConditionDecision::Interview)) (button(ConditionDecision::NotNeeded)) }
-                        @let field = format!("question-{at}");
+                        (deciding(at, one, html! {
+                            (labels::picker(form, &skill, "settle-skill", Wanted::Skill))
+                            p.actions { (button(ConditionDecision::Require)) (button(ConditionDecision::Interview)) (button(ConditionDecision::NotNeeded)) }
+                        }))
+                        // A form of its own, so that Enter in its field asks the question.
+                        @let asking = |offered: &str| deciding(at, one, html! { (question(form, &field, offered)) p.actions { (button(ConditionDecision::Ask)) } });
                         @if !has_room || !one.may_be_asked() {
                             @if form.is_faulty(&field) { p id=(field) { (form.at(&field)) } }
                         } @else if one.is_offered() {
-                            (question(form, &field, &one.text)) p.actions { (button(ConditionDecision::Ask)) }
+                            (asking(&one.text))
                         } @else {
-                            details open[form.is_faulty(&field)] {
-                                summary { (language.say("settle-own-question")) }
-                                (question(form, &field, "")) p.actions { (button(ConditionDecision::Ask)) }
-                            }
+                            details open[form.is_faulty(&field)] { summary { (language.say("settle-own-question")) } (asking("")) }
                         }
                     } @else {
-                        p.actions {
-                            span {
-                                @if let Some(question) = &one.question { (language.say("settle-ask")) ": " q { (question) } }
-                                @else if one.skills.is_empty() { (language.say(&format!("settle-{}", one.decision.as_str()))) }
-                                @else { (language.say("hire-required")) ": " (requirements::joined(language, labels, one.skills.iter())) }
+                        (deciding(at, one, html! {
+                            p.actions {
+                                span {
+                                    @if let Some(question) = &one.question { (language.say("settle-ask")) ": " q { (question) } }
+                                    @else if one.skills.is_empty() { (language.say(&format!("settle-{}", one.decision.as_str()))) }
+                                    @else { (language.say("hire-required")) ": " (requirements::joined(language, labels, one.skills.iter())) }
+                                }
+                                (button(ConditionDecision::Open))
                             }
-                            (button(ConditionDecision::Open))
-                        }
+                        }))
                     }
                 }
             }
