@@ -26,6 +26,7 @@ pub use crate::{
     page::sent::Sent,
     page::tools::simulating::said,
     page::waiting::Slow,
+    page::workspace::entrance::entrance_table,
     page::workspace::throttle::Throttle,
     public::overload::Buffer,
     public::{BehindProxy, ClientAddress},

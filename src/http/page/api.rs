@@ -72,9 +72,9 @@ use crate::{
 /// What all paths begin with.
 const ROOT: &str = "/api/v1/";
 
-pub(super) fn changes() -> impl Iterator<Item = super::routes::RouteRow> {
-    operations().into_iter().filter(|one| one.method == Method::POST).map(|one| super::routes::RouteRow {
-        is_change: true,
+pub(super) fn rows() -> impl Iterator<Item = super::routes::RouteRow> {
+    operations().into_iter().map(|one| super::routes::RouteRow {
+        is_change: one.method == Method::POST,
         path: format!("{}{}", ROOT.trim_end_matches('/'), one.path),
         access: one.access,
         marks: one.marks,

@@ -140,7 +140,7 @@ pub(super) fn of_computer() -> Vec<Route> {
         .collect()
 }
 
-/// A route of the web UI or of the API, for the test that walks them all.
+/// A route of the web UI or of the API, for the tests that walk them all.
 #[derive(Debug)]
 pub struct RouteRow {
     pub is_change: bool,
@@ -149,7 +149,7 @@ pub struct RouteRow {
     pub marks: &'static [Mark],
 }
 
-/// The routes of screens, and those of the API that change something.
+/// The routes of screens and of the API.
 #[cfg(not(target_os = "wasi"))]
 pub fn route_table() -> Vec<RouteRow> {
     let row = |Route { method, path, access, marks, .. }| RouteRow {
@@ -158,12 +158,7 @@ pub fn route_table() -> Vec<RouteRow> {
         access,
         marks,
     };
-    of_computer()
-        .into_iter()
-        .chain(super::workspace::screens())
-        .map(row)
-        .chain(super::api::changes())
-        .collect()
+    of_computer().into_iter().chain(super::workspace::screens()).map(row).chain(super::api::rows()).collect()
 }
 
 /// The router of a home's owner, who may use every route.

@@ -1,7 +1,7 @@
 //! Every route that changes something, from the program's own table: sent by each role that must be refused, from a stale page,
 //! and twice. The forms are those that a crawl finds, and `walk/samples.toml` has what is entered in them.
 
-mod samples;
+pub(super) mod samples;
 
 use std::{
     collections::{BTreeMap, BTreeSet, VecDeque},
@@ -14,7 +14,7 @@ use knackmesh_node::api::workspace::Access;
 use knackmesh_protocol::time::Timestamp;
 use url::Url;
 
-use self::samples::{Samples, action_of, renew_ticket, stale};
+use self::samples::{Samples, action_of, renew_ticket, route_of, stale};
 use super::{
     browser::forms::{Reply, Submission},
     licensing::settle,
@@ -95,6 +95,8 @@ enum Round {
 
 struct Walk<'w> {
     guild: &'w Association,
+    /// Its peer id.
+    hub: String,
     homes: [PathBuf; 2],
     routes: &'w [RouteRow],
     samples: Samples,
@@ -113,18 +115,6 @@ struct Walk<'w> {
 }
 
 impl<'w> Walk<'w> {
-    fn route(&self, url: &Url, is_change: bool) -> Option<&'w RouteRow> {
-        let segments = Vec::from_iter(url.path().split('/'));
-        let fits = |route: &&RouteRow| {
-            let own = Vec::from_iter(route.path.split('/'));
-            let is_same = |(own, sent): (&&str, &&str)| own == sent || own.starts_with('{');
-            route.is_change == is_change
-                && own.len() == segments.len()
-                && own.iter().zip(&segments).all(is_same)
-        };
-        self.routes.iter().filter(fits).min_by_key(|route| route.path.matches('{').count())
-    }
-
     fn fault(&mut self, action: &str, what: String) {
         self.faults.insert(format!("{action}: {what}"));
     }
@@ -178,10 +168,11 @@ impl<'w> Walk<'w> {
         reader.stay_signed_in(self.guild);
         let screens = self.routes.iter().filter(|route| !route.is_change && !route.path.contains('{'));
         let mut open = VecDeque::from_iter(screens.map(|route| reader.at(&route.path)));
+        open.extend(self.samples.list("unlinked").map(|page| reader.at(&page.replace("{hub}", &self.hub))));
         let (mut read, mut found) = (BTreeMap::<&str, BTreeSet<String>>::new(), Vec::<(String, Url)>::new());
         while let Some(mut url) = open.pop_front() {
             url.set_fragment(None);
-            let Some(route) = self.route(&url, false) else { continue };
+            let Some(route) = route_of(self.routes, &url, false) else { continue };
             let is_hers =
                 self.samples.is_read_by(reader.name, &route.path) && url.origin() == reader.origin.origin();
             let variants = read.entry(route.path.as_str()).or_default();
@@ -203,7 +194,8 @@ impl<'w> Walk<'w> {
 
     /// The forms of the open page, one for each action.
     fn actions(&self, browser: &Browser) -> Vec<(String, Submission)> {
-        let named = |one: Submission| Some((action_of(&self.route(&one.url, true)?.path, &one), one));
+        let named =
+            |one: Submission| Some((action_of(&route_of(self.routes, &one.url, true)?.path, &one), one));
         let mut known = BTreeSet::new();
         browser
             .submissions()
@@ -279,7 +271,7 @@ impl<'w> Walk<'w> {
         mut submission: Submission,
         round: Round,
     ) -> Option<Reply> {
-        let route = self.route(&submission.url, true)?;
+        let route = route_of(self.routes, &submission.url, true)?;
         let tries = self.tries.get(action).copied().unwrap_or_default();
         self.samples.fill(action, &mut submission, tries > 0);
         self.reached.insert(&route.path);
@@ -441,10 +433,12 @@ fn every_changing_route_refuses_other_roles_and_stale_pages_and_acts_once() {
         samples::FEED_PORT,
         feeds::feed(&[&feeds::job(1, "Welder", "Leeds", "Welding")]),
     );
-    let (mut member, samples, routes) = (guild.computer("dana", &[]), Samples::read(), route_table());
+    let (mut member, samples, mut routes) = (guild.computer("dana", &[]), Samples::read(), route_table());
+    routes.retain(|route| route.is_change || !route.path.starts_with("/api/"));
     let mut readers = seed(&guild, console, &mut member, &samples);
     let mut walk = Walk {
         guild: &guild,
+        hub: text(&guild.hub.json(&["hub", "status"])["peer_id"]),
         homes: [guild.hub.home().to_owned(), member.home().to_owned()],
         routes: &routes,
         samples,
@@ -489,6 +483,12 @@ fn every_changing_route_refuses_other_roles_and_stale_pages_and_acts_once() {
         println!("{what}: {}, and not {}", paths.len(), others.join(" "));
     }
     assert!(walk.faults.is_empty(), "{}", Vec::from_iter(walk.faults.iter().cloned()).join("\n"));
+    for page in walk.samples.list("unlinked") {
+        assert!(
+            walk.acted.contains(page.split('?').next().unwrap_or_default()),
+            "the form at {page} did nothing"
+        );
+    }
     for (what, paths) in counts {
         assert!(paths.len() >= walk.samples.number(what), "only {} routes are {what}", paths.len());
     }

@@ -18,7 +18,7 @@ use super::{founding, provider, server::Server, sessions, sign_in, throttle::QUA
 use crate::{
     api::Error,
     listener::group_of,
-    page::{form::Form, frame, routes, sent::Sent, site::Screen},
+    page::{access::Access, form::Form, frame, routes, sent::Sent, site::Screen},
     public::ClientAddress,
     words::{Language, Translate},
 };
@@ -57,6 +57,17 @@ const ENTRANCES: [(Method, &str, Handler); 11] = [
     (Method::POST, "/new/invited", |entry| Box::pin(founding::tell_invited(entry))),
     (Method::POST, "/language", |entry| Box::pin(async move { Ok(routes::with_language(&entry.form.sent)) })),
 ];
+
+/// The routes of workspaces that need no sign-in.
+pub fn entrance_table() -> Vec<routes::RouteRow> {
+    let row = |(method, path, _): (Method, &str, Handler)| routes::RouteRow {
+        is_change: method == Method::POST,
+        path: path.to_owned(),
+        access: Access::Anyone,
+        marks: &[],
+    };
+    ENTRANCES.map(row).into()
+}
 
 pub(super) fn router() -> Router<Arc<Server>> {
     let router = ENTRANCES.into_iter().fold(Router::new(), |router, (method, path, handler)| {

@@ -5,7 +5,7 @@
 
 mod account;
 mod activity;
-mod entrance;
+pub(crate) mod entrance;
 mod founding;
 pub(super) mod gate;
 mod key;

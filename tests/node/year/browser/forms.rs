@@ -1,6 +1,6 @@
 //! A page's forms as data, for a test that sends them more than once or changes them first.
 
-use axum::http::header;
+use axum::http::{Response, header};
 use url::Url;
 
 use super::{Browser, FIELDS, parse};
@@ -130,12 +130,18 @@ impl Browser {
         self.exchange(url, None)
     }
 
-    /// One request, whatever its status, without following a redirect.
-    fn exchange(&mut self, url: &Url, body: Option<(&str, String)>) -> Reply {
+    /// One request, whatever its status, without following a redirect. A body has its content type, and makes it a POST.
+    pub fn respond(&mut self, url: &Url, body: Option<(&str, String)>) -> Response<Vec<u8>> {
         let response = self.send(url, body);
-        let said = |name| response.headers().get(name).and_then(|value| value.to_str().ok());
-        let is_page = said(header::CONTENT_TYPE).is_some_and(|kind| kind.starts_with("text/html"));
+        let kind = response.headers().get(header::CONTENT_TYPE);
+        let is_page = kind.is_some_and(|kind| kind.as_bytes().starts_with(b"text/html"));
         (self.url, self.page) = (url.clone(), parse(if is_page { &response.body()[..] } else { &[] }));
+        response
+    }
+
+    fn exchange(&mut self, url: &Url, body: Option<(&str, String)>) -> Reply {
+        let response = self.respond(url, body);
+        let said = |name| response.headers().get(name).and_then(|value| value.to_str().ok());
         let main = self.page.iter().find(|one| one.tag == "main");
         let is_question = |class: &str| class.split(' ').any(|name| name == "question");
         Reply {

@@ -1,12 +1,11 @@
 //! A profile holds a marker. Everybody who is no reader tries every order, every request between peers and every route.
 
+mod peers;
+mod routes;
+
 use std::collections::BTreeSet;
 
-use knackmesh_http::internals::route_table;
-use knackmesh_node::network::{self, Event, NetworkConfig, Role, memory::MemoryNetwork};
 use knackmesh_protocol::{
-    advert::GetAdvert,
-    cell::{Cell, Epoch, Half, Path as CellPath},
     growth::Need,
     hub::{
         HubAddress,
@@ -20,30 +19,27 @@ use knackmesh_protocol::{
         rules::VISITOR_CODE_PREFIX,
         sealed::Sealed,
         series::Tombstones,
-        withdrawals,
     },
-    id::Id,
-    index_hub::{GetChanges, Position, Probe},
     limits::LEASE_MAX_MS,
-    message::{Frame, Scope},
-    notice::{Announced, Notice, NoticeRequest, Posting},
+    notice::{Announced, Notice, Posting},
     posting::Details,
     recovery::{Escrow, Recovery},
-    request::{self as peer, Kind, TypedRequest},
-    retrieval::{GetSummaries, Tag},
+    request as peer,
     role::{Role as Job, RoleDraft},
     share::FolderKey,
     vault::{Operation, SignInKey},
 };
-use serde::{Deserialize, Serialize, de::DeserializeOwned};
+use serde::de::DeserializeOwned;
 
 use super::*;
 
 const MARKER: &str = "zebrafinch";
 /// In a public profile. It shows that the requests are such as would find the other.
 const PUBLIC: &str = "goldcrest";
-/// The `.route(` calls of a hub's site. With a new one, add its path to `paths_of_site`.
-const SITE_ROUTES: usize = 38;
+
+fn has_marker(bytes: &[u8]) -> bool {
+    contains(bytes, MARKER.as_bytes())
+}
 
 /// The names of an enum's variants, which serde lists when it meets an unknown one.
 fn variants<T: DeserializeOwned + std::fmt::Debug>() -> BTreeSet<String> {
@@ -171,136 +167,13 @@ fn actions(door: &Door<'_>, signer: &SecretKey, hers: &Series) -> Vec<Action> {
     ]
 }
 
-/// A query in one stored block of DEFLATE.
-#[derive(Serialize, Deserialize)]
-struct Packed {
-    #[serde(with = "wire::bytes")]
-    deflated: Vec<u8>,
-    reach: u16,
-}
-
-#[derive(Serialize, Deserialize)]
-struct Rank {
-    cell: Cell,
-    limit: u16,
-    query: Packed,
-}
-
-impl TypedRequest for Rank {
-    const KIND: Kind = Kind::Rank;
-    type Response = ();
-}
-
-#[derive(Serialize, Deserialize)]
-struct Refresh {
-    known: BTreeSet<Tag>,
-    limit: u16,
-    query: Packed,
-}
-
-impl TypedRequest for Refresh {
-    const KIND: Kind = Kind::Refresh;
-    type Response = ();
-}
-
-fn packed() -> Packed {
-    let bytes = wire::encode(&midwives());
-    let length = u16::try_from(bytes.len()).expect("short");
-    Packed {
-        deflated: [&[1][..], &length.to_le_bytes(), &(!length).to_le_bytes(), &bytes].concat(),
-        reach: 0,
-    }
-}
-
-/// The requests of a kind by which a peer could learn of these summaries.
-fn requests(kind: Kind, door: &Door<'_>, ids: &[Id], hers: &Series) -> Vec<Vec<u8>> {
-    let cell = Cell { skill: midwife(), path: CellPath::ALL, half: Half::First, epoch: Epoch::of(now()) };
-    // It says that the sender has nothing.
-    let frame = || Frame::new(vec![0x61, 0, 0, 2, 0]).expect("a frame");
-    let reconcile = |scope| peer::Request::Reconcile { as_of: now(), frame: frame(), scope }.encode();
-    let find = |cell| peer::Request::Find { query: midwives(), limit: 20, skip: 0, cell }.encode();
-    let old = Tombstones::sign(&key(1), hers.first().sequence() - 1, now(), now().plus_ms(DAY_MS));
-    match kind {
-        Kind::Find => vec![find(None), find(Some(Box::new(cell)))],
-        Kind::Reconcile => {
-            [Scope::All, Scope::Withdrawals, Scope::Cell(Box::new(cell))].map(reconcile).into()
-        }
-        Kind::Fetch => vec![peer::Request::Fetch { ids: ids.to_vec() }.encode()],
-        Kind::Store => vec![peer::Request::Store { cells: vec![cell], items: Vec::new() }.encode()],
-        // A node answers an old tombstone with the newer summary that it holds.
-        Kind::Withdraw => vec![peer::Request::Withdraw(old.all()[0].clone()).encode()],
-        Kind::Rank => vec![Rank { cell, limit: 20, query: packed() }.to_request()],
-        Kind::Refresh => vec![Refresh { known: BTreeSet::new(), limit: 20, query: packed() }.to_request()],
-        Kind::Summaries => vec![GetSummaries { ids: ids.to_vec() }.to_request()],
-        Kind::Index => vec![Probe::default().to_request()],
-        Kind::Changes => vec![GetChanges { after: Position { epoch: 0, serial: 0 } }.to_request()],
-        Kind::Notices => vec![NoticeRequest::Fetch { ids: ids.to_vec() }.to_request()],
-        Kind::Withdrawals => vec![withdrawals::Request::Compare(frame()).to_request()],
-        Kind::Advert => vec![GetAdvert::new(ids[0]).to_request()],
-        Kind::Hub => vec![door.signed(&key(99), Action::Search(search())).to_request()],
-        // These are for the node's owner, as a holder, an employer, an issuer or a log. None names a query or a summary.
-        Kind::Inquire
-        | Kind::Letter
-        | Kind::Recall
-        | Kind::Team
-        | Kind::Survey
-        | Kind::Log
-        | Kind::Sealed
-        | Kind::Apply
-        | Kind::Application
-        | Kind::Attachment
-        | Kind::LastMessage
-        | Kind::Resend
-        | Kind::Moved
-        | Kind::Forget
-        | Kind::Pickup
-        | Kind::Enrol
-        | Kind::Copies
-        | Kind::Reissue
-        | Kind::Staff => Vec::new(),
-    }
-}
-
-/// What a hub answers to a node with this key.
-fn answers_to_peer(hub: &Knack, seed: u8, requests: Vec<Vec<u8>>) -> Vec<Vec<u8>> {
-    let (peer, addresses) = (node_of(&keys_of(hub).node), hub.listen().to_vec());
-    let config =
-        NetworkConfig { key_seed: [seed; 32], discovery: false, upnp: false, ..NetworkConfig::default() };
-    world::block_on(async {
-        let started = world::simulation().with(|all: &mut MemoryNetwork| all.start(config, &Role::Peer, now));
-        let ((network, mut events), mut answers) = (started.expect("a network"), Vec::new());
-        for bytes in requests {
-            let (peer, addresses) = (peer.clone(), addresses.clone());
-            network.send(network::Command::Request { token: 1, peer, addresses, bytes }).await.expect("sent");
-            answers.push(loop {
-                if let Event::Response { result, .. } = events.recv().await.expect("an event") {
-                    break result.expect("a response");
-                }
-            });
-        }
-        answers
-    })
-}
-
-fn paths_of_site(view: &str) -> Vec<String> {
-    let sources = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/http");
-    let files = fs::read_dir(sources.join("hub")).expect("a folder").flatten().map(|entry| entry.path());
-    let texts = files.chain([sources.join("check.rs")]).filter_map(|file| fs::read_to_string(file).ok());
-    assert_eq!(texts.map(|text| text.matches(".route(").count()).sum::<usize>(), SITE_ROUTES);
-    let paths = "/ /about /join /workspace.js /privacy /imprint /rules /style.css /logo.png /hub/2 /.well-known/knack \
-        /brand.css /healthz /jobs /jobs/* /jobs.rss /sitemap.xml /robots.txt /report /hire /check /case/* /hide/* /unsubscribe/* \
-        /no-certificates/* /alerts/stop/* /app /app/ /app/* /app/files/* /app/offline.js /app/manifest.json /c/* /c/*/file \
-        /c/*/status /my/* /status/*/* /status-lists/*";
-    paths
-        .split_whitespace()
-        .map(|path| format!("{}?q=midwife&profile={view}", path.replace('*', view)))
-        .collect()
-}
-
 #[test]
 #[virtual_time]
 fn no_order_request_route_or_disk_gives_a_profile_to_anybody_but_a_reader() {
-    let (guild, mut console) = Association::found();
+    let (mut guild, _console) = Association::found();
+    // The site is a wallet server too, so that it has all routes.
+    fs::write(guild.hub.home().join("wallets.toml"), format!("url = '{}'", guild.url(""))).expect("written");
+    guild.restart();
     let mut partner = hubs::plain(1, "Sample Union");
     partner.json(&["hub", "partner", &guild.domain()]);
     guild.hub.json(&["hub", "partner", &hubs::domain(1)]);
@@ -315,8 +188,6 @@ fn no_order_request_route_or_disk_gives_a_profile_to_anybody_but_a_reader() {
     door.publish(&ada, &hers, None);
     door.publish(&bea, &public, None);
     index.knows(1);
-    let ids = [&hers, &public].map(|series| series.leases[0].current(now()).expect("a lease").id());
-    let has_marker = |bytes: &[u8]| contains(bytes, MARKER.as_bytes());
 
     // A reader gets her, directly and through its own hub.
     let through = Door { hub: &partner, number: 1 };
@@ -336,6 +207,20 @@ fn no_order_request_route_or_disk_gives_a_profile_to_anybody_but_a_reader() {
     let barred = door.enter(52, "Sample Agency", &["--name", "Sample Agency"]);
     guild.hub.json(&["hub", "organisation", "Sample Agency", "--bar", "--reason", "A sample reason."]);
     let school = door.enter(54, "Sample College", &["--name", "Sample College", "--school"]);
+
+    // Before the orders, which end memberships.
+    let leases = [&hers, &public].map(|series| series.leases[0].current(now()).expect("a lease").clone());
+    for (who, signer, node) in [
+        ("a stranger", 22, 22),
+        ("a member", 20, 20),
+        ("a visitor", 21, 21),
+        ("an unconfirmed organisation", 50, 51),
+        ("a barred organisation", 52, 53),
+        ("the node of a reader", 41, 41),
+    ] {
+        peers::ask_everything(&door, who, &key(signer), node, &leases);
+    }
+
     let all = [
         ("a stranger", key(22)),
         ("a member", key(20)),
@@ -366,38 +251,8 @@ fn no_order_request_route_or_disk_gives_a_profile_to_anybody_but_a_reader() {
         assert_eq!(sent, declared, "add the new action to `actions`");
     }
 
-    // A stranger's node, and that of a reader.
-    let kinds = variants::<peer::Request>()
-        .into_iter()
-        .map(|name| Kind::of(&[&[0xa1][..], &wire::encode(&name), &[0xf6]].concat()).expect("a kind"));
-    let asked = Vec::from_iter(kinds.flat_map(|kind| requests(kind, &door, &ids, &hers)));
-    for seed in [23, 41] {
-        let answers = answers_to_peer(&guild.hub, seed, asked.clone());
-        assert!(answers.iter().all(|bytes| !has_marker(bytes) && !contains(bytes, &ids[0].0)));
-        let finds =
-            answers.iter().filter(|bytes| contains(bytes, PUBLIC.as_bytes()) || contains(bytes, &ids[1].0));
-        assert!(finds.count() >= 6);
-    }
-
-    let view = ada.public().to_string();
-    let mut visitor = Browser::open(&guild.url("/"));
-    assert!(!visitor.crawl().values().any(|page| has_marker(page)));
-    for path in paths_of_site(&view) {
-        assert!(!has_marker(&visitor.file_at(&guild.url(&path))), "{path}");
-    }
-    let mut desk = guild.open_workspace(&mut console, "Sample Hospital", RECRUITER, false);
-    guild.hub.json(&["hub", "readers", "Sample Hospital", "--hires", "no"]);
-    desk.go(&guild.work("/hire/new")).fill("Job advert", twins::ADVERT).press("Read the advert");
-    desk.press("Save and find matches");
-    desk.go(&guild.work("/find")).fill("Job title or skills", "midwife").press("Search").sees(PUBLIC);
-    assert!(!desk.crawl().values().any(|page| has_marker(page)));
-    for route in route_table().iter().filter(|route| !route.is_change) {
-        for value in ["1", view.as_str()] {
-            let parts = route.path.split('/').map(|part| if part.starts_with('{') { value } else { part });
-            let path = Vec::from_iter(parts).join("/");
-            assert!(!has_marker(&desk.file_at(&guild.work(&path))), "{path}");
-        }
-    }
+    routes::ask_everything(&guild, [ada.public(), bea.public()]);
+    assert!(has_marker(&wire::encode(&door.order(&clinic, read()))), "she was there to be found");
 
     // Not even her withdrawal leaves the hub.
     assert!(has_on_disk(guild.hub.home(), MARKER.as_bytes()));

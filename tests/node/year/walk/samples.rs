@@ -2,6 +2,7 @@
 
 use std::sync::atomic::{AtomicU64, Ordering};
 
+use knackmesh_http::internals::RouteRow;
 use toml::{Table, Value};
 use url::Url;
 
@@ -105,6 +106,17 @@ fn entered(value: &Value) -> String {
 
 fn covers(entry: &str, action: &str) -> bool {
     action.strip_prefix(entry).is_some_and(|rest| rest.is_empty() || rest.starts_with(' '))
+}
+
+/// The route that answers an address.
+pub fn route_of<'r>(routes: &'r [RouteRow], url: &Url, is_change: bool) -> Option<&'r RouteRow> {
+    let segments = Vec::from_iter(url.path().split('/'));
+    let fits = |route: &&RouteRow| {
+        let own = Vec::from_iter(route.path.split('/'));
+        let is_same = |(own, sent): (&&str, &&str)| own == sent || own.starts_with('{');
+        route.is_change == is_change && own.len() == segments.len() && own.iter().zip(&segments).all(is_same)
+    };
+    routes.iter().filter(fits).min_by_key(|route| route.path.matches('{').count())
 }
 
 /// A word, and no number or name of one item.
