@@ -14,10 +14,11 @@ use knackmesh_protocol::{
     id::NodeId,
     key::{PublicKey, SecretKey},
     limits::{HUB_SILENT_WAIT_MS, HUB_SUMMARIES_MAX, HUBS_ASKED_AT_ONCE},
-    peer::{Rounds, delivered_by},
+    peer::{Rounds, delivered_by, points_of},
     signed::Signed,
     summary::Summary,
     time::Timestamp,
+    vocabulary::Vocabulary,
 };
 use tokio::{
     sync::Semaphore,
@@ -35,6 +36,7 @@ use crate::{
         },
     },
     clock::now,
+    taxonomies,
 };
 
 /// How long a hub has to say whether some profiles still stand.
@@ -56,6 +58,7 @@ pub(super) struct Reader {
     root: SecretKey,
     connected: Vec<String>,
     turns: Semaphore,
+    vocabulary: Vocabulary,
 }
 
 /// What came of asking one [`Source`].
@@ -106,7 +109,7 @@ impl Hubs<'_> {
             sources.push(Source { hub: HubAddress::of(partner.node), label: partner.label, via, was_silent });
         }
         let (root, turns) = (self.client.home()?.keys()?.root, Semaphore::new(HUBS_ASKED_AT_ONCE));
-        Ok(Reader { sources, root, connected, turns })
+        Ok(Reader { sources, root, connected, turns, vocabulary: taxonomies::vocabulary(self.client.home()?) })
     }
 
     async fn ask_source(
@@ -241,7 +244,8 @@ impl Hubs<'_> {
                     Ok(_) => HubOutcome::Unreachable,
                     Err(outcome) => outcome,
                 };
-                rounds.settle(share, profiles.len(), read.outcome == HubOutcome::Complete);
+                let points = points_of(&profiles, &search.query, &reader.vocabulary, now());
+                rounds.settle(share, &points, read.outcome == HubOutcome::Complete);
                 reading.profiles.append(&mut profiles);
             }
         }

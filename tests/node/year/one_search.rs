@@ -1,8 +1,19 @@
 //! One search of an employer's hubs and their partners: who is found, which hubs are named, and who leaves the lists.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use knackmesh::Client;
+use knackmesh::{Client, operations::GetPublication};
+use knackmesh_protocol::{
+    consent::{Consent, Present},
+    id::NodeId,
+    key::SecretKey,
+    limits::LEASE_MAX_MS,
+    query::parse,
+    ranking,
+    signed::Signed,
+    summary::{Reach, Summary},
+    vocabulary::Vocabulary,
+};
 use serde_json::{Value, json};
 
 use super::{licensing::settle, *};
@@ -68,6 +79,17 @@ fn was_seen(member: &Knack) -> bool {
     !world::block_on(client.publication().seen_by()).expect("a list").is_empty()
 }
 
+fn points_of(member: &Knack, query: &str) -> i64 {
+    let client = Client::open(member.home()).expect("a home");
+    let content = world::block_on(client.call(GetPublication)).expect("a state").published.expect("a profile");
+    let (key, vocabulary) = (SecretKey::from_seed([1; 32]), Vocabulary::standard());
+    let consent = Consent::give(key.public(), content, Present::Ask, now(), LEASE_MAX_MS).expect("a consent");
+    let reach = Reach::Direct(NodeId::of(&key.public()));
+    let summary = Summary::new(&Signed::sign(consent, &key), 1, reach, now()).expect("a summary");
+    let query = parse(query, &vocabulary, now()).expect("a query").query;
+    ranking::score(&query, &summary, &ranking::stated_for_anyone(&summary), &vocabulary, now()).points
+}
+
 fn save_job(employer: &Knack) {
     let advert = employer.file("advert.txt");
     fs::write(&advert, ADVERT).expect("written");
@@ -85,7 +107,7 @@ fn matches(employer: &Knack) -> Value {
 #[test]
 #[virtual_time]
 fn twelve_hubs_give_the_best_of_all_and_name_the_silent_and_the_refusing_one() {
-    const QUERY: &str = "rust OR python OR sql";
+    const QUERY: &str = "rust AND python AND sql";
     knackmesh::descriptors::raise();
     let (guild, mut console) = Association::numbered(0, "Sample Guild 0");
     let mut partners =
@@ -93,10 +115,11 @@ fn twelve_hubs_give_the_best_of_all_and_name_the_silent_and_the_refusing_one() {
     let all = Vec::from_iter([&guild.hub].into_iter().chain(&partners));
     (1..).zip(&all[1..]).for_each(|(number, hub)| become_partners((all[0], 0), (*hub, number)));
     let members = Vec::from_iter((0..54).map(|at| {
+        // Three people at three hubs are equal, and the best 20 and the best 50 both end among equals.
         let levels = [
-            format!("rust={}", 1 + at % 5),
-            format!("python={}", 1 + at / 5 % 5),
-            format!("sql={}", 1 + at / 25),
+            format!("rust={}", 1 + at / 3 % 3),
+            format!("python={}", 1 + at / 9 % 3),
+            format!("sql={}", 1 + at / 27),
         ];
         member(all[at % 10], &Vec::from_iter(levels.iter().flat_map(|claim| ["--claim", claim])))
     }));
@@ -131,14 +154,17 @@ fn twelve_hubs_give_the_best_of_all_and_name_the_silent_and_the_refusing_one() {
     }
     assert!(!again.contains("see your organisation's name"), "that is said once: {again}");
 
-    // With all 54 in hand, the searcher ranks them as one index does.
-    let whole = works.json(&["query", QUERY, "--top", "200"]);
-    let (scores, views) = (column(&whole["results"], "score"), column(&whole["results"], "view"));
-    assert_eq!((views.len(), &scores[..20]), (54, &column(&report["results"], "score")[..]));
-    let undisputed = scores.iter().take_while(|score| **score != scores[19]).count();
-    assert!(views[..undisputed].iter().all(|view| column(&report["results"], "view").contains(view)));
-    let delivered = views.iter().zip(&scores).filter(|(view, _)| seen.contains(&text(view)));
-    assert!(delivered.map(|(_, score)| score).eq(&scores[..50]));
+    // The ranking of what the members' own homes say that they published: no hub, index or round has a part in it.
+    let points = BTreeMap::from_iter(members.iter().map(|one| (one.view(), points_of(one, QUERY))));
+    let mut best = Vec::from_iter(points.values().copied());
+    best.sort_unstable_by(|one, other| other.cmp(one));
+    let found = Vec::from_iter(column(&report["results"], "view").iter().map(|view| points[&text(view)]));
+    assert_eq!(found, best[..20], "equals may take each other's places");
+    let mut delivered = Vec::from_iter(seen.iter().map(|view| points[view]));
+    delivered.sort_unstable_by(|one, other| other.cmp(one));
+    assert_eq!(delivered, best[..50]);
+    let distinct = BTreeSet::from_iter(&best[..20]).len();
+    assert!((4..=7).contains(&distinct) && best[49] > best[53], "there are ties and spread: {best:?}");
 
     desk.go(&guild.work("/find")).fill("Job title or skills", "python").press("Search");
     assert_eq!(desk.go(&guild.work("/find/1?page=3")).results_with(""), 10);
@@ -227,6 +253,14 @@ fn a_close_match_precedes_partial_ones_with_more_points_and_search_filters_by_pa
     assert_eq!(desk.fill("#pay", "70,000 GBP").press("Search").results_with(""), 2);
     assert_eq!(desk.fill("#pay", "60,000 GBP").press("Search").results_with(""), 1);
     desk.fill("#pay", "plenty").expect_refusal().press("Search").sees("Enter an amount with its currency");
+
+    // A job keeps the search's filters, also through an edit, until they are removed.
+    let (job, edit) = (guild.work("/hire/1?tab=matches"), guild.work("/hire/1/edit"));
+    desk.fill("#pay", "60,000 GBP").press("Search").press("Save as a job");
+    desk.go(&job).sees("Matches 1").sees("Full-time pay, up to: ");
+    desk.go(&edit).fill("#title", "Developer").press("Save").go(&job).sees("Matches 1");
+    desk.go(&edit).tick("Remove the filters").press("Save").go(&job).sees("Matches 2");
+    assert!(!desk.text().contains("Full-time pay"));
 }
 
 #[test]
@@ -255,6 +289,7 @@ fn cards_are_no_results_and_only_an_unconfirmed_searcher_gets_them() {
         let report = outcome.json();
         assert_eq!((&report["results"], &report["unconfirmed"]), (&json!([]), &json!(true)));
         assert_eq!(column(&report["cards"], "label"), ["Sample Guild"]);
+        assert_eq!(column(&report["hubs"], "matched"), [0], "a card is no person");
         assert_eq!(column(&report["cards"][0]["cards"], "region"), ["GB"; 5]);
         assert!(home.run(&["query", "nurse"]).stderr.contains("no hub has confirmed you"));
         let nobody = home.json(&["query", "rust"]);
@@ -270,6 +305,7 @@ fn cards_are_no_results_and_only_an_unconfirmed_searcher_gets_them() {
     assert_eq!(column(&connected.json(&["query", "nurse"])["cards"], "label"), ["Sample Guild"]);
     let report = employer(&hub, "Sample Works").json(&["query", "nurse"]);
     assert_eq!((column(&report["results"], "view").len(), &report["cards"]), (5, &json!([])));
+    assert_eq!(column(&report["hubs"], "matched"), [5], "nobody counts twice");
 }
 
 #[test]

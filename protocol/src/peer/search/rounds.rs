@@ -2,16 +2,19 @@
 //!
 //! Specification: `spec/hub-federation.md`, "One search".
 
-use std::cmp::Reverse;
+use std::{cmp::Reverse, collections::BTreeSet};
 
 use crate::{
     hub::request::Found,
     id::NodeId,
-    limits::LEADS_MAX,
+    limits::{LEADS_MAX, SUMMARY_IDS_MAX},
     published,
+    query::Query,
+    ranking::{self, Ranker},
     signed::{self, Kept, Signed},
     summary::Summary,
     time::Timestamp,
+    vocabulary::Vocabulary,
     wire,
 };
 
@@ -19,12 +22,12 @@ use crate::{
 #[derive(Clone, Debug)]
 pub struct Rounds {
     offers: Vec<Offer>,
-    /// How many profiles are still to be delivered.
     wanted: usize,
 }
 
 #[derive(Clone, Debug)]
 struct Offer {
+    /// Descending. They are the hub's word until it delivers.
     best: Vec<u32>,
     delivered: usize,
     is_closed: bool,
@@ -54,28 +57,35 @@ impl Rounds {
 
     /// What to ask for next; empty when the round is over. Hubs with equal scores take turns.
     pub fn shares(&self) -> Vec<Share> {
-        let mut open = Vec::new();
-        for (hub, offer) in self.offers.iter().enumerate().filter(|(_, offer)| !offer.is_closed) {
-            let left = offer.best.iter().enumerate().skip(offer.delivered);
-            open.extend(left.map(|(place, points)| (Reverse(*points), place, hub)));
+        let mut places = Vec::new();
+        for (hub, offer) in self.offers.iter().enumerate() {
+            let standing = if offer.is_closed { offer.delivered } else { offer.best.len() };
+            let best = offer.best.iter().take(standing).enumerate();
+            places.extend(best.map(|(place, points)| (Reverse(*points), place, hub)));
         }
-        open.sort_unstable();
-        open.truncate(self.wanted);
+        places.sort_unstable();
+        places.truncate(self.wanted);
         let share = |(hub, offer): (usize, &Offer)| {
-            let take = u16::try_from(open.iter().filter(|(.., of)| *of == hub).count()).ok()?;
+            let open = places.iter().filter(|(_, place, of)| *of == hub && *place >= offer.delivered);
+            let take = u16::try_from(open.count()).ok()?;
             (take > 0).then_some(Share { hub, skip: u16::try_from(offer.delivered).ok()?, take })
         };
         self.offers.iter().enumerate().filter_map(share).collect()
     }
 
-    /// Counts the profiles that a hub has delivered for its share. Unless it `goes_on`, the next best take the place of its others.
-    pub fn settle(&mut self, share: Share, delivered: usize, goes_on: bool) {
-        let delivered = delivered.min(share.take.into());
-        self.wanted = self.wanted.saturating_sub(delivered);
-        if let Some(offer) = self.offers.get_mut(share.hub) {
-            offer.delivered += delivered;
-            offer.is_closed = !goes_on || delivered == 0;
+    /// Takes the searcher's own [`points_of`] the profiles that a hub has delivered for its share. A hub sends its best first, so
+    /// each caps all that it has stated from there on. Unless it `goes_on`, the next best take the place of its others.
+    pub fn settle(&mut self, share: Share, points: &[u32], goes_on: bool) {
+        let Some(offer) = self.offers.get_mut(share.hub) else { return };
+        let take = usize::from(share.take);
+        let (mut own, mut cap) = (points.iter().take(take), u32::MAX);
+        for stated in offer.best.iter_mut().skip(offer.delivered) {
+            cap = own.next().map_or(cap, |points| cap.min(*points));
+            *stated = cap.min(*stated);
         }
+        offer.delivered += points.len().min(take);
+        // So many fit into any answer.
+        offer.is_closed = !goes_on || points.len() < take.min(SUMMARY_IDS_MAX);
     }
 
     /// Whether a hub that still delivers has profiles beyond those.
@@ -93,14 +103,34 @@ pub fn delivered_by(hub: &NodeId, found: &Found, is_host: bool, now: Timestamp) 
         true => envelopes.into_iter().flat_map(wire::decode_kept).map(|Kept(one)| one).collect(),
         false => signed::decode_all::<Summary>(&envelopes).into_iter().flatten().collect(),
     };
+    let mut ids = BTreeSet::new();
     summaries.retain(|one| {
         let summary = one.body();
         summary.reach().node() == hub
             && summary.is_current(now)
             && !summary.is_card()
+            && ids.insert(one.id())
             && (is_host || published::verify(summary).is_ok())
     });
     summaries
+}
+
+/// The points that a hub must state for each of these profiles.
+pub fn points_of(
+    profiles: &[Signed<Summary>],
+    query: &Query,
+    vocabulary: &Vocabulary,
+    now: Timestamp,
+) -> Vec<u32> {
+    let ranker = Ranker::new(query, vocabulary, now);
+    let points = |profile: &Summary| {
+        let stated = ranking::stated_for_anyone(profile);
+        match ranking::matches(query, profile, &stated, vocabulary) {
+            true => u32::try_from(ranker.points(profile, &stated).max(0)).unwrap_or(u32::MAX),
+            false => 0,
+        }
+    };
+    profiles.iter().map(Signed::body).map(points).collect()
 }
 
 #[cfg(test)]
@@ -121,10 +151,27 @@ mod tests {
     fn a_hub_that_does_not_deliver_gives_way_to_the_next_best() {
         let mut rounds = Rounds::new([vec![9, 9, 9], vec![8, 7, 3], vec![6, 2]], 4);
         let shares = rounds.shares();
-        rounds.settle(shares[0], 0, false);
-        rounds.settle(shares[1], 1, true);
+        rounds.settle(shares[0], &[], false);
+        rounds.settle(shares[1], &[8], true);
         assert_eq!(taken(&rounds), [(1, 1, 2), (2, 0, 1)]);
-        rounds.shares().into_iter().for_each(|share| rounds.settle(share, 100, true));
+        rounds.shares().into_iter().for_each(|share| rounds.settle(share, &[9; 100], true));
         assert_eq!((taken(&rounds), rounds.has_more()), (Vec::new(), true));
+    }
+
+    #[test]
+    fn a_hub_that_overstates_keeps_only_the_places_that_its_profiles_earn() {
+        let mut rounds = Rounds::new([vec![99; 6], vec![8, 7, 3], vec![6, 2]], 4);
+        assert_eq!(taken(&rounds), [(0, 0, 4)]);
+        rounds.settle(rounds.shares()[0], &[9, 4, 4, 4], true);
+        assert_eq!(taken(&rounds), [(1, 0, 2), (2, 0, 1)]);
+        rounds.shares().into_iter().for_each(|share| rounds.settle(share, &[8, 7], true));
+        assert!(rounds.shares().is_empty());
+    }
+
+    #[test]
+    fn a_hub_cannot_hold_its_places_by_delivering_one_at_a_time() {
+        let mut rounds = Rounds::new([vec![99; 6], vec![8, 7, 3]], 3);
+        rounds.settle(rounds.shares()[0], &[9], true);
+        assert_eq!(taken(&rounds), [(1, 0, 2)]);
     }
 }
