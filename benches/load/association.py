@@ -72,7 +72,7 @@ class Association:
         size, link = self.size, self.set_up()
         trades, own = members.occupations(self.hub), len(members.TITLES)
         with self.hub.up() as node:
-            joined = members.join(self.site, link.split("#")[1], size.members, trades)
+            joined = members.join(self.site, link.split("#")[1], range(size.members), trades)
             node.settle()
             employer = self.workspace(0)
             for trade in trades[:own]:

@@ -2,6 +2,7 @@
 
 import random
 import time
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
@@ -13,13 +14,14 @@ TITLES = ["accountant", "cook", "electrician", "receptionist", "welder"]
 OCCUPATIONS = 500
 LEASE_MS = 7 * 86_400_000
 Record = dict[str, Any]
+Hiding = Callable[[int], list[str] | None]
 
 
-def occupations(home: Home) -> list[Record]:
+def occupations(home: Home, count: int = OCCUPATIONS) -> list[Record]:
     """ESCO occupations with their skills, the most frequent first."""
     ids = (Path(__file__).parents[2] / "protocol/occupations/ids.txt").read_text().split()
     names = TITLES + [f"http://data.europa.eu/esco/occupation/{one}" for one in ids]
-    return [home.json("skill", "show", name) for name in names[:OCCUPATIONS]]
+    return [home.json("skill", "show", name) for name in names[:count]]
 
 
 def content(draw: random.Random, trades: list[Record]) -> Record:
@@ -39,6 +41,14 @@ def content(draw: random.Random, trades: list[Record]) -> Record:
 def sign(key: Ed25519PrivateKey, domain: str, statement: Record) -> Record:
     body = cbor2.dumps(statement, canonical=True)
     return {"body": body, "signature": key.sign(f"knackmesh/1 {domain}\0".encode() + body)}
+
+
+def base58(data: bytes) -> str:
+    number, digits = int.from_bytes(data, "big"), ""
+    while number:
+        number, digit = divmod(number, 58)
+        digits = "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz"[digit] + digits
+    return "1" * (len(data) - len(data.lstrip(b"\0"))) + digits
 
 
 def exchange(site: Browser, request: object) -> Record:
@@ -70,22 +80,31 @@ class Member:
     def opening(self, info: Record, code: str) -> Record:
         return {"open": {"code": code, "node": info["address"]["node"][:-32] + self.view}}
 
-    def deposit(self, info: Record, profile: Record) -> Record:
+    def deposit(self, info: Record, profile: Record, hidden: list[str] | None = None) -> Record:
+        """For everybody; with `hidden`, for confirmed employers but those of these names."""
         now, reach = int(time.time() * 1000), {"direct": info["address"]["node"]}
         lease = {"view": self.view, "sequence": now - 1, "issued": now, "expires": now + LEASE_MS, "reach": reach}
         lease |= {"format": 2, "content": profile, "present": "ask", "consent": bytes(32)}
-        return {"deposit": {"leases": [sign(self.key, "summary", lease)], "tombstones": [self.tombstone(now)]}}
+        deposit: Record = {"tombstones": [self.tombstone(now)]}
+        if hidden is None:
+            return {"deposit": deposit | {"leases": [sign(self.key, "summary", lease)]}}
+        signed = sign(self.key, f"summary for {base58(info['address']['node'])}", lease) | {"restricted": True}
+        if hidden:
+            hide_list = {"view": self.view, "issued": now, "entries": [{"name": name} for name in hidden]}
+            deposit["hidden"] = sign(self.key, "hub hide list", hide_list | {"allows_agencies": False})
+        return {"deposit": deposit | {"leases": [signed], "partners": True}}
 
     def tombstone(self, now_ms: int) -> Record:
         return sign(self.key, "tombstone", {"view": self.view, "ceiling": now_ms, "issued": now_ms, "until": now_ms + LEASE_MS})
 
 
-def join(site: Browser, code: str, count: int, trades: list[Record]) -> list[Member]:
-    draw, joined = random.Random(7), []
-    for number in range(count):
-        if number % 500 == 0:
+def join(site: Browser, code: str, numbers: range, trades: list[Record], hidden: Hiding = lambda _: None) -> list[Member]:
+    """`hidden` gives the argument of `Member.deposit` for each of the members' `numbers`."""
+    draw, joined = random.Random(7 + numbers.start), []
+    for number in numbers:
+        if (number - numbers.start) % 500 == 0:
             info = ask(site, "info")["info"]
         joined.append(member := Member(draw.randbytes(32)))
-        for action in (member.opening(info, code), member.deposit(info, content(draw, trades))):
+        for action in (member.opening(info, code), member.deposit(info, content(draw, trades), hidden(number))):
             ask(site, member.order(info, action))
     return joined

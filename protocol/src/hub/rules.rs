@@ -326,6 +326,7 @@ pub struct Hub {
     gateway: gateway::Gateway,
     followers: followers::Followers,
     hiding: hiding::Cache,
+    lists: readers::ListCache,
     /// Verified orders, by mailbox.
     members: Turns,
     /// Orders in a member's name that did not verify, by party.
@@ -349,6 +350,7 @@ impl Hub {
             gateway: gateway::Gateway::default(),
             followers: followers::Followers::default(),
             hiding: hiding::Cache::default(),
+            lists: readers::ListCache::default(),
             members: Turns::default(),
             forgers: Turns::default(),
             strangers: Turns::default(),

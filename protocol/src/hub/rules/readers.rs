@@ -2,7 +2,10 @@
 //!
 //! Specification: `spec/hub-audience.md`.
 
-use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::{Arc, Mutex, PoisonError},
+};
 
 use super::{
     Failure, Hub, Result, admission, bars,
@@ -14,14 +17,14 @@ use crate::{
     hub::{
         audience::median_pay,
         directory::{Blocklist, Hires, Organisation},
-        moderation::{OrganisationRecord, Status},
+        moderation::{OrganisationRecord, Partner, Status},
         request::{Denial, Response},
         storage::Storage,
         succession::Succession,
     },
     id::NodeId,
     key::{Did, PublicKey},
-    limits::{OUTLOOK_JOBS_MAX, OUTLOOK_JOBS_MIN},
+    limits::{OUTLOOK_JOBS_MAX, OUTLOOK_JOBS_MIN, PARTNERS_MAX},
     notice::Announced,
     skill::SkillId,
     time::Timestamp,
@@ -82,17 +85,24 @@ pub(super) struct Identity {
 /// What a partner's lists say.
 #[derive(Default)]
 struct Lists {
+    /// When its directory and its manifest were signed.
+    issued: (Option<Timestamp>, Option<Timestamp>),
+    /// Of the directory.
+    expires: Option<Timestamp>,
     confirmed: BTreeMap<Did, Organisation>,
     successors: Vec<Succession>,
 }
 
-/// The directories, each of which is decoded once.
+/// The partners' lists as they were last decoded, so that a read does not cost the length of a directory.
+#[derive(Default)]
+pub(super) struct ListCache(Mutex<BTreeMap<PublicKey, Arc<Lists>>>);
+
+/// What the hub and its partners know of organisations.
 pub(super) struct Lookup<'a> {
     hub: &'a Hub,
     storage: &'a dyn Storage,
     now: Timestamp,
     successors: Vec<Succession>,
-    partners: BTreeMap<PublicKey, Lists>,
 }
 
 /// A partner that confirms an organisation: its key and name, and its entry.
@@ -115,38 +125,44 @@ fn add_earlier(earlier: &mut BTreeSet<Did>, did: &Did, successors: &[Succession]
 
 impl<'a> Lookup<'a> {
     pub fn new(hub: &'a Hub, storage: &'a dyn Storage, now: Timestamp) -> Result<Self> {
-        Ok(Lookup { hub, storage, now, successors: succession::all(storage)?, partners: BTreeMap::new() })
+        Ok(Lookup { hub, storage, now, successors: succession::all(storage)? })
     }
 
-    fn lists(&mut self, partner: PublicKey) -> Result<&Lists> {
-        let vacant = match self.partners.entry(partner) {
-            Entry::Occupied(known) => return Ok(known.into_mut()),
-            Entry::Vacant(vacant) => vacant,
-        };
-        let mut lists = Lists::default();
-        if let Some(signed) = self.hub.directory(self.storage, &partner)?
-            && self.now < signed.body().expires()
-        {
+    fn lists(&self, key: PublicKey, partner: &Partner) -> Result<Arc<Lists>> {
+        let mut cache = self.hub.lists.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let issued = (partner.issued, partner.manifest);
+        if let Some(known) = cache.get(&key).filter(|known| known.issued == issued) {
+            return Ok(known.clone());
+        }
+        let mut lists = Lists { issued, ..Lists::default() };
+        if let Some(signed) = self.hub.directory(self.storage, &key)? {
             let confirmed = signed.body().organisations.iter().filter(|one| one.confirmed);
             lists.confirmed = confirmed.map(|one| (one.did.clone(), one.clone())).collect();
+            lists.expires = Some(signed.body().expires());
         }
-        if let Some(signed) = self.hub.manifest(self.storage, &partner)? {
+        if let Some(signed) = self.hub.manifest(self.storage, &key)? {
             lists.successors.clone_from(&signed.body().successors);
         }
-        Ok(vacant.insert(lists))
+        // Some are former partners.
+        if cache.len() > 2 * PARTNERS_MAX {
+            cache.clear();
+        }
+        let lists = Arc::new(lists);
+        cache.insert(key, lists.clone());
+        Ok(lists)
     }
 
     /// What the hub and its partners know of a DID.
-    fn find(&mut self, did: &Did) -> Result<(Identity, Option<OrganisationRecord>, Vec<Confirmation>)> {
+    fn find(&self, did: &Did) -> Result<(Identity, Option<OrganisationRecord>, Vec<Confirmation>)> {
         let record = organisations::load(self.storage, did)?;
         let (mut earlier, mut confirmations) = (BTreeSet::new(), Vec::new());
         let mut entries = Vec::from_iter(record.as_ref().map(organisations::entry));
         add_earlier(&mut earlier, did, &self.successors);
         for partner in partners::confirming(self.storage, did)? {
             let Some(key) = partner.key() else { continue };
-            let lists = self.lists(key)?;
+            let lists = self.lists(key, &partner)?;
             add_earlier(&mut earlier, did, &lists.successors);
-            if let Some(entry) = lists.confirmed.get(did) {
+            if let Some(entry) = lists.confirmed.get(did).filter(|_| Some(self.now) < lists.expires) {
                 entries.push(entry.clone());
                 // A lost key stays listed for its certificates.
                 if lists.successors.iter().all(|one| one.old != *did) {
@@ -168,14 +184,14 @@ impl<'a> Lookup<'a> {
         Ok((identity, record, confirmations))
     }
 
-    pub fn identity(&mut self, did: &Did) -> Result<Identity> {
+    pub fn identity(&self, did: &Did) -> Result<Identity> {
         let current =
             crate::hub::succession::latest(&self.successors, did).map_or(did, |last| &last.new).clone();
         Ok(self.find(&current)?.0)
     }
 
     /// The hub's own decision comes first. Its invitation alone decides nothing.
-    fn reader(&mut self, did: &Did) -> Result<Option<Reader>> {
+    fn reader(&self, did: &Did) -> Result<Option<Reader>> {
         let storage = self.storage;
         if bars::covers(storage, did)? {
             return Ok(None);
@@ -215,11 +231,12 @@ impl<'a> Lookup<'a> {
     }
 
     /// Every reader. An organisation may have several DIDs.
-    pub fn all_readers(&mut self) -> Result<Vec<Reader>> {
+    pub fn all_readers(&self) -> Result<Vec<Reader>> {
         let mut dids =
             BTreeSet::from_iter(self.hub.organisations(self.storage)?.into_iter().map(|one| one.did));
-        for partner in self.hub.partners(self.storage)?.iter().filter_map(|one| one.key()) {
-            dids.extend(self.lists(partner)?.confirmed.keys().cloned());
+        for partner in self.hub.partners(self.storage)? {
+            let Some(key) = partner.key() else { continue };
+            dids.extend(self.lists(key, &partner)?.confirmed.keys().cloned());
         }
         dids.iter().filter_map(|did| self.reader(did).transpose()).collect()
     }

@@ -43,7 +43,13 @@ impl Node {
             return Ok(());
         }
         if let Some(server) = &mut self.hub_server {
-            server.profiles.review();
+            // Reading all profiles again would make a large hub busy whenever a partner takes anything down.
+            let changed = &earlier ^ &removed;
+            let is_changed = |view: &PublicKey| changed.contains(&Blocklist::profile_digest(view));
+            match server.hub.depositors(&self.own.store.mailboxes()) {
+                Ok(views) => server.profiles.touch(views.into_iter().filter(is_changed)),
+                Err(_) => server.profiles.review(),
+            }
         }
         let jobs = self.own.store.saved_jobs().numbers(true)?;
         for number in jobs {
