@@ -21,7 +21,7 @@ use super::{
 };
 pub use crate::api::hiring::{
     Candidate, CandidateClaim, CandidatePage, CandidateProfile, CandidateState, Contact, Filter, JobDraft,
-    Order, RequirementFit, SavedJob, Selection, Stage, StageCounts, Support,
+    Order, RequirementFit, SavedJob, SearchFilters, Selection, Stage, StageCounts, Support,
     applicants::{Milestone, MilestoneCounts, OtherApplication, Step},
     export::{ExportFormat, ExportRecord},
 };
@@ -112,7 +112,8 @@ impl Hiring<'_> {
     /// A draft with what it keeps of the saved one.
     async fn edited(&self, number: u64, mut draft: JobDraft) -> Result<JobDraft, Error> {
         hiring::check(&draft)?;
-        let saved = self.draft(number).await?.advert;
+        let JobDraft { advert: saved, filters, .. } = self.draft(number).await?;
+        draft.filters = draft.filters.or(filters);
         draft.advert.keep_days = draft.advert.keep_days.or(saved.keep_days);
         if let Ok(home) = self.client.home() {
             requote(&mut draft.advert, &saved, &taxonomies::vocabulary(home))?;

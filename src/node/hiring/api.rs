@@ -10,10 +10,11 @@ use knackmesh_protocol::{
     inquiry::Job,
     keywords::OwnWords,
     place::{Area, Hours, Within},
+    query::Condition,
     ranking::{Band, ScoreLine, Term},
     skill::{Level, SkillId},
-    summary::{CareerStage, Introduction, Particulars, Terms},
-    terms::WorkMode,
+    summary::{CareerStage, Content, Introduction, Particulars, Terms},
+    terms::{Region, WorkMode},
     time::Timestamp,
     vocabulary::licence,
 };
@@ -62,12 +63,43 @@ pub struct JobDraft {
     pub advert: Advert,
     /// How far from the advert's town people may live; `None` for any distance.
     pub distance_km: Option<u32>,
+    /// An edit with `None` keeps those that the job has.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub filters: Option<SearchFilters>,
+}
+
+/// The filters of the search that a job was saved from. They narrow its matches, and not its applicants.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SearchFilters {
+    /// Where people must live.
+    pub region: Option<Region>,
+    /// Experience, education, contract, work permit and pay.
+    pub conditions: Vec<Condition>,
+}
+
+impl SearchFilters {
+    /// Each as a query writes it.
+    pub fn terms(&self) -> Vec<String> {
+        let region = self.region.iter().map(|region| format!("region:{region}"));
+        region.chain(self.conditions.iter().map(ToString::to_string)).collect()
+    }
+
+    pub(crate) fn keep(&self, profile: &Content) -> bool {
+        let home = profile.terms().region.as_ref();
+        self.region.as_ref().is_none_or(|region| home.is_some_and(|home| region.contains(home)))
+            && self.conditions.iter().all(|condition| condition.keeps(profile.particulars()))
+    }
 }
 
 impl JobDraft {
     /// Looks within 30 km of the advert's town, or anywhere for a job that is only remote.
     pub fn new(advert: Advert) -> JobDraft {
-        JobDraft { distance_km: (advert.modes != [WorkMode::Remote]).then_some(Within::KM_DEFAULT), advert }
+        let distance_km = (advert.modes != [WorkMode::Remote]).then_some(Within::KM_DEFAULT);
+        JobDraft { advert, distance_km, filters: None }
+    }
+
+    pub(crate) fn filter_terms(&self) -> Vec<String> {
+        self.filters.iter().flat_map(SearchFilters::terms).collect()
     }
 
     /// The place that candidates are filtered by.
@@ -90,6 +122,9 @@ pub struct SavedJob {
     pub is_remote: bool,
     /// How far from there people may live; null for any distance.
     pub distance_km: Option<u32>,
+    /// The filters of the search that it was saved from, as a query writes them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub filters: Vec<String>,
     /// The names of the required skills.
     pub required: Vec<String>,
     /// The names of the preferred skills.

@@ -232,6 +232,7 @@ impl OpenHome {
             town: advert.town.map(|town| town.label(false)),
             is_remote: advert.modes == [WorkMode::Remote],
             distance_km: record.draft.within().map(|within| within.km),
+            filters: record.draft.filter_terms(),
             required: names(&advert.required),
             preferred: names(&advert.preferred),
             unread: advert.unread.clone(),

@@ -19,7 +19,7 @@ use super::{
 use crate::{
     api::{Code, Error, jobs::hosting::BoardNeed},
     client::{
-        hiring::JobDraft,
+        hiring::{JobDraft, SearchFilters},
         jobs::{Advert, AdvertAnswer, BoardState, PostingOptions},
         workspace::Topic,
     },
@@ -48,7 +48,7 @@ pub(super) async fn show(site: &Site, language: Language, number: u64) -> Outcom
     let draft = site.client().hiring().draft(number).await?;
     let mut form = filled(site, language, &draft);
     revision::stamp(&mut form, &FIELDS);
-    screen(site, number, &draft.advert, &form)
+    screen(site, number, &draft, &form)
 }
 
 pub(super) fn filled(
@@ -109,8 +109,8 @@ pub(super) fn fields(form: &Form, advert: &Advert) -> Markup {
     }
 }
 
-fn screen(site: &Site, number: u64, saved: &Advert, form: &Form) -> Outcome {
-    let language = form.language;
+fn screen(site: &Site, number: u64, draft: &JobDraft, form: &Form) -> Outcome {
+    let (language, saved) = (form.language, &draft.advert);
     let title = language.say("hire-edit-title");
     let body = html! {
         div.head { h1 { (title) } }
@@ -119,6 +119,12 @@ fn screen(site: &Site, number: u64, saved: &Advert, form: &Form) -> Outcome {
             (revision::hidden(form))
             (review::questions(site, form, saved))
             (fields(form, saved))
+            @if let Some(filters) = super::finding::filters_text(language, draft) {
+                label.pick {
+                    input type="checkbox" name="unfiltered" value="yes" checked[!form.sent.get("unfiltered").is_empty()];
+                    (language.say("hire-filters-remove")) ": " (filters)
+                }
+            }
             (link_field(form))
             (period_field(form))
             (form.field("text", "hire-advert").hint("hire-text-hint").lines(12))
@@ -190,8 +196,8 @@ pub(super) async fn save(site: &Site, number: u64, mut form: Form) -> Outcome {
     let saved = site.client().hiring().draft(number).await?;
     let current = filled(site, form.language, &saved).sent;
     revision::merge(site, &mut form, &current, &FIELDS, Topic::Job(number)).await?;
-    let saved = saved.advert;
-    let mut draft = edited(site, &mut form, &saved);
+    let mut draft = edited(site, &mut form, &saved.advert);
+    draft.filters = (!form.sent.get("unfiltered").is_empty()).then(SearchFilters::default);
     draft.advert.text = form.sent.get("text").replace("\r\n", "\n");
     draft.advert.keep_days = form.sent.parsed("period")?;
     read_link(&mut form, &mut draft.advert);

@@ -19,6 +19,7 @@ use maud::{Markup, html};
 use tokio::sync::watch;
 
 use super::{
+    facts,
     form::Form,
     labels::{self, Labels, Wanted},
     parts, places, review,
@@ -31,7 +32,7 @@ use crate::{
     api::{Error, Exit},
     client::{
         hiring::{
-            JobDraft,
+            JobDraft, SearchFilters,
             finding::{Find, Findings},
         },
         jobs::Input,
@@ -136,21 +137,37 @@ impl Search {
     }
 }
 
-/// The choices of one of [`CONDITIONS`], without those that everybody passes.
+/// `None` for a condition that everybody passes.
+fn condition_text(language: Language, condition: &Condition) -> Option<String> {
+    Some(match condition {
+        Condition::Experience(least) if least.least_years() > 0 => {
+            language.with("find-years", [("n", least.least_years().into())])
+        }
+        Condition::Education(least) if *least > Education::School => language.say(&format!("education-{least}")),
+        Condition::Contract(kind) => language.say(&format!("engagement-{kind}")),
+        Condition::NoSponsor => language.say("particular-sponsor-no"),
+        Condition::Pay(most) => facts::pay_text(&most.as_pay(), language),
+        _ => return None,
+    })
+}
+
+/// A saved job's filters in the words of the search form; `None` if it has none.
+pub(super) fn filters_text(language: Language, draft: &JobDraft) -> Option<String> {
+    let filters = draft.filters.as_ref()?;
+    let labelled = |condition: &Condition| {
+        let field = CONDITIONS.iter().find(|(name, _)| condition.to_string().starts_with(name));
+        let label = language.say(field.map_or("find-pay", |(_, label)| *label));
+        Some(format!("{label}: {}", condition_text(language, condition)?))
+    };
+    let region = filters.region.iter().map(|region| places::region(language, region));
+    let all = Vec::from_iter(region.chain(filters.conditions.iter().filter_map(labelled)));
+    (!all.is_empty()).then(|| all.join(" · "))
+}
+
+/// The choices of one of [`CONDITIONS`].
 fn condition_options(language: Language, name: &str) -> Vec<(String, String)> {
     let option = |condition: Condition| {
-        let text = match &condition {
-            Condition::Experience(least) if least.least_years() > 0 => {
-                language.with("find-years", [("n", least.least_years().into())])
-            }
-            Condition::Education(least) if *least > Education::School => {
-                language.say(&format!("education-{least}"))
-            }
-            Condition::Contract(kind) => language.say(&format!("engagement-{kind}")),
-            Condition::NoSponsor => language.say("particular-sponsor-no"),
-            _ => return None,
-        };
-        Some((condition.to_string(), text)).filter(|(value, _)| value.starts_with(name))
+        Some((condition.to_string(), condition_text(language, &condition)?)).filter(|(value, _)| value.starts_with(name))
     };
     let any = (String::new(), language.say("find-any"));
     std::iter::once(any).chain(Condition::choices().filter_map(option)).collect()
@@ -324,19 +341,16 @@ async fn run(site: &Site, number: u64, find: &Find, later: Vec<Reading>) -> Resu
 /// Saves a search as a job. What it searched for as text is listed there as not compared.
 pub(super) async fn save(site: &Site, language: Language, number: u64) -> Outcome {
     let Some(search) = site.searches().get(number) else { return Ok(Answer::Go("/find".to_owned())) };
-    let Find { mut advert, within, languages, words, .. } = search.find.clone();
+    let Find { mut advert, within, languages, words, region, conditions, .. } = search.find.clone();
     if !words.is_empty() {
         advert.set_conditions(advert.conditions().into_iter().map(|one| one.text).chain(words).collect());
     }
     if !languages.is_empty() {
         advert.languages = languages;
     }
-    match site
-        .client()
-        .hiring()
-        .save(JobDraft { distance_km: within.map(|within| within.km), ..JobDraft::new(advert) })
-        .await
-    {
+    let filters = Some(SearchFilters { region, conditions }).filter(|one| *one != SearchFilters::default());
+    let draft = JobDraft { advert, distance_km: within.map(|within| within.km), filters };
+    match site.client().hiring().save(draft).await {
         Ok(job) => to_job(job.number),
         Err(error) => {
             let mut form = search.form(language);

@@ -145,6 +145,9 @@ pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
         }
         @if erased_hires > 0 { p.done { (language.with("hire-hired-erased", [("people", erased_hires.into())])) } }
         (super::conditions::uncompared(language, &draft.advert, (recruits && job.filled.is_none()).then_some(number)))
+        @if let Some(filters) = super::finding::filters_text(language, &draft) {
+            p.small #search-filters { b { (language.say("hire-filters")) ": " } (filters) }
+        }
         nav.stages aria-label=(language.say("hire-stages")) {
             @for other in Stage::ALL {
                 a href=(view.tab(other)) aria-current=[(other == stage).then_some("page")] {

@@ -46,6 +46,8 @@ hire-review-how = { $n ->
 } Noch ist nichts gespeichert oder veröffentlicht.
 hire-review-line = Zeile { $n }:
 hire-review-question = Frage { $n }
+hire-filters = Filter
+hire-filters-remove = Filter entfernen
 hire-review-beginners = Die Anzeige richtet sich an Berufseinsteiger. Nur diese anzeigen
 doubt-town = Wo ist der Arbeitsort?
 doubt-pay = Ist das das Gehalt?

@@ -46,6 +46,8 @@ hire-review-how = { $n ->
 } Nothing is saved or posted yet.
 hire-review-line = Line { $n }:
 hire-review-question = Question { $n }
+hire-filters = Filters
+hire-filters-remove = Remove the filters
 hire-review-beginners = The advert is for beginners. List only people at entry level
 doubt-town = Where is the work?
 doubt-pay = Is this the pay?
