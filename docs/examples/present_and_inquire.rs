@@ -1,11 +1,11 @@
-//! A holder presents a badge to a verifier. Then an employer asks her through a hub, while her node is off.
+//! A holder presents a badge to a verifier. Then an employer that her hub has confirmed finds and asks her, while her node is off.
 
-use std::error::Error;
+use std::{error::Error, time::Duration};
 
 use knackmesh::{
     Client,
     api::{InviteOrder, ShowOrder},
-    client::{hub::UseHub, issuer::Badge, publication::Publish, search::Query, trust::Verify, wallet::File},
+    client::{hub::{Hires, UseHub}, issuer::Badge, publication::Publish, search::Query, trust::Verify, wallet::File},
     home::Config,
     hub_settings::HubSettings,
     protocol::credential::Format,
@@ -36,12 +36,13 @@ pub async fn main() -> Result<(), Box<dyn Error>> {
     let hub_node = hub.run(&config).await?;
     holder.hub().use_hub(&UseHub::new(hub_node.listen.join(" "))).await?;
     let holder_node = holder.run(&config).await?;
+    // By default, only the employers that her hub or its partners have confirmed get her profile.
     holder.publication().publish(Publish::default()).await?;
     holder_node.stop().await?;
 
-    let mut employer_node =
-        employer.run(&Config { bootstrap: hub_node.listen.clone(), ..config.clone() }).await?;
-    employer_node.summaries.wait_for(|held| *held > 0).await?;
+    let invitation = hub.hub().invite_employer("Sample Works", Hires::Itself, Duration::from_secs(3600)).await?;
+    let employer_node = employer.run(&config).await?;
+    employer.hub().join(&invitation.link).await?;
     employer.search().search(Query::new("welding")).await?;
     employer
         .inquiry()
@@ -56,6 +57,9 @@ pub async fn main() -> Result<(), Box<dyn Error>> {
     holder_node.news.wait_for(|news| *news > 0).await?;
     for inquiry in holder.inquiry().list(false).await? {
         println!("received: {}", inquiry.role);
+    }
+    for sighting in holder.publication().seen_by().await? {
+        println!("seen by: {}", sighting.name);
     }
     tokio::try_join!(holder_node.stop(), employer_node.stop(), hub_node.stop())?;
     Ok(())

@@ -15,7 +15,7 @@ pub mod hiring {
     pub use knackmesh_client::hiring::{
         Candidate, CandidateClaim, CandidatePage, CandidateProfile, CandidateState, ClaimProof, Contact,
         Export, ExportFormat, ExportRecord, Exported, Filter, Hiring, JobDraft, Milestone, MilestoneCounts,
-        Order, OtherApplication, RequirementFit, SavedJob, Selection, Stage, StageCounts, Step, Support,
+        Order, OtherApplication, RequirementFit, SavedJob, SearchFilters, Selection, Stage, StageCounts, Step, Support,
         Verification,
     };
 }
@@ -28,7 +28,7 @@ pub mod hub {
         SetUpReport, SignedAnew, UseHub,
     };
     pub use knackmesh_node::api::hub::index::{IndexHubRow, IndexHubState, IndexStatus};
-    pub use knackmesh_protocol::hub::{request::Caveat, rules::Safeguard};
+    pub use knackmesh_protocol::hub::{directory::Hires, request::Caveat, rules::Safeguard};
 
     /// Setting a hub up with one call, and handing out its invitations.
     pub mod set_up {
@@ -126,6 +126,10 @@ pub mod publication {
     pub use knackmesh_node::api::publication::{
         certified::{ChooseLevel, LevelChoice},
         state::{Obstacle, PublicationState},
+    };
+    pub use knackmesh_protocol::{
+        consent::Readers,
+        hub::audience::{Hidden, Sighting},
     };
 }
 

@@ -6,7 +6,7 @@ use std::{
     time::Duration,
 };
 
-use knackmesh_protocol::{limits::HUB_TEXT_BYTES_MAX, text::shown};
+use knackmesh_protocol::{hub::directory::Hires, limits::HUB_TEXT_BYTES_MAX, text::shown};
 
 use super::{
     Hubs,
@@ -179,6 +179,16 @@ impl Hubs<'_> {
         }
         let invitation = self.invite(uses, valid_for, for_employers).await?;
         Ok(InvitationLink { link: format!("{place}#{}", invitation.code), invitation })
+    }
+
+    /// A link for one employer. The hub confirms whoever [joins](Hubs::join) by it under `name`, and lets them read its members'
+    /// profiles unless they hire nobody.
+    ///
+    /// # Errors
+    /// As [`Hubs::invite_by_link`], and when the name is empty or too long.
+    pub async fn invite_employer(&self, name: &str, hires: Hires, valid_for: Duration) -> Result<InvitationLink, Error> {
+        let named = crate::console::named(name, false)?.hiring(Some(hires));
+        self.client.console("").invite(1, valid_for, true, Some(named)).await
     }
 }
 
