@@ -5,7 +5,14 @@ use std::{error::Error, time::Duration};
 use knackmesh::{
     Client,
     api::{InviteOrder, ShowOrder},
-    client::{hub::{Hires, UseHub}, issuer::Badge, publication::Publish, search::Query, trust::Verify, wallet::File},
+    client::{
+        hub::{Hires, UseHub},
+        issuer::Badge,
+        publication::Publish,
+        search::Query,
+        trust::Verify,
+        wallet::File,
+    },
     home::Config,
     hub_settings::HubSettings,
     protocol::credential::Format,
@@ -40,7 +47,8 @@ pub async fn main() -> Result<(), Box<dyn Error>> {
     holder.publication().publish(Publish::default()).await?;
     holder_node.stop().await?;
 
-    let invitation = hub.hub().invite_employer("Sample Works", Hires::Itself, Duration::from_secs(3600)).await?;
+    let invitation =
+        hub.hub().invite_employer("Sample Works", Hires::Itself, Duration::from_secs(3600)).await?;
     let employer_node = employer.run(&config).await?;
     employer.hub().join(&invitation.link).await?;
     employer.search().search(Query::new("welding")).await?;

@@ -110,6 +110,8 @@ limits! {
     QUERY_EXPANSION_MAX: usize = 64;
     /// Leads in one answer.
     LEADS_MAX: usize = 200;
+    /// Cards in one answer, beside its leads.
+    LEAD_CARDS_MAX: usize = 50;
     /// Bytes of leads in one answer.
     LEADS_BYTES_MAX: usize = 512 * 1024;
     /// Peers that one search asks.

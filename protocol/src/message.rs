@@ -249,6 +249,9 @@ pub struct Leads {
     /// What it says of the cell asked for.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub cell: Option<Descriptor>,
+    /// The best matching cards, at most [`LEAD_CARDS_MAX`](crate::limits::LEAD_CARDS_MAX). `matched` does not count them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub cards: Vec<Envelope>,
 }
 
 /// Why a request was refused. The names are stable: other implementations act on them.

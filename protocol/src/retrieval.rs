@@ -46,6 +46,9 @@ pub struct Ranking {
     pub held: u32,
     /// What it says of the shard.
     pub cell: Descriptor,
+    /// The best matching cards, at most [`LEAD_CARDS_MAX`](crate::limits::LEAD_CARDS_MAX). `matched` does not count them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub cards: Vec<Envelope>,
 }
 
 /// A summary's id, its attainable score, and whether it belongs to the shard that was asked for.

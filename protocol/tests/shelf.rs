@@ -48,8 +48,7 @@ impl Shelf {
 
 impl Index for Shelf {
     fn nominate(&self, _: &Query, limit: usize, _: Timestamp) -> Nominated {
-        let summaries = self.summaries.values().take(limit).cloned().collect();
-        Nominated { matched: self.summaries.len(), summaries }
+        Nominated::among(self.summaries.values(), limit)
     }
 
     fn summary(&self, view: &PublicKey) -> Option<Signed<Summary>> {

@@ -126,8 +126,7 @@ impl Index for Store {
         let mut matching = self.memo.scores.matching(query, candidates, &self.vocabulary, now);
         // Stable: equal scores stay in the order of their views.
         matching.sort_by_key(|(points, _)| -points);
-        let matched = matching.len();
-        Nominated { summaries: matching.into_iter().take(limit).map(|(_, s)| s.clone()).collect(), matched }
+        Nominated::among(matching.into_iter().map(|(_, summary)| summary), limit)
     }
 
     fn summary(&self, view: &PublicKey) -> Option<Signed<Summary>> {

@@ -15,8 +15,8 @@ pub mod hiring {
     pub use knackmesh_client::hiring::{
         Candidate, CandidateClaim, CandidatePage, CandidateProfile, CandidateState, ClaimProof, Contact,
         Export, ExportFormat, ExportRecord, Exported, Filter, Hiring, JobDraft, Milestone, MilestoneCounts,
-        Order, OtherApplication, RequirementFit, SavedJob, SearchFilters, Selection, Stage, StageCounts, Step, Support,
-        Verification,
+        Order, OtherApplication, RequirementFit, SavedJob, SearchFilters, Selection, Stage, StageCounts,
+        Step, Support, Verification,
     };
 }
 

@@ -286,7 +286,7 @@ impl SummaryIndex {
 
     /// The best `limit` of the views whose summaries match `query` as stated, by the score that a seeker who recognises
     /// every issuer gives them at `now`. Equal scores stand in an order that nobody can foresee, another for each query and
-    /// day, and the same while somebody reads on page by page: see [`SummaryIndex::shuffle`].
+    /// day, and the same while somebody reads on page by page: see [`SummaryIndex::shuffle`]. Cards are left out.
     ///
     /// # Errors
     /// [`IndexError::Storage`] when the index cannot be read.

@@ -27,7 +27,7 @@ use tantivy::{
 };
 
 /// Grows with every change of what is kept, so that an index of an earlier form is made anew.
-pub(super) const VERSION: u32 = 6;
+pub(super) const VERSION: u32 = 7;
 
 /// The name under which [`WordsTokenizer`] is registered.
 const WORDS: &str = "words";
@@ -35,6 +35,7 @@ const WORDS: &str = "words";
 const WHOLE: &str = "raw";
 /// What the column `issuer` holds for a claim without one; no DID.
 const NO_ISSUER: &str = "-";
+const CARD: &str = "card";
 
 const VIEW: &str = "view";
 const SKILL: &str = "skill";
@@ -82,6 +83,8 @@ pub(super) struct Fields {
     condition: Field,
     /// Term: the hours that the person wants to work.
     hours: Field,
+    /// Term: [`Fields::card`].
+    kind: Field,
     /// Terms: modes of work.
     mode: Field,
     /// Column: the first day of availability.
@@ -114,6 +117,7 @@ impl Fields {
             near: schema.add_text_field("near", terms.clone()),
             condition: schema.add_text_field("condition", terms.clone()),
             hours: schema.add_text_field("hours", terms.clone()),
+            kind: schema.add_text_field("kind", terms.clone()),
             mode: schema.add_text_field("mode", terms),
             available: schema.add_u64_field("available", NumericOptions::default().set_fast()),
             schema: schema.build(),
@@ -139,6 +143,9 @@ impl Fields {
         document.add_bytes(self.key, view.as_bytes());
         for number in numbers_of(&view) {
             document.add_u64(self.view, number);
+        }
+        if summary.is_card() {
+            document.add_text(self.kind, CARD);
         }
         let content = summary.content();
         if let Some(focus) = focus {
@@ -211,6 +218,11 @@ impl Fields {
     /// The term that names a view's summary.
     pub fn key(&self, view: &PublicKey) -> Term {
         Term::from_field_bytes(self.key, view.as_bytes())
+    }
+
+    /// The term of every card.
+    pub fn card(&self) -> Term {
+        Term::from_field_text(self.kind, CARD)
     }
 
     /// The term of everyone who claims `skill` at `least` or above.

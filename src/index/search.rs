@@ -5,7 +5,7 @@ use std::{collections::BTreeSet, sync::Arc};
 
 use knackmesh_protocol::{key::PublicKey, limits::QUERY_NODES_MAX, query::Query};
 use tantivy::{
-    SegmentReader,
+    BitSet, SegmentReader,
     query::{EnableScoring, Scorer, Weight},
 };
 
@@ -19,6 +19,7 @@ use super::{
     request::{Request, Signals},
     rough::Rough,
     score::Scoring,
+    union::each_block,
 };
 
 /// For each result that is wanted, the matches that are looked at first.
@@ -31,23 +32,31 @@ const CHUNK: usize = if cfg!(test) { 4 } else { 512 };
 // A match has a bit for each phrase.
 const _: () = assert!(QUERY_NODES_MAX <= u64::BITS as usize);
 
+/// Which summaries a search is among.
+#[derive(Clone, Copy)]
+pub(super) enum Among<'a> {
+    /// All that are no cards, and not of these views.
+    Profiles(&'a BTreeSet<PublicKey>),
+    Cards,
+}
+
 impl Snapshot {
-    /// How many match.
+    /// How many profiles match.
     pub(super) fn count(&self, query: &Query) -> tantivy::Result<usize> {
         let weight = self.weight(&*plan::search(query, &self.fields))?;
         self.searcher
             .segment_readers()
             .iter()
-            .map(|segment| Ok(self.current(all_of(&*weight, segment)?, segment).len()))
+            .map(|segment| Ok(self.current(all_of(&*weight, segment)?, segment, false)?.len()))
             .sum()
     }
 
-    /// The best matches outside `unseen`, for which `best` has room for at least one, and how many match.
+    /// The best matches, for which `best` has room for at least one, and how many match.
     pub(super) fn best(
         &self,
         query: &Query,
         best: Best,
-        unseen: &BTreeSet<PublicKey>,
+        among: Among<'_>,
         signals: Signals,
         forward: &Forward,
         segments: &[Option<Arc<Claims>>],
@@ -59,8 +68,11 @@ impl Snapshot {
         let (mut rough, mut found) = (Rough::new(&request), Vec::new());
         for ((ordinal, reader), claims) in (0..).zip(self.searcher.segment_readers()).zip(segments) {
             let Some(claims) = claims else { continue };
-            let mut documents = self.current(matcher.documents(reader, &claims.postings)?, reader);
-            if !unseen.is_empty() {
+            let documents = matcher.documents(reader, &claims.postings)?;
+            let mut documents = self.current(documents, reader, matches!(among, Among::Cards))?;
+            if let Among::Profiles(unseen) = among
+                && !unseen.is_empty()
+            {
                 keep(&mut documents, |document| !unseen.contains(&claims.views.key(document)));
             }
             let ceilings = rough.of(claims, &documents);
@@ -90,15 +102,32 @@ impl Snapshot {
         search.weight(EnableScoring::disabled_from_searcher(&self.searcher))
     }
 
-    /// Those of a segment's documents that were neither replaced nor removed.
-    fn current(&self, mut documents: Vec<u32>, segment: &SegmentReader) -> Vec<u32> {
+    /// Those of a segment's documents that were neither replaced nor removed: the cards, or all others.
+    fn current(
+        &self,
+        mut documents: Vec<u32>,
+        segment: &SegmentReader,
+        are_cards: bool,
+    ) -> tantivy::Result<Vec<u32>> {
+        let mut cards: Option<BitSet> = None;
+        each_block(segment, [self.fields.card()].iter(), |_, block| {
+            let cards = cards.get_or_insert_with(|| BitSet::with_max_value(segment.max_doc()));
+            for document in block {
+                cards.insert(*document);
+            }
+        })?;
+        match cards {
+            Some(cards) => keep(&mut documents, |document| cards.contains(document) == are_cards),
+            None if are_cards => documents.clear(),
+            None => {}
+        }
         if let Some(alive) = segment.alive_bitset() {
             keep(&mut documents, |document| alive.is_alive(document));
         }
         if let Some(outdated) = self.outdated.get(&segment.segment_id()) {
             keep(&mut documents, |document| !outdated.contains(document));
         }
-        documents
+        Ok(documents)
     }
 }
 

@@ -13,7 +13,10 @@ use knackmesh_protocol::{
 };
 use tantivy::{BitSet, Searcher, index::SegmentId};
 
-use super::{IndexError, Shuffle, best::Best, forward::Forward, request::Signals, schema::Fields, storage};
+use super::{
+    IndexError, Shuffle, best::Best, forward::Forward, request::Signals, schema::Fields, search::Among,
+    storage,
+};
 
 /// For how long equals keep their order, so that the pages of one search fit together; those of one at the turn of a day may not.
 const DAY_MS: u64 = 24 * 3600 * 1000;
@@ -50,7 +53,23 @@ impl Snapshot {
         unseen: &BTreeSet<PublicKey>,
     ) -> Result<Scored, IndexError> {
         // Counting alone reads no views.
-        let scored = self.try_nominate(query, limit.max(usize::from(!unseen.is_empty())), now, unseen);
+        let scored = self.try_nominate(
+            query,
+            limit.max(usize::from(!unseen.is_empty())),
+            now,
+            Among::Profiles(unseen),
+        );
+        let mut scored = scored.map_err(|e| storage(&self.place, "searched", &e))?;
+        scored.best.truncate(limit);
+        Ok(scored)
+    }
+
+    /// The same among the cards, which those two leave out.
+    pub fn nominate_cards(&self, query: &Query, limit: usize, now: Timestamp) -> Result<Scored, IndexError> {
+        let scored = self.searcher.doc_freq(&self.fields.card()).and_then(|cards| match cards {
+            0 => Ok(Scored::default()),
+            _ => self.try_nominate(query, limit.max(1), now, Among::Cards),
+        });
         let mut scored = scored.map_err(|e| storage(&self.place, "searched", &e))?;
         scored.best.truncate(limit);
         Ok(scored)
@@ -69,7 +88,7 @@ impl Snapshot {
         query: &Query,
         limit: usize,
         now: Timestamp,
-        unseen: &BTreeSet<PublicKey>,
+        among: Among<'_>,
     ) -> tantivy::Result<Scored> {
         let limit = limit.min(usize::try_from(self.searcher.num_docs()).unwrap_or(usize::MAX));
         if limit == 0 {
@@ -81,7 +100,7 @@ impl Snapshot {
         if let Some(segments) = forward.loaded(&self.searcher, &signals)
             && (!has_text || forward.concepts.has_read_labels())
         {
-            return self.best(query, Best::new(limit, shuffle), unseen, signals, &forward, &segments);
+            return self.best(query, Best::new(limit, shuffle), among, signals, &forward, &segments);
         }
         drop(forward);
         let mut forward = self.forward.write().unwrap_or_else(PoisonError::into_inner);
@@ -89,6 +108,6 @@ impl Snapshot {
         if has_text {
             forward.concepts.read_labels();
         }
-        self.best(query, Best::new(limit, shuffle), unseen, signals, &forward, &segments)
+        self.best(query, Best::new(limit, shuffle), among, signals, &forward, &segments)
     }
 }

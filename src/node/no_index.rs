@@ -81,6 +81,10 @@ impl Snapshot {
         self.nominate(query, limit, now)
     }
 
+    pub fn nominate_cards(&self, query: &Query, limit: usize, now: Timestamp) -> Result<Scored, IndexError> {
+        self.nominate(query, limit, now)
+    }
+
     pub fn shuffle(&self, _query: &Query, _now: Timestamp) -> Shuffle {
         Shuffle
     }

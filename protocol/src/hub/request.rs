@@ -198,6 +198,9 @@ pub struct Found {
     /// When a limit on reading ends, if one has withheld profiles.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub limit_until: Option<Timestamp>,
+    /// The best matching cards, at most [`LEAD_CARDS_MAX`](crate::limits::LEAD_CARDS_MAX). `matched` does not count them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub cards: Vec<Envelope>,
 }
 
 /// How well a hub's profiles for employers match a search. It names nobody.

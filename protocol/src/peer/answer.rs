@@ -13,7 +13,8 @@ use crate::{
     cell::{Cell, Descriptor},
     id::Id,
     limits::{
-        KNOWN_LEADS_MAX, LEADS_BYTES_MAX, LEADS_MAX, RANKING_ENTRIES_MAX, RANKING_KEPT_MS, SUMMARY_IDS_MAX,
+        KNOWN_LEADS_MAX, LEAD_CARDS_MAX, LEADS_BYTES_MAX, LEADS_MAX, RANKING_ENTRIES_MAX, RANKING_KEPT_MS,
+        SUMMARY_IDS_MAX,
     },
     message::{Envelope, Leads, Refusal, Response},
     query::Query,
@@ -73,6 +74,7 @@ struct Ranked {
     at: Timestamp,
     best: Vec<(u32, Signed<Summary>)>,
     matched: usize,
+    cards: Vec<Signed<Summary>>,
 }
 
 /// The latest rankings, the oldest first.
@@ -159,6 +161,8 @@ impl Peer {
     pub(super) fn send_leads(&mut self, now: Timestamp, request: LeadsRequest, found: &Nominated) {
         let LeadsRequest { channel, skip, cell, known } = request;
         let current = found.summaries.iter().skip(skip).filter(|s| s.body().is_current(now));
+        // A further page and a repeated search show no cards.
+        let cards = found.cards.iter().filter(|_| skip == 0 && known.is_none());
         let leads = Leads {
             summaries: envelopes(current, known.as_ref().unwrap_or(&BTreeSet::new())),
             matched: count(found.matched),
@@ -166,6 +170,7 @@ impl Peer {
             reconciled: self.reconciled(),
             replica: self.stated_replica(now),
             cell,
+            cards: card_envelopes(cards, now),
         };
         let bytes = match known {
             Some(_) => Refresh::response(Ok(leads)),
@@ -225,7 +230,8 @@ impl Peer {
         };
         let mut best: Vec<_> = found.summaries.into_iter().map(scored).collect();
         best.sort_by_key(|(points, _)| Reverse(*points));
-        let ranked = Ranked { scope, at: now, best, matched: found.matched };
+        let cards = found.cards.into_iter().take(LEAD_CARDS_MAX).collect();
+        let ranked = Ranked { scope, at: now, best, matched: found.matched, cards };
         for request in requests {
             let response = self.ranking(now, request, &ranked);
             self.outputs.push(response);
@@ -238,7 +244,8 @@ impl Peer {
         let current = ranked.best.iter().filter(|(_, summary)| summary.body().is_current(now));
         let best = current.map(|(points, summary)| Entry(summary.id(), *points, cell.covers(summary.body())));
         let (matched, held) = (count(ranked.matched), count(self.summaries()));
-        let ranking = Ranking { best: best.take(limit).collect(), matched, held, cell: descriptor };
+        let cards = card_envelopes(ranked.cards.iter().filter(|card| cell.covers(card.body())), now);
+        let ranking = Ranking { best: best.take(limit).collect(), matched, held, cell: descriptor, cards };
         Output::Respond { channel, bytes: Rank::response(Ok(ranking)) }
     }
 
@@ -263,6 +270,15 @@ pub(crate) fn envelopes<'s>(
         bytes <= LEADS_BYTES_MAX
     };
     leads.map(envelope).take_while(fits).collect()
+}
+
+/// As many current cards as go into an answer.
+pub(super) fn card_envelopes<'s>(
+    cards: impl Iterator<Item = &'s Signed<Summary>>,
+    now: Timestamp,
+) -> Vec<Envelope> {
+    let current = cards.filter(|card| card.body().is_current(now));
+    current.take(LEAD_CARDS_MAX).map(|card| Envelope(card.encode())).collect()
 }
 
 pub(crate) fn count(number: usize) -> u32 {

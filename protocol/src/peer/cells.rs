@@ -421,8 +421,10 @@ impl Peer {
     pub(super) fn take_up(&mut self, now: Timestamp, cell: &Cell, tend_at: Timestamp, lent: &Lent<'_>) {
         self.cells.keep(cell.clone(), tend_at);
         let Some(query) = holders_of(&cell.skill) else { return };
-        let held = lent.index.nominate(&query, self.keeping.split_above, now).summaries;
-        for summary in held.iter().filter(|summary| self.catalogue.is_alive(summary)) {
+        let held = lent.index.nominate(&query, self.keeping.split_above, now);
+        for summary in
+            held.summaries.iter().chain(&held.cards).filter(|summary| self.catalogue.is_alive(summary))
+        {
             if cell.covers(summary.body())
                 && let Some(kept) = self.cells.get_mut(cell)
             {

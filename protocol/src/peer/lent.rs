@@ -7,6 +7,7 @@ use crate::{
     credential::{Credential, Known, TrustList, Verifier},
     id::Id,
     key::PublicKey,
+    limits::LEAD_CARDS_MAX,
     message::{Item, Response},
     query::Query,
     ranking::Standing,
@@ -55,10 +56,30 @@ pub trait Index {
 /// What an index nominates.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Nominated {
-    /// Summaries, best first.
+    /// Summaries that are no cards, best first.
     pub summaries: Vec<Signed<Summary>>,
-    /// How many match in all.
+    /// How many of those match in all.
     pub matched: usize,
+    /// The best [`Nominated::cards_wanted`] cards. They take nobody's place, and nobody takes theirs.
+    pub cards: Vec<Signed<Summary>>,
+}
+
+impl Nominated {
+    /// How many cards go with `found` summaries: those of one answer, or more if `limit` has room.
+    pub fn cards_wanted(limit: usize, found: usize) -> usize {
+        if limit == 0 { 0 } else { limit.saturating_sub(found).max(LEAD_CARDS_MAX) }
+    }
+
+    /// From all matches, best first.
+    pub fn among<'a>(matching: impl IntoIterator<Item = &'a Signed<Summary>>, limit: usize) -> Self {
+        let (cards, others): (Vec<_>, Vec<_>) = matching.into_iter().partition(|one| one.body().is_card());
+        let matched = others.len();
+        Nominated {
+            summaries: others.into_iter().take(limit).cloned().collect(),
+            matched,
+            cards: cards.into_iter().take(Self::cards_wanted(limit, matched)).cloned().collect(),
+        }
+    }
 }
 
 /// The holder's credentials.

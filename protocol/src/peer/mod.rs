@@ -82,7 +82,7 @@ pub(crate) use reconciliation::storage_of;
 pub use replication::ReplicaBudget;
 pub use search::{
     AskedReplica, Found, KnownLeads, Outcome, Proof, Ranked, ReplicaOutcome, Rounds, Scoring, SearchError,
-    SearchTrace, Share, Specification, Withheld, delivered_by,
+    SearchTrace, Share, Specification, Withheld, delivered_by, points_of,
 };
 pub use withdrawing::Withdrawn;
 

@@ -66,6 +66,7 @@ impl Peer {
     ) -> Vec<Output> {
         if let Some(purpose) = self.nominations.waiting.remove(&id) {
             found.summaries.retain(|summary| self.catalogue.is_believed(summary, now));
+            found.cards.retain(|card| self.catalogue.is_believed(card, now));
             self.use_nominated(now, purpose, found, lent);
         }
         self.handle(now, Input::Wake, lent)

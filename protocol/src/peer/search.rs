@@ -27,7 +27,7 @@ pub use self::{
     conclusion::{Ranked, Scoring},
     delegation::{KnownLeads, SearchTrace},
     replicas::{AskedReplica, ReplicaOutcome},
-    rounds::{Rounds, Share, delivered_by},
+    rounds::{Rounds, Share, delivered_by, points_of},
 };
 use self::{
     delegation::Repetition,
@@ -184,6 +184,8 @@ pub(super) struct Search {
     phase: Phase,
     waiting: usize,
     leads: BTreeMap<PublicKey, Lead>,
+    /// They are never leads.
+    cards: BTreeMap<PublicKey, Signed<Summary>>,
     /// Summaries that came up, by id: those that come again need not be verified again.
     known: BTreeMap<Id, PublicKey>,
     pub coverage: Coverage,
@@ -333,6 +335,12 @@ impl Search {
         if self.known.len() < SEARCH_LEADS_MAX {
             self.known.insert(summary.id(), view);
         }
+        if summary.body().is_card() {
+            if self.cards.len() < SEARCH_LEADS_MAX {
+                self.cards.entry(view).or_insert(summary);
+            }
+            return;
+        }
         let newer =
             self.leads.get(&view).is_none_or(|l| l.summary.body().sequence() < summary.body().sequence());
         if newer && (self.leads.len() < SEARCH_LEADS_MAX || self.leads.contains_key(&view)) {
@@ -382,6 +390,7 @@ impl Peer {
             deadline: asked.plus_ms(specification.deadline_ms),
             waiting: 0,
             leads: BTreeMap::new(),
+            cards: BTreeMap::new(),
             known: BTreeMap::new(),
             has_asked_connected: false,
             largest: (0, 0),
@@ -403,6 +412,7 @@ impl Peer {
             search.offer(summary);
             search.leads.entry(view).and_modify(|lead| lead.own_place = Some(place));
         }
+        own.cards.into_iter().filter(|card| card.body().is_current(now)).for_each(|card| search.offer(card));
         let asks_network = if self.delegation.is_for_client(id) {
             !self.answers_clients_alone(now)
         } else {
@@ -472,7 +482,9 @@ impl Peer {
         search.coverage.unreachable += search.waiting + search.routing.silent();
         search.phase = Phase::Proving;
         self.drop_hidden(&mut search);
-        self.set_cards_aside(now, id, &mut search, lent);
+        if let Some(trace) = self.delegation.traces.get_mut(&id) {
+            trace.cards = search.best_cards(now, lent);
+        }
         search.waiting = 0;
         if search.specification.is_leads_only() {
             self.searches.insert(id, search);

@@ -1,6 +1,7 @@
 //! Ranked retrieval: what a search of shards for a job finds and costs, also among slow and lying replicas.
 
 mod budget;
+mod cards;
 mod network;
 mod newcomer;
 mod people;

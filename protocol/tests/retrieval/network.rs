@@ -61,8 +61,7 @@ impl Index for Held {
             }
         }
         matching.sort_by_key(|(points, _)| *points);
-        let summaries = matching.iter().take(limit).map(|(_, summary)| (*summary).clone()).collect();
-        Nominated { summaries, matched: matching.len() }
+        Nominated::among(matching.into_iter().map(|(_, summary)| summary), limit)
     }
 
     fn summary(&self, view: &PublicKey) -> Option<Signed<Summary>> {
@@ -114,6 +113,7 @@ impl Machine {
 /// What a search found and cost.
 pub struct Searched {
     pub outcome: Outcome,
+    pub cards: Vec<Signed<Summary>>,
     /// Of all requests and responses, late ones included.
     pub bytes: usize,
     /// Whole lookups, and narrow ones.
@@ -156,6 +156,7 @@ impl<'a> Network<'a> {
     /// Searches with a deadline of five seconds.
     pub fn search(&mut self, query: &Query, top: usize) -> Searched {
         self.rankings.clear();
+        self.searcher.peer.trace_search(CommandId(1), None);
         let command = Command::Search(Specification::leads_only(query.clone(), top, 5000));
         let mut queue = BTreeMap::from([((self.now, 0), Input::Command(CommandId(1), command))]);
         let (mut bytes, mut serial, mut look_ups) = (0, 0, [0, 0]);
@@ -173,7 +174,8 @@ impl<'a> Network<'a> {
             for output in self.searcher.handle(self.now, input) {
                 let (after_ms, input) = match output {
                     Output::Reply(_, Reply::Found(outcome)) => {
-                        return Searched { outcome: *outcome.unwrap(), bytes, look_ups };
+                        let cards = self.searcher.peer.take_trace(CommandId(1)).cards;
+                        return Searched { outcome: *outcome.unwrap(), cards, bytes, look_ups };
                     }
                     Output::Closest { look_up, key, .. } => {
                         let node =

@@ -38,7 +38,7 @@ impl Index for Shelf {
             })
             .cloned()
             .collect();
-        Nominated { matched: matching.len(), summaries: matching.into_iter().take(limit).collect() }
+        Nominated::among(&matching, limit)
     }
 
     fn summary(&self, view: &PublicKey) -> Option<Signed<Summary>> {

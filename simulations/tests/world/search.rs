@@ -185,7 +185,7 @@ fn a_full_replica_waits_a_second_for_those_who_are_silent_and_counts_them() {
         held: 0,
         reconciled: None,
         replica: Replica::Full,
-        cell: None,
+        ..Leads::default()
     };
     let answered = START.plus_ms(400);
     let result = Ok(Response::Leads(leads).encode());

@@ -109,7 +109,13 @@ impl Hubs<'_> {
             sources.push(Source { hub: HubAddress::of(partner.node), label: partner.label, via, was_silent });
         }
         let (root, turns) = (self.client.home()?.keys()?.root, Semaphore::new(HUBS_ASKED_AT_ONCE));
-        Ok(Reader { sources, root, connected, turns, vocabulary: taxonomies::vocabulary(self.client.home()?) })
+        Ok(Reader {
+            sources,
+            root,
+            connected,
+            turns,
+            vocabulary: taxonomies::vocabulary(self.client.home()?),
+        })
     }
 
     async fn ask_source(

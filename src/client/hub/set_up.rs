@@ -186,7 +186,12 @@ impl Hubs<'_> {
     ///
     /// # Errors
     /// As [`Hubs::invite_by_link`], and when the name is empty or too long.
-    pub async fn invite_employer(&self, name: &str, hires: Hires, valid_for: Duration) -> Result<InvitationLink, Error> {
+    pub async fn invite_employer(
+        &self,
+        name: &str,
+        hires: Hires,
+        valid_for: Duration,
+    ) -> Result<InvitationLink, Error> {
         let named = crate::console::named(name, false)?.hiring(Some(hires));
         self.client.console("").invite(1, valid_for, true, Some(named)).await
     }

@@ -238,7 +238,7 @@ impl<'a> Scorer<'a> {
 
     fn score(&self, summary: Signed<Summary>, reader: &mut ProofReader<'_>) -> Result<Match, Verdict> {
         let ranker = self.ranker.get_or_init(|| Ranker::new(self.query, &self.home.vocabulary, now()));
-        if summary.body().is_card() {
+        if self.draft.filters.as_ref().is_some_and(|filters| !filters.keep(summary.body().content())) {
             return Err(Verdict::Unfit);
         }
         let (held, within) = (holdings(summary.body()), self.draft.within());

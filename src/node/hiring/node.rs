@@ -153,7 +153,11 @@ impl Node {
     fn job_queries_near(&self, number: u64, place: impl Fn(Within) -> String) -> Result<JobQueries, Error> {
         let draft = self.own.open_job(number)?;
         let text = draft.advert.query(&self.own.vocabulary).map(|job| job.to_string()).unwrap_or_default();
-        let read = |text: &str| read_query(text, &self.own.vocabulary).map(|parsed| parsed.query);
+        let filters = draft.filter_terms().join(" ");
+        let read = |text: &str| {
+            read_query(format!("{text} {filters}").trim_end(), &self.own.vocabulary)
+                .map(|parsed| parsed.query)
+        };
         let near = |text: &str| draft.within().map(|within| read(&format!("{text} {}", place(within))));
         let holders = Criteria::new(&draft.advert, &self.own.vocabulary).holders_query();
         Ok(JobQueries {
@@ -245,10 +249,7 @@ impl Node {
         let criteria = advert.as_ref().map(|advert| Criteria::new(advert, &self.own.vocabulary));
         let mut leads = self.shelf.nominate(&query, LEADS, now()).summaries;
         leads.retain(|lead| {
-            !lead.body().is_card()
-                && criteria
-                    .as_ref()
-                    .is_none_or(|criteria| criteria.place(&holdings(lead.body()), None).is_match)
+            criteria.as_ref().is_none_or(|criteria| criteria.place(&holdings(lead.body()), None).is_match)
         });
         Ok(leads.len())
     }

@@ -293,18 +293,23 @@ impl Snapshot {
         ranking::matches(query, summary.body(), &ranking::stated_for_anyone(summary.body()), &self.vocabulary)
     }
 
-    /// The best views. No stored summary is read.
+    /// The best views that are no cards. No stored summary is read.
     pub fn best(&self, query: &Query, limit: usize, now: Timestamp) -> index::Scored {
+        self.best_among(false, query, limit, now)
+    }
+
+    fn best_among(&self, are_cards: bool, query: &Query, limit: usize, now: Timestamp) -> index::Scored {
         let Some(index) = &self.index else { return index::Scored::default() };
+        let nominate = if are_cards { index::Snapshot::nominate_cards } else { index::Snapshot::nominate };
         let index::Scored { mut best, mut matched } =
-            index.nominate(query, limit, now).unwrap_or_else(|error| {
+            nominate(index, query, limit, now).unwrap_or_else(|error| {
                 warn!(%error, "the index cannot answer");
                 Default::default()
             });
         // The index leaves out what was replaced since its last commit, unless a write failed.
         best.retain(|(view, _)| !self.recent.contains_key(view));
-        let recent: Vec<&Summary> =
-            self.recent.values().filter(|s| self.matches(query, s)).map(Signed::body).collect();
+        let recent = self.recent.values().filter(|s| s.body().is_card() == are_cards);
+        let recent: Vec<&Summary> = recent.filter(|s| self.matches(query, s)).map(Signed::body).collect();
         matched += recent.len();
         if !recent.is_empty() && limit > 0 {
             let ranker = ranking::Ranker::new(query, &self.vocabulary, now);
@@ -326,7 +331,11 @@ impl Snapshot {
             None => stored(&self.items, view).filter(|summary| self.matches(query, summary)),
         };
         let summaries: Vec<Signed<Summary>> = best.iter().filter_map(summary).collect();
-        Nominated { matched: matched.max(summaries.len()), summaries }
+        let cards = match Nominated::cards_wanted(limit, best.len()) {
+            0 => Vec::new(),
+            wanted => self.best_among(true, query, wanted, now).best.iter().filter_map(summary).collect(),
+        };
+        Nominated { matched: matched.max(summaries.len()), summaries, cards }
     }
 }
 

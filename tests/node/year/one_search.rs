@@ -81,7 +81,8 @@ fn was_seen(member: &Knack) -> bool {
 
 fn points_of(member: &Knack, query: &str) -> i64 {
     let client = Client::open(member.home()).expect("a home");
-    let content = world::block_on(client.call(GetPublication)).expect("a state").published.expect("a profile");
+    let content =
+        world::block_on(client.call(GetPublication)).expect("a state").published.expect("a profile");
     let (key, vocabulary) = (SecretKey::from_seed([1; 32]), Vocabulary::standard());
     let consent = Consent::give(key.public(), content, Present::Ask, now(), LEASE_MAX_MS).expect("a consent");
     let reach = Reach::Direct(NodeId::of(&key.public()));

@@ -9,7 +9,10 @@ use crate::{
     id::NodeId,
     index_hub::{Holdings, Position},
     key::PublicKey,
-    limits::{AUDIT_EVERY_MS, AUDIT_GRACE_MS, AUDIT_MEMBERS, INDEX_PROBE_MS, INDEX_REFRESH_MS, LEADS_MAX},
+    limits::{
+        AUDIT_EVERY_MS, AUDIT_GRACE_MS, AUDIT_MEMBERS, INDEX_PROBE_MS, INDEX_REFRESH_MS, LEAD_CARDS_MAX,
+        LEADS_MAX,
+    },
     message::{Replica, Response},
     peer::{Failure, Lent, Peer, Pending},
     query::{Expr, Query, SkillTerm},
@@ -103,12 +106,16 @@ impl Peer {
         let is_unchanged = feed.changed_at(member).zip(due).is_some_and(|(changed, began)| changed <= began);
         let is_found = match result.ok().and_then(|bytes| lent.response(&bytes).ok()) {
             Some(Response::Leads(leads)) if leads.replica == Replica::Full && is_unchanged => {
-                let envelopes: Vec<&[u8]> =
-                    leads.summaries.iter().take(LEADS_MAX).map(|one| &one.0[..]).collect();
-                let named: Vec<Signed<Summary>> =
-                    signed::decode_all(&envelopes).into_iter().flatten().collect();
-                let is_found = named.len() >= CUT || named.iter().any(|lead| lead.body().view() == *member);
-                self.hosted_lease(member, lent).map(|_| is_found)
+                self.hosted_lease(member, lent).map(|lease| {
+                    let (sent, cut) = match lease.body().is_card() {
+                        true => (&leads.cards, LEAD_CARDS_MAX),
+                        false => (&leads.summaries, CUT),
+                    };
+                    let envelopes: Vec<&[u8]> = sent.iter().take(LEADS_MAX).map(|one| &one.0[..]).collect();
+                    let named: Vec<Signed<Summary>> =
+                        signed::decode_all(&envelopes).into_iter().flatten().collect();
+                    named.len() >= cut || named.iter().any(|lead| lead.body().view() == *member)
+                })
             }
             _ => None,
         };

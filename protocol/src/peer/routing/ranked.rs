@@ -185,7 +185,7 @@ impl Peer {
         result: Result<Vec<u8>, Failure>,
         lent: &Lent<'_>,
     ) {
-        let ranking = match result.map(|bytes| Rank::read_response(&bytes)) {
+        let mut ranking = match result.map(|bytes| Rank::read_response(&bytes)) {
             Ok(Ok(ranking)) => ranking,
             Ok(Err(refusal)) => return self.sought(now, asked, Ok(Response::Refused(refusal)), lent),
             Err(failure) => return self.sought(now, asked, Err(failure), lent),
@@ -193,6 +193,10 @@ impl Peer {
         let id = asked.search;
         let Some(mut search) = self.searches.remove(&id) else { return };
         if search.is_gathering() {
+            if !ranking.cards.is_empty() {
+                let cards = Leads { cards: std::mem::take(&mut ranking.cards), ..Leads::default() };
+                self.take_leads(now, &mut search, &asked.contact.node, &cards, lent);
+            }
             self.take_ranking(now, &mut search, asked, ranking);
         }
         self.searches.insert(id, search);

@@ -17,11 +17,11 @@ use crate::{
         request::{self, Denial, Found, Response},
     },
     id::{Id, NodeId},
-    limits::{HUB_SEARCHES_MAX, KNOWN_LEADS_MAX, LEADS_MAX},
+    limits::{HUB_SEARCHES_MAX, KNOWN_LEADS_MAX, LEAD_CARDS_MAX, LEADS_MAX},
     message::Envelope,
     peer::{
         CommandId, Lent, Peer,
-        answer::{count, envelopes},
+        answer::{card_envelopes, count, envelopes},
     },
     ranking::{self, Ranker},
     retrieval::Tag,
@@ -95,7 +95,7 @@ pub(in crate::peer) struct Delegation {
     for_clients: BTreeMap<CommandId, Option<Response>>,
     /// Of searches that have not begun.
     repetitions: BTreeMap<CommandId, Repetition>,
-    traces: BTreeMap<CommandId, SearchTrace>,
+    pub(super) traces: BTreeMap<CommandId, SearchTrace>,
     /// The hub in whose process this peer runs.
     host: Option<NodeId>,
     /// What the followed hubs' operators have removed. It has the profiles that searches leave out.
@@ -140,6 +140,21 @@ impl Delegation {
     }
 }
 
+impl Search {
+    /// The cards that it has found, best first.
+    pub(super) fn best_cards(&self, now: Timestamp, lent: &Lent<'_>) -> Vec<Signed<Summary>> {
+        let mut cards = Vec::from_iter(self.cards.values().cloned());
+        if cards.len() > 1 {
+            let ranker = Ranker::new(&self.specification.query, lent.vocabulary, now);
+            cards.sort_by_cached_key(|card| {
+                let points = ranker.points(card.body(), &ranking::stated_for_anyone(card.body()));
+                (Reverse(points), ranking::tie_break(&self.seed, card.body()))
+            });
+        }
+        cards
+    }
+}
+
 impl Peer {
     /// Gives a search what hubs found for it. It does not ask those hubs again. Call it before the search's command.
     pub fn offer_found(&mut self, search: CommandId, found: Vec<(NodeId, Found)>) {
@@ -174,34 +189,12 @@ impl Peer {
         profiles
     }
 
-    /// Moves the cards of the owner's search into its trace. A hub passes them on to its clients.
-    pub(super) fn set_cards_aside(
-        &mut self,
-        now: Timestamp,
-        id: CommandId,
-        search: &mut Search,
-        lent: &Lent<'_>,
-    ) {
-        let mut cards = Vec::from_iter(search.leads().filter(|one| one.body().is_card()).cloned());
-        if cards.is_empty() || self.delegation.is_for_client(id) {
-            return;
-        }
-        search.leads.retain(|_, lead| !lead.summary.body().is_card());
-        search.coverage.matched = search.coverage.matched.saturating_sub(cards.len());
-        let ranker = Ranker::new(&search.specification.query, lent.vocabulary, now);
-        cards.sort_by_cached_key(|one| {
-            Reverse(ranker.points(one.body(), &ranking::stated_for_anyone(one.body())))
-        });
-        if let Some(trace) = self.delegation.traces.get_mut(&id) {
-            trace.cards = cards;
-        }
-    }
-
     /// A node without connections hears of no withdrawal. So it lets go of a hub's members whom that hub would have named.
     fn let_go_of_unnamed(&mut self, hub: &NodeId, found: &Found, search: &mut Search) {
         if !found.complete || !self.connected.is_empty() {
             return;
         }
+        search.cards.retain(|_, card| card.body().reach().node() != hub);
         let tag =
             |one: &Envelope| Tag::referenced_by(one).or_else(|| Some(Tag::of(&signed::peek_id(&one.0)?)));
         let named: BTreeSet<Tag> = found.summaries.iter().filter_map(tag).collect();
@@ -240,6 +233,7 @@ impl Peer {
         let (removed, before) = (&self.delegation.removed, search.leads.len());
         if !removed.is_empty() {
             search.leads.retain(|view, _| !removed.contains(&Blocklist::profile_digest(view)));
+            search.cards.retain(|view, _| !removed.contains(&Blocklist::profile_digest(view)));
             search.coverage.matched = search.coverage.matched.saturating_sub(before - search.leads.len());
         }
     }
@@ -292,8 +286,8 @@ impl Peer {
             let coverage = &mut search.coverage;
             (coverage.asked, coverage.answered) = (coverage.asked + 1, coverage.answered + 1);
             coverage.largest_index = coverage.largest_index.max(found.held as usize);
-            let envelopes: Vec<&[u8]> =
-                found.summaries.iter().take(LEADS_MAX).map(|one| &one.0[..]).collect();
+            let sent = found.summaries.iter().take(LEADS_MAX).chain(found.cards.iter().take(LEAD_CARDS_MAX));
+            let envelopes: Vec<&[u8]> = sent.map(|one| &one.0[..]).collect();
             let is_host = self.delegation.host.as_ref() == Some(&hub);
             let summaries: Vec<_> = match is_host {
                 true => envelopes.into_iter().flat_map(wire::decode_kept).map(|Kept(one)| one).collect(),
@@ -371,7 +365,10 @@ impl Peer {
         search.coverage.cells = search.routing.coverage();
         let complete = self.has_covered(&search.coverage);
         let (matched, held) = (count(matched), count(self.summaries()));
-        let found = Found { summaries, matched, held, complete, limit_until: None };
+        let is_first = search.repetition.of_client.is_empty();
+        let cards =
+            if is_first { card_envelopes(search.best_cards(now, lent).iter(), now) } else { Vec::new() };
+        let found = Found { summaries, matched, held, complete, limit_until: None, cards };
         self.delegation.for_clients.insert(id, Some(Response::Found(found)));
     }
 }

@@ -8,7 +8,7 @@ use super::Search;
 use crate::{
     id::NodeId,
     key::PublicKey,
-    limits::{LEADS_MAX, SEARCH_PEERS_MAX},
+    limits::{LEAD_CARDS_MAX, LEADS_MAX, SEARCH_PEERS_MAX},
     message::{Envelope, Item, Leads, Replica, Response},
     peer::{
         CommandId, Failure, Lent, Peer, Pending, admission::Source, catalogue::Holding, party::Party,
@@ -200,6 +200,7 @@ impl Peer {
                 search.offer(summary);
             }
         }
+        named.retain(|view| !search.cards.contains_key(view));
         named
     }
 
@@ -214,7 +215,8 @@ impl Peer {
     ) -> (BTreeSet<PublicKey>, Vec<Signed<Summary>>) {
         let (mut named, mut summaries) = (BTreeSet::new(), Vec::new());
         let (mut new, mut unverified) = (Vec::new(), Vec::<&[u8]>::new());
-        for Envelope(envelope) in leads.summaries.iter().take(LEADS_MAX) {
+        let cards = leads.cards.iter().take(LEAD_CARDS_MAX);
+        for Envelope(envelope) in leads.summaries.iter().take(LEADS_MAX).chain(cards) {
             let id = signed::peek_id(envelope);
             if let Some(view) = id.and_then(|id| search.known.get(&id)) {
                 named.insert(*view);

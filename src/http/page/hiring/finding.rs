@@ -143,7 +143,9 @@ fn condition_text(language: Language, condition: &Condition) -> Option<String> {
         Condition::Experience(least) if least.least_years() > 0 => {
             language.with("find-years", [("n", least.least_years().into())])
         }
-        Condition::Education(least) if *least > Education::School => language.say(&format!("education-{least}")),
+        Condition::Education(least) if *least > Education::School => {
+            language.say(&format!("education-{least}"))
+        }
         Condition::Contract(kind) => language.say(&format!("engagement-{kind}")),
         Condition::NoSponsor => language.say("particular-sponsor-no"),
         Condition::Pay(most) => facts::pay_text(&most.as_pay(), language),
@@ -167,7 +169,8 @@ pub(super) fn filters_text(language: Language, draft: &JobDraft) -> Option<Strin
 /// The choices of one of [`CONDITIONS`].
 fn condition_options(language: Language, name: &str) -> Vec<(String, String)> {
     let option = |condition: Condition| {
-        Some((condition.to_string(), condition_text(language, &condition)?)).filter(|(value, _)| value.starts_with(name))
+        Some((condition.to_string(), condition_text(language, &condition)?))
+            .filter(|(value, _)| value.starts_with(name))
     };
     let any = (String::new(), language.say("find-any"));
     std::iter::once(any).chain(Condition::choices().filter_map(option)).collect()

@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
     consent::{Consent, Present},
+    hub::{card::Card, signing::Plan},
     id::{Id, NodeId},
     inquiry::Undertaking,
     key::SecretKey,
@@ -431,4 +432,35 @@ fn the_pages_of_a_search_fit_together_whatever_is_committed_between_them() {
     seen.sort();
     seen.dedup();
     assert_eq!(seen.len(), 90, "equals that change their places between two pages come twice or never");
+}
+
+#[test]
+fn cards_are_nominated_apart_before_and_after_a_commit() {
+    let home = tempfile::tempdir().unwrap();
+    let vocabulary = Arc::new(Vocabulary::standard());
+    let mut shelf = Shelf::open(items(home.path()), &home.path().join("index"), vocabulary.clone()).unwrap();
+    let trade = vocabulary.occupations().iter().find(|one| one.label == "electrician").unwrap();
+    let hub = NodeId::of(&SecretKey::from_seed([255; 32]).public());
+    // Two people who state only the occupation, and five cards that have skills too.
+    for n in 0..7 {
+        let (view, is_card) = (SecretKey::from_seed([n; 32]), n >= 2);
+        let skills = vocabulary.essential(trade).take(if is_card { 3 } else { 0 }).map(|one| one.id.clone());
+        let bare = Vec::from_iter([trade.id.clone()].into_iter().chain(skills).map(|id| (id, Level::MAX)));
+        let terms = Terms { region: Some("GB".parse().unwrap()), ..Terms::default() };
+        let (content, _) = Content::draft(&[], &bare, terms, &vocabulary, &view).unwrap();
+        let series =
+            Plan::new(content, vec![hub.clone()], START.plus_ms(72 * HOUR_MS)).sign(&view, START).unwrap();
+        let card = Card::sign(&view, &series.leases[0], &vocabulary).unwrap();
+        let leases = if is_card { &card.leases } else { &series.leases[0] };
+        shelf.apply(&Change::Keep(Item::Summary(leases.all()[0].clone())));
+    }
+    let query = parse("electrician", &vocabulary, START).unwrap().query;
+    for _ in 0..2 {
+        let kinds = |all: &[Signed<Summary>]| Vec::from_iter(all.iter().map(|one| one.body().is_card()));
+        let Nominated { summaries, matched, cards } = shelf.nominate(&query, 1, START);
+        assert_eq!((kinds(&summaries), matched, kinds(&cards)), (vec![false], 2, vec![true; 5]));
+        assert_eq!(shelf.nominate(&query, 0, START), Nominated { matched: 2, ..Nominated::default() });
+        assert_eq!(shelf.snapshot().best(&query, 10, START).best.len(), 2);
+        shelf.commit();
+    }
 }
