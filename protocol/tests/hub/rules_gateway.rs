@@ -82,19 +82,12 @@ fn a_members_only_hub_searches_the_open_network_for_anybody() {
 }
 
 #[test]
-fn an_admitted_node_countersigns_a_message_to_a_members_only_hub() {
+fn a_members_only_hub_passes_nothing_on_for_strangers_or_to_itself() {
     let mut bench = members_only();
     let put = Action::Put { member: key(1).public(), message: message(1), until: None };
     assert_eq!(bench.order(&key(5), put.clone()), denied(Denial::NotMember));
-    let countersigned = Action::Proxy { hub: node(&hub_key()), request: bench.signed(&key(5), put) };
-    assert_eq!(bench.order(&key(9), countersigned.clone()), denied(Denial::NotMember));
-    assert_eq!(bench.order(&key(2), countersigned.clone()), DONE);
-    assert!(
-        matches!(bench.order(&key(1), Action::Status), Response::Mailbox(mailbox) if mailbox.waiting == 1)
-    );
-
-    let nested = Action::Proxy { hub: node(&hub_key()), request: bench.signed(&key(2), countersigned) };
-    assert_eq!(bench.order(&key(2), nested), denied(Denial::Illegal));
+    let wrapped = Action::Proxy { hub: node(&hub_key()), request: bench.signed(&key(5), put) };
+    assert_eq!(bench.order(&key(2), wrapped), denied(Denial::Illegal));
     let (_, elsewhere) = for_other_hub(&bench, Action::Fetch { member: key(1).public() });
     assert_eq!(bench.order(&key(9), elsewhere), denied(Denial::NotMember));
 }

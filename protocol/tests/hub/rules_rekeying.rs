@@ -273,9 +273,6 @@ fn after_a_sign_out_her_keys_need_the_new_pass_also_after_a_restore_and_years() 
     let mut bench = member();
     restore_after(&mut bench, sign_out);
     let fetch = Action::Fetch { member: key(1).public() };
-    let proxied =
-        Action::Proxy { hub: node(&hub_key()), request: showing(&bench, 1, &key(1), fetch.clone()) };
-    assert!(is_refused(&mut bench, 2, &key(9), proxied));
     let orders = [
         (1, fetch),
         (1, opening(&key(1), "")),

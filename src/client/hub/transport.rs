@@ -212,7 +212,7 @@ impl Hubs<'_> {
         }
     }
 
-    /// Whether another profile has a mailbox. It signs a challenge of its own, and this one does not countersign.
+    /// Whether another profile has a mailbox. It signs a challenge of its own.
     pub(crate) async fn has_mailbox(&self, hub: &HubAddress, view: &SecretKey) -> Result<bool, Error> {
         let target = Target { hub: hub.clone(), gateways: Vec::new(), route: None };
         let response = self.send_order(&target, None, view, Action::Fetch { member: view.public() }).await;

@@ -69,7 +69,6 @@ pub enum Action {
         take: u16,
     },
     /// Signed by a member or by any node: has the hub pass a request on to another hub, answered by [`Response::Forwarded`].
-    /// One for this hub itself is answered as if it came from the signer's node.
     Proxy {
         /// The hub that the request is for.
         hub: NodeId,

@@ -159,9 +159,7 @@ impl Hub {
         request: &[u8],
     ) -> Result<Outcome, Failure> {
         let request = wire::decode::<Request>(request, MESSAGE_BYTES_MAX).map_err(|_| Denial::Illegal)?;
-        if hub == self.id {
-            return self.carry_out_for(storage, now, client, request);
-        }
+        require(hub != self.id, Denial::Illegal)?;
         if !self.settings.board {
             admission::payer(storage, &client.contact.node)?.ok_or(Denial::NotMember)?;
         }
@@ -247,20 +245,6 @@ impl Hub {
 
     fn guest(&self, node: &NodeId) -> Vec<u8> {
         self.mark("guest", &[&super::node_key(node)])
-    }
-
-    /// HTTPS names no node, so this is how an admitted one shows itself.
-    fn carry_out_for(
-        &mut self,
-        storage: &mut dyn Storage,
-        now: Timestamp,
-        client: &Client,
-        request: Request,
-    ) -> Result<Outcome, Failure> {
-        let Request::Order(order) = request else { return Ok(Response::Info(self.info(now)).into()) };
-        require(!matches!(order.body().action, Action::Proxy { .. }), Denial::Illegal)?;
-        self.check(now, order.body())?;
-        self.carry_out(storage, now, &client.contact, order.body().clone())
     }
 
     /// Another hub counts all that this one passes on as one party's, so no client may spend much of that.

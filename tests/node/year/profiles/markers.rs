@@ -234,18 +234,15 @@ fn no_order_request_route_or_disk_gives_a_profile_to_anybody_but_a_reader() {
     let plain = |name: &str| name.replace('_', "").to_lowercase();
     let declared = BTreeSet::from_iter(variants::<Action>().iter().map(|name| plain(name)));
     for (who, signer) in &all {
-        let (hub, mut sent) = (door.info().address.node, BTreeSet::new());
+        let mut sent = BTreeSet::new();
         for action in actions(&door, signer, &hers) {
             let name = plain(format!("{action:?}").split([' ', '(']).next().expect("a name"));
-            let order = door.signed(signer, action);
-            let proxied = Action::Proxy { hub: hub.clone(), request: wire::encode(&order) };
-            for response in [door.ask(&order), door.order(signer, proxied)] {
+            let response = door.order(signer, action);
                 let bytes = wire::encode(&response);
                 assert!(!has_marker(&bytes) && !matches!(response, Response::Scores(_)), "{who}: {name}");
                 assert!(
                     (*who, name.as_str()) != ("a stranger", "search") || contains(&bytes, PUBLIC.as_bytes())
                 );
-            }
             sent.insert(name);
         }
         assert_eq!(sent, declared, "add the new action to `actions`");
