@@ -2,12 +2,14 @@
 //!
 //! Source: RenderCV's documentation, "Structure of the YAML input file". An entry's kind follows from its keys.
 
+use std::collections::BTreeSet;
+
 use knackmesh_protocol::limits::CV_TEXT_BYTES_MAX;
 use serde_json::{Value, json};
 
 /// `None` unless the text is such a file.
 pub(super) fn as_resume(text: &str) -> Option<String> {
-    if text.len() > CV_TEXT_BYTES_MAX || !text.lines().any(|line| line.trim_end() == "cv:") {
+    if text.len() > CV_TEXT_BYTES_MAX || !text.lines().any(|line| line.trim_end() == "cv:") || has_alias(text) {
         return None;
     }
     let document: Value = serde_norway::from_str(text).ok()?;
@@ -24,6 +26,16 @@ pub(super) fn as_resume(text: &str) -> Option<String> {
         }
     }
     Some(resume.to_string())
+}
+
+/// An alias repeats its anchor's value, so a short file could fill the memory.
+fn has_alias(text: &str) -> bool {
+    let after = |mark: char| {
+        let is_end = |c: char| !c.is_ascii_alphanumeric() && !"-_".contains(c);
+        let names = text.split(mark).skip(1).filter_map(|rest| rest.split(is_end).next());
+        BTreeSet::from_iter(names.filter(|name| !name.is_empty()))
+    };
+    !after('&').is_disjoint(&after('*'))
 }
 
 /// Where an entry of a section belongs, and its form there.
@@ -66,6 +78,13 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
+
+    #[test]
+    fn a_file_with_an_alias_is_not_expanded() {
+        let file = |lines: &str| as_resume(&format!("cv:\n  sections:\n    summary:\n{lines}"));
+        assert!(file("      - Led **sample** R&D.\n").is_some());
+        assert_eq!(file("      - &a Sample\n      - *a\n"), None);
+    }
 
     proptest! {
         #[test]
