@@ -28,7 +28,6 @@ use knackmesh_protocol::{
 use rand_chacha::ChaCha20Rng;
 
 use self::audience::Audience;
-pub(crate) use self::audience::Choices;
 pub use self::audience::Readings;
 use crate::{
     checks::Violation,
@@ -252,6 +251,7 @@ impl Run {
         let choices = file.audience_choices();
         let audience = choices
             .map(|choices| Audience::new(seed, choices, scenario.employers, file.duration.0, &mut servers));
+        let violation = audience.as_ref().and_then(|made| made.as_ref().err().cloned());
         Run {
             duration_ms: file.duration.0,
             now_ms: 0,
@@ -263,8 +263,8 @@ impl Run {
             inquiries: Vec::new(),
             direct: Vec::new(),
             servers,
-            audience,
-            violation: None,
+            audience: audience.and_then(Result::ok),
+            violation,
         }
     }
 

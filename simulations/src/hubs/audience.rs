@@ -16,6 +16,7 @@ use knackmesh_protocol::{
         request::{Action, Response, Search},
         rules::Errand,
         signing::Plan,
+        storage::StorageError,
     },
     id::NodeId,
     key::{Did, PublicKey, SecretKey},
@@ -32,7 +33,7 @@ use knackmesh_protocol::{
 use super::Server;
 use crate::{
     checks::Violation,
-    plan::Share,
+    plan::{Choices, Share},
     population::identity,
     scenario::START,
     streams::{below, stream},
@@ -43,15 +44,6 @@ const GREET_MS: u64 = 3_600_000;
 
 /// For how long a profile outlasts the run.
 const MARGIN_MS: u64 = 2 * 86_400_000;
-
-/// Who chooses what. Each is the probability for one person.
-#[derive(Clone, Copy)]
-pub(crate) struct Choices {
-    pub restricted: Share,
-    pub partners: Share,
-    pub hiding: Share,
-    pub confirmed: Share,
-}
 
 /// What the searches of a run have come to.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -105,7 +97,8 @@ impl Audience {
         employers: u32,
         duration_ms: u64,
         servers: &mut [Server],
-    ) -> Self {
+    ) -> Result<Self, Violation> {
+        let failed = |error: StorageError| violation(seed, 0, error.to_string());
         let confirmer = |employer: u32| {
             let is_confirmed =
                 below(&mut stream(seed, employer, "confirmed"), Share::WHOLE.0) < choices.confirmed.0;
@@ -116,11 +109,10 @@ impl Audience {
         for (at, Server { hub, storage, .. }) in servers.iter_mut().enumerate() {
             hub.settings_mut().name = format!("Sample Hub {at}");
             hub.resume();
-            hub.tend_directory(storage, START).expect("memory does not fail");
+            hub.tend_directory(storage, START).map_err(failed)?;
             if let Some(partner) = addresses.get(partner_of(at)) {
                 let terms = PartnerTerms::new(true, true, true);
-                let chosen = hub.choose_partner(storage, START, partner.clone(), "Sample Partner", terms);
-                chosen.expect("memory does not fail").expect("a hub may have one partner");
+                _ = hub.choose_partner(storage, START, partner.clone(), "Sample Partner", terms).map_err(failed)?;
             }
         }
         for (number, (did, hub)) in employers.iter().enumerate() {
@@ -135,10 +127,10 @@ impl Audience {
             };
             let Server { hub, storage, .. } = &mut servers[*hub];
             // An employer that finds the directory full reads nothing, and its profiles count as missed.
-            _ = hub.rule(storage, START, &ruling).expect("memory does not fail");
+            _ = hub.rule(storage, START, &ruling).map_err(failed)?;
         }
         let vocabulary = Vocabulary::standard();
-        Audience {
+        Ok(Audience {
             seed,
             choices,
             end: START.plus_ms(duration_ms + MARGIN_MS),
@@ -148,7 +140,7 @@ impl Audience {
             members: BTreeMap::new(),
             announced: BTreeSet::new(),
             readings: Readings::default(),
-        }
+        })
     }
 
     /// A member deposits her profile, with a card and a hide list where these belong to it.
@@ -195,22 +187,22 @@ impl Audience {
 
     /// Lets partners compare their lists, and hubs announce what is due.
     pub fn tend(&mut self, now_ms: u64, servers: &mut [Server]) -> Result<(), Violation> {
+        let seed = self.seed;
+        let failed = |error: StorageError| violation(seed, now_ms, error.to_string());
         if now_ms.is_multiple_of(GREET_MS) {
             // A hub passes on in the second round what it has signed in the first.
-            (0..2 * servers.len()).for_each(|turn| greet(now_ms, turn % servers.len(), servers));
+            (0..2 * servers.len()).try_for_each(|turn| greet(now_ms, turn % servers.len(), servers)).map_err(failed)?;
         }
         for (at, server) in servers.iter_mut().enumerate().filter(|(_, server)| !server.has_ended(now_ms)) {
             let (Server { hub, storage, .. }, now) = (server, START.plus_ms(now_ms));
-            let profiles = hub.announcements(storage, now, &|_| 0, LEADS_MAX).expect("memory does not fail");
-            let cards = hub.card_news(storage, now, &|_| 0, LEADS_MAX).expect("memory does not fail");
+            let profiles = hub.announcements(storage, now, &|_| 0, LEADS_MAX).map_err(failed)?;
+            let cards = hub.card_news(storage, now, &|_| 0, LEADS_MAX).map_err(failed)?;
             for lease in profiles.iter().chain(&cards.leases) {
-                self.check_announced(at, lease).map_err(|detail| self.violation(now_ms, detail))?;
+                self.check_announced(at, lease).map_err(|detail| violation(seed, now_ms, detail))?;
                 if self.announced.insert(lease.body().view()) {
-                    *if lease.body().is_card() {
-                        &mut self.readings.cards
-                    } else {
-                        &mut self.readings.public
-                    } += 1;
+                    let is_card = lease.body().is_card();
+self.readings.cards += usize::from(is_card);
+self.readings.public += usize::from(!is_card);
                 }
             }
         }
@@ -231,7 +223,7 @@ impl Audience {
                 let member =
                     self.members.get(view).filter(|one| one.hub == at && self.may_read(employer, one));
                 let detail = || format!("hub {at} gave employer {employer} a profile that is not for it");
-                found.insert(member.ok_or_else(|| self.violation(now_ms, detail()))?.holder);
+                found.insert(member.ok_or_else(|| violation(self.seed, now_ms, detail()))?.holder);
             }
             let restricted =
                 self.members.values().filter(|one| one.hub == at && one.readers != Readers::Everybody);
@@ -292,22 +284,22 @@ impl Audience {
             _ => Ok(()),
         }
     }
+}
 
-    fn violation(&self, at_ms: u64, detail: String) -> Violation {
-        Violation { seed: self.seed, at_ms, check: "audience", detail }
-    }
+fn violation(seed: u64, at_ms: u64, detail: String) -> Violation {
+    Violation { seed, at_ms, check: "audience", detail }
 }
 
 /// A hub renews its directory, and greets its partner if that is due.
-fn greet(now_ms: u64, at: usize, servers: &mut [Server]) {
+fn greet(now_ms: u64, at: usize, servers: &mut [Server]) -> Result<(), StorageError> {
     let (now, key) = (START.plus_ms(now_ms), servers[at].key.clone());
     if servers[at].has_ended(now_ms) {
-        return;
+        return Ok(());
     }
     let Server { hub, storage, id, .. } = &mut servers[at];
-    hub.tend_directory(storage, now).expect("memory does not fail");
+    hub.tend_directory(storage, now)?;
     let from: Contact = id.clone().into();
-    for (partner, greeting) in hub.begin_greetings(storage, now, usize::MAX).expect("memory does not fail") {
+    for (partner, greeting) in hub.begin_greetings(storage, now, usize::MAX)? {
         let other = servers.iter_mut().find(|other| other.id == partner.address.node);
         let update = match other.and_then(|other| other.order(now_ms, &from, &key, Action::Greet(greeting))) {
             Some(Response::Update(update)) => Some(update),
@@ -315,8 +307,9 @@ fn greet(now_ms: u64, at: usize, servers: &mut [Server]) {
         };
         let Some(partner) = partner.key() else { continue };
         let Server { hub, storage, .. } = &mut servers[at];
-        hub.take_update(storage, now, &partner, update.as_ref()).expect("memory does not fail");
+        hub.take_update(storage, now, &partner, update.as_ref())?;
     }
+    Ok(())
 }
 
 #[cfg(test)]

@@ -12,6 +12,7 @@ use knackmesh_protocol::{limits::LEADS_MAX, peer};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+pub(crate) use self::hubs::Audience as Choices;
 pub use self::network::{
     Gossip, Graph, Latency, Line, Matrix, Measured, Mesh, Nat, Network, Regions, Regular, Uniform,
 };

@@ -21,6 +21,7 @@ mod world;
 
 use knackmesh_protocol::time::Timestamp;
 
+pub(crate) use self::full::Choices;
 pub use self::{
     ask::{Ask, NotAsked, Skill},
     churn_rate::ChurnRate,

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{Amount, Full};
 use crate::{
-    hubs::{Choices, Failure},
+    hubs::Failure,
     index_hubs::{MINUTE_MS, Settings},
     plan::units::{Duration, Share},
 };
@@ -31,7 +31,7 @@ pub(in crate::plan) struct Hubs {
 /// Who may read the members' profiles.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, default)]
-pub(in crate::plan) struct Audience {
+pub(crate) struct Audience {
     /// The probability that a member publishes for employers, and not for everybody.
     pub restricted: Share,
     /// The probability that such a member admits the employers of her hub's partner. Hubs are partners in pairs.
@@ -101,9 +101,8 @@ impl Full {
         }
     }
 
-    pub(crate) fn audience_choices(&self) -> Option<Choices> {
-        let Audience { restricted, partners, hiding, confirmed } = self.hubs?.audience?;
-        Some(Choices { restricted, partners, hiding, confirmed })
+    pub(crate) fn audience_choices(&self) -> Option<Audience> {
+        self.hubs?.audience
     }
 
     /// What [`crate::index_hubs::Run`] takes. The first minute of `duration` is the warm-up.
