@@ -5,6 +5,7 @@
 //! Each reading of a title but the first has the tick `reading`.
 
 use knackmesh_protocol::{
+    extraction::claimed_level,
     keywords::is_same,
     limits::OCCUPATIONS_MAX,
     skill::{Level, SkillId},
@@ -286,7 +287,9 @@ pub(super) fn read(form: &mut Form, labels: Labels<'_>) -> Jobs {
         }
     }
     let most = below(editor::level(form.sent.get("level")));
-    let further = further.into_iter().map(|(id, level)| (id, Some(level.min(most))));
+    let further = further.into_iter().map(|(id, level)| {
+ let level = claimed_level(&id, Some(level.min(most)));
+ (id, level) });
     Jobs { title, occupations: main.map(|id| (id, None)).into_iter().chain(further).collect() }
 }
 
