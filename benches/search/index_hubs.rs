@@ -30,10 +30,10 @@ fn until(what: &str, mut is_done: impl FnMut() -> bool) {
     println!("| {what} | {:.1} s |", began.elapsed().as_secs_f64());
 }
 
-/// The same, from the beginning of a member's command.
 /// Index hubs hold only public profiles.
 const PUBLISH: &[&str] = &["publish", "--audience", "everybody"];
 
+/// The same, from the beginning of a member's command.
 fn after(member: &Knack, command: &[&str], what: &str, mut is_done: impl FnMut() -> bool) {
     let mut command = Some(command);
     until(what, || {

@@ -9,7 +9,8 @@ use serde_json::{Value, json};
 
 /// `None` unless the text is such a file.
 pub(super) fn as_resume(text: &str) -> Option<String> {
-    if text.len() > CV_TEXT_BYTES_MAX || !text.lines().any(|line| line.trim_end() == "cv:") || has_alias(text) {
+    if text.len() > CV_TEXT_BYTES_MAX || !text.lines().any(|line| line.trim_end() == "cv:") || has_alias(text)
+    {
         return None;
     }
     let document: Value = serde_norway::from_str(text).ok()?;

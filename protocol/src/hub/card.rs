@@ -18,14 +18,12 @@ use crate::{
     limits::{CARD_SKILLS_MAX, HUBS_MAX, LEASE_MAX_MS, SERIES_STEP_MS},
     signed::Signed,
     skill::SkillId,
+    staff_map::start_of_day,
     summary::{Claim, Content, Reach, Summary, Tombstone},
     terms::Region,
-    time::Timestamp,
     vocabulary::{Skill, Vocabulary, licence},
     wire,
 };
-
-const DAY_MS: u64 = 86_400_000;
 
 /// What the card of a profile says. `None` for a profile without an occupation or a country.
 pub fn content(profile: &Content, vocabulary: &Vocabulary) -> Option<Content> {
@@ -51,11 +49,6 @@ fn region(profile: &Content) -> Option<Region> {
     profile.terms().region.clone().or_else(|| Some(profile.area()?.town()?.region()))
 }
 
-/// The start of the day, UTC.
-pub(crate) fn midnight(at: Timestamp) -> Timestamp {
-    at.minus_ms(at.unix_ms() % DAY_MS)
-}
-
 /// The leases of a card at one hub.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -77,7 +70,7 @@ impl Card {
         let series = wire::encode(&(first.issued(), &whole));
         let key = SecretKey::from_seed(*blake3::keyed_hash(&secret, &series).as_bytes());
 
-        let begins = midnight(first.issued());
+        let begins = start_of_day(first.issued());
         let rank = first.sequence().saturating_add(LEAD_MS).saturating_sub(first.issued().unix_ms());
         let start = begins.minus_ms(SEQUENCE_SPAN).unix_ms() + rank;
         let sign = |(step, covered): (u64, &Signed<Summary>)| {
@@ -86,7 +79,7 @@ impl Card {
             covered.content().claim(occupation)?;
             let others = whole.claims().iter().skip(1).map(Claim::skill);
             let others = others.filter(|id| covered.content().claim(id).is_some());
-            let lease_ms = midnight(covered.expires()).since_ms(issued).min(LEASE_MAX_MS);
+            let lease_ms = start_of_day(covered.expires()).since_ms(issued).min(LEASE_MAX_MS);
             let content = Content::of_card(occupation, country, others);
             let consent = Consent::give(key.public(), content, Present::Ask, issued, lease_ms).ok()?;
             let (consent, sequence) = (Signed::sign(consent, &key), start + step * HUBS_MAX as u64);
@@ -121,8 +114,8 @@ impl Card {
                         .claims()
                         .iter()
                         .all(|claim| covered.content().claim(claim.skill()).is_some())
-                    && card.issued() == midnight(covered.issued())
-                    && card.expires() == midnight(card.expires())
+                    && card.issued() == start_of_day(covered.issued())
+                    && card.expires() == start_of_day(card.expires())
                     && card.expires() <= covered.expires()
                     && *tombstone.body()
                         == Tombstone::new(card, card.issued().plus_ms(LEASE_MAX_MS), card.issued())

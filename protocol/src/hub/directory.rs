@@ -2,11 +2,16 @@
 //!
 //! Specification: `spec/hub-directory.md`.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    fmt,
+    str::FromStr,
+};
 
 use serde::{Deserialize, Serialize};
 
 use crate::{
+    career::NotAChoice,
     credential::{TrustEntry, TrustList},
     id::{Id, NodeId},
     key::{Did, PublicKey, SecretKey},
@@ -116,16 +121,16 @@ impl From<Organisation> for Encoded {
     }
 }
 
-/// For whom an organisation hires.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Hires {
-    /// For nobody, so it reads no profile.
-    No,
-    /// For itself.
-    Itself,
-    /// For clients, whom a member cannot know.
-    Agency,
+knackmesh_base::choices! {
+    /// For whom an organisation hires.
+    Hires {
+        /// For itself.
+        Itself = "itself",
+        /// For clients, whom a member cannot know.
+        Agency = "agency",
+        /// For nobody, so it reads no profile.
+        No = "no",
+    }
 }
 
 impl Kind {

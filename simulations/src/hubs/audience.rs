@@ -112,7 +112,9 @@ impl Audience {
             hub.tend_directory(storage, START).map_err(failed)?;
             if let Some(partner) = addresses.get(partner_of(at)) {
                 let terms = PartnerTerms::new(true, true, true);
-                _ = hub.choose_partner(storage, START, partner.clone(), "Sample Partner", terms).map_err(failed)?;
+                _ = hub
+                    .choose_partner(storage, START, partner.clone(), "Sample Partner", terms)
+                    .map_err(failed)?;
             }
         }
         for (number, (did, hub)) in employers.iter().enumerate() {
@@ -191,7 +193,9 @@ impl Audience {
         let failed = |error: StorageError| violation(seed, now_ms, error.to_string());
         if now_ms.is_multiple_of(GREET_MS) {
             // A hub passes on in the second round what it has signed in the first.
-            (0..2 * servers.len()).try_for_each(|turn| greet(now_ms, turn % servers.len(), servers)).map_err(failed)?;
+            (0..2 * servers.len())
+                .try_for_each(|turn| greet(now_ms, turn % servers.len(), servers))
+                .map_err(failed)?;
         }
         for (at, server) in servers.iter_mut().enumerate().filter(|(_, server)| !server.has_ended(now_ms)) {
             let (Server { hub, storage, .. }, now) = (server, START.plus_ms(now_ms));
@@ -201,8 +205,8 @@ impl Audience {
                 self.check_announced(at, lease).map_err(|detail| violation(seed, now_ms, detail))?;
                 if self.announced.insert(lease.body().view()) {
                     let is_card = lease.body().is_card();
-self.readings.cards += usize::from(is_card);
-self.readings.public += usize::from(!is_card);
+                    self.readings.cards += usize::from(is_card);
+                    self.readings.public += usize::from(!is_card);
                 }
             }
         }

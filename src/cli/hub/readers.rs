@@ -8,14 +8,14 @@ use knackmesh_protocol::{hub::directory::Hires, time::Timestamp};
 use super::moderation::BY;
 use crate::{
     Outcome, Screen, client,
-    client::console::readers::{HIRES, HubReaders, hires_named, name_of_hires},
+    client::console::readers::HubReaders,
     home::Home,
     screen::{instant, table},
 };
 
 /// The values of `--hires`.
 pub(crate) fn hires_parser() -> impl TypedValueParser<Value = Hires> {
-    PossibleValuesParser::new(HIRES.map(|(name, _)| name)).map(|name| hires_named(&name).unwrap_or(Hires::No))
+    PossibleValuesParser::new(Hires::ALL.map(Hires::as_str)).try_map(|name| name.parse::<Hires>())
 }
 
 /// List who reads your members' profiles, say who hires, stop a partner's employers, or raise a limit
@@ -86,7 +86,7 @@ fn print(all: &HubReaders, screen: &Screen) {
             one.confirmed_by
                 .as_ref()
                 .map_or(one.name.clone(), |hub| format!("{} (confirmed by {hub})", one.name)),
-            name_of_hires(one.hires).to_owned(),
+            one.hires.to_string(),
             reads(one.reads),
             one.received.to_string(),
             limits(one.factor, one.limit_until),

@@ -20,20 +20,6 @@ use crate::{
     language::Language,
 };
 
-/// What commands and forms call the answers to "Does it hire?".
-pub const HIRES: [(&str, Hires); 3] =
-    [("itself", Hires::Itself), ("agency", Hires::Agency), ("no", Hires::No)];
-
-/// The answer with that name.
-pub fn hires_named(name: &str) -> Option<Hires> {
-    HIRES.into_iter().find(|(known, _)| *known == name).map(|(_, hires)| hires)
-}
-
-/// The name of that answer.
-pub fn name_of_hires(hires: Hires) -> &'static str {
-    HIRES.into_iter().find(|(_, known)| *known == hires).map_or("", |(name, _)| name)
-}
-
 fn invalid(message: String, hint: &str) -> Error {
     Error::new(Exit::Usage, message, hint).with_code(Code::MODERATION_INVALID)
 }

@@ -7,7 +7,9 @@
 
 use std::borrow::Cow;
 
-use knackmesh_protocol::{consent, credential, growth, inquiry, message, ranking, role, skill, team, terms};
+use knackmesh_protocol::{
+    consent, credential, growth, hub, inquiry, message, ranking, role, skill, team, terms,
+};
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 
 use super::{DocumentReport, Error, LetterRow, PresentationReport};
@@ -44,6 +46,7 @@ enums! {
     ContractState = team::State { Open, Active, Suspended, Complete, Ended, Void }
     Format = credential::Format { Jcs, Rdfc, VcJwt, SdJwt }
     GapState = growth::State { Met, Prove, Raise, Ask, Near, New }
+    Hires = hub::directory::Hires { No, Itself, Agency }
     PayPeriod = role::Per { Hour, Day, Month, Year }
     Present = consent::Present { Ask, VerifiedOrg, Anyone }
     PurposeKind = inquiry::Purpose {

@@ -22,6 +22,7 @@ use crate::{
         ADDRESS_CODES_PER_ISSUER, MAIL_CODES_PER_DAY, MEMBER_INVITATION_EVERY_MS, MEMBER_INVITATION_TTL_MS,
     },
     pickup::AddressCode,
+    staff_map::start_of_day,
     time::Timestamp,
     wire,
 };
@@ -98,11 +99,6 @@ fn invitation_key(code: &str) -> Vec<u8> {
 pub(super) fn awaited(storage: &dyn Storage, now: Timestamp, code: &str) -> Result<Option<Id>> {
     let found = storage.read::<Invitation>(&invitation_key(code))?;
     Ok(found.is_some_and(|found| now < found.expires && !found.proofs.is_empty()).then(|| digest_of(code)))
-}
-
-/// A finer time would record who invited whom.
-fn start_of_day(now: Timestamp) -> Timestamp {
-    Timestamp::from_unix_ms(now.unix_ms() / DAY_MS * DAY_MS)
 }
 
 fn code_of(secret: Id) -> String {

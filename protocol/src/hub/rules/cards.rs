@@ -15,7 +15,7 @@ use super::{
 };
 use crate::{
     hub::{
-        card::{Card, midnight},
+        card::Card,
         request::Denial,
         series::{Leases, Tombstones},
         storage::Storage,
@@ -24,6 +24,7 @@ use crate::{
     key::PublicKey,
     limits::{CARD_GROUP_MIN, SERIES_MAX_MS, SERIES_STEP_MS},
     signed::{Kept, Signed},
+    staff_map::start_of_day,
     summary::{Summary, Tombstone},
     time::Timestamp,
     wire,
@@ -79,7 +80,7 @@ fn lease_key(card: &PublicKey, position: u8) -> Vec<u8> {
 }
 
 fn next_midnight(now: Timestamp) -> Timestamp {
-    midnight(now).plus_ms(DAY_MS)
+    start_of_day(now).plus_ms(DAY_MS)
 }
 
 impl Row {

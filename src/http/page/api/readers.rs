@@ -6,7 +6,7 @@ use serde::Deserialize;
 
 use super::input::Body;
 use crate::{
-    api::{Error, hub::readers::HiresSchema},
+    api::{Error, schemas},
     client::{Client, console::readers::HubReaders},
 };
 
@@ -19,7 +19,7 @@ pub(super) struct ReaderChange {
     /// Its name or DID.
     organisation: String,
     /// For whom it hires.
-    #[schemars(with = "Option<HiresSchema>")]
+    #[schemars(with = "Option<schemas::Hires>")]
     #[serde(default)]
     hires: Option<Hires>,
     /// By how much the usual limits are multiplied.

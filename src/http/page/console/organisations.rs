@@ -200,7 +200,7 @@ pub(super) async fn about(page: &Page, did: &Did, stated: Option<&str>) -> Resul
             (fact("console-status", &known.map_or_else(|| page.say("console-status-stranger"), |one| status(page, one))))
             @if let Some(one) = known {
                 (fact("console-bar-reason", &reason))
-                (fact("console-hires", &page.say(&format!("console-hires-{}", crate::client::console::readers::name_of_hires(one.hires())))))
+                (fact("console-hires", &super::readers::hires_words(page, one.hires())))
                 (fact("console-since", &dates::day(language, one.since)))
                 (fact("console-contact", &one.contact))
                 (fact(if one.domain.is_some() { "console-website-proven" } else { "console-website-stated" }, &one.website))

@@ -1,7 +1,10 @@
 //! Who reads members' profiles: the question who hires, and the limits of organisations and partners.
 
 use knackmesh_protocol::{
-    hub::moderation::{OrganisationRecord, Status},
+    hub::{
+        directory::Hires,
+        moderation::{OrganisationRecord, Status},
+    },
     limits::{PARTNER_PROFILES_PER_PERIOD, PROFILES_PER_DAY, PROFILES_PER_PERIOD},
     time::Timestamp,
 };
@@ -12,7 +15,7 @@ use crate::{
     api::{Error, hub::GetDesk},
     client::console::{
         Desk,
-        readers::{HIRES, HubReaders, ReadingOrganisation, ReadingPartner, hires_named, name_of_hires},
+        readers::{HubReaders, ReadingOrganisation, ReadingPartner},
     },
     page::{dates, parts::tag},
 };
@@ -21,10 +24,14 @@ pub(super) const PLACE: &str = "/console/readers";
 /// The multiples of the limits that a form offers.
 const FACTORS: [u32; 5] = [1, 2, 5, 10, 25];
 
-fn hires_select(page: &Page, field: &str, of: &str, chosen: &str) -> Markup {
+pub(super) fn hires_words(page: &Page, hires: Hires) -> String {
+    page.say(&format!("console-hires-{hires}"))
+}
+
+fn hires_select(page: &Page, field: &str, of: &str, chosen: Hires) -> Markup {
     html! {
         select name=(field) aria-label=(format!("{}: {of}", page.say("console-hires"))) {
-            @for (name, _) in HIRES { option value=(name) selected[name == chosen] { (page.say(&format!("console-hires-{name}"))) } }
+            @for one in Hires::ALL { option value=(one.as_str()) selected[one == chosen] { (hires_words(page, one)) } }
         }
     }
 }
@@ -44,7 +51,7 @@ fn factor_select(page: &Page, of: &str, chosen: u32) -> Markup {
 
 fn shown_answers<'o>(page: &Page, all: impl IntoIterator<Item = &'o OrganisationRecord>) -> Shown {
     all.into_iter().fold(Shown::new(), |shown, one| {
-        let now = page.say(&format!("console-hires-{}", name_of_hires(one.hires())));
+        let now = hires_words(page, one.hires());
         shown.fact(&one.did, &one.hires, format!("{}: {now}", one.name))
     })
 }
@@ -65,7 +72,7 @@ pub(super) fn question(page: &Page, desk: &Desk) -> Markup {
                                 a href=(organisations::address(&one.did)) { bdi { (one.name) } }
                                 @if one.status != Status::Confirmed { small { (page.say("console-hires-unconfirmed")) } }
                             }
-                            (hires_select(page, one.did.as_str(), &one.name, name_of_hires(one.hires())))
+                            (hires_select(page, one.did.as_str(), &one.name, one.hires()))
                         }
                     }
                 }
@@ -82,8 +89,9 @@ pub(super) async fn answer(page: Page, mut form: Form) -> Outcome {
     if form.has_faults() {
         return organisations::list(page, form).await;
     }
-    let answer =
-        |one: &OrganisationRecord| Some((one.did.clone(), hires_named(form.sent.get(one.did.as_str()))?));
+    let answer = |one: &OrganisationRecord| {
+        Some((one.did.clone(), form.sent.get(one.did.as_str()).parse::<Hires>().ok()?))
+    };
     let answers = asked.iter().filter_map(answer).collect();
     page.console().set_hires(answers).await?;
     Ok(Answer::Go(organisations::PLACE.to_owned()))
@@ -99,7 +107,7 @@ fn usage(page: &Page, received: u64, until: Option<Timestamp>) -> Markup {
 }
 
 fn shown_organisation(page: &Page, one: &ReadingOrganisation) -> Shown {
-    let hires = page.say(&format!("console-hires-{}", name_of_hires(one.hires)));
+    let hires = hires_words(page, one.hires);
     let now = format!("{}: {hires} · {}", one.name, factor_words(page, one.factor));
     Shown::new().fact(&one.did, &(one.hires, one.factor, one.reads), now)
 }
@@ -126,7 +134,7 @@ fn organisation_row(page: &Page, one: &ReadingOrganisation) -> Markup {
         form.actions method="post" action=(PLACE) {
             input type="hidden" name="did" value=(one.did);
             (shown_organisation(page, one))
-            @if one.confirmed_by.is_none() { (hires_select(page, "hires", &one.name, name_of_hires(one.hires))) }
+            @if one.confirmed_by.is_none() { (hires_select(page, "hires", &one.name, one.hires)) }
             @if one.reads { (factor_select(page, &one.name, one.factor)) }
             (save_button(page, &one.name))
         }
@@ -200,7 +208,7 @@ pub(super) async fn save(page: Page, mut form: Form) -> Outcome {
     form.check(&of_partner.or(of_organisation).unwrap_or_else(Shown::new));
     if !form.has_faults() {
         let saved = match partner.is_empty() {
-            true => console.change_reader(&did, hires_named(form.sent.get("hires")), factor).await,
+            true => console.change_reader(&did, form.sent.get("hires").parse().ok(), factor).await,
             false => {
                 console.change_partner_reading(&partner, Some(form.sent.get("reads") == "yes"), factor).await
             }

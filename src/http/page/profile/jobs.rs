@@ -288,8 +288,9 @@ pub(super) fn read(form: &mut Form, labels: Labels<'_>) -> Jobs {
     }
     let most = below(editor::level(form.sent.get("level")));
     let further = further.into_iter().map(|(id, level)| {
- let level = claimed_level(&id, Some(level.min(most)));
- (id, level) });
+        let level = claimed_level(&id, Some(level.min(most)));
+        (id, level)
+    });
     Jobs { title, occupations: main.map(|id| (id, None)).into_iter().chain(further).collect() }
 }
 

@@ -6,15 +6,6 @@ use serde::{Deserialize, Serialize};
 
 use crate::api::{rfc3339, schemas};
 
-/// The schema of [`Hires`].
-#[derive(JsonSchema)]
-#[schemars(rename = "Hires", rename_all = "snake_case")]
-pub enum HiresSchema {
-    No,
-    Itself,
-    Agency,
-}
-
 /// Who reads members' profiles at a hub.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct HubReaders {
@@ -33,7 +24,7 @@ pub struct ReadingOrganisation {
     /// Its name.
     pub name: String,
     /// For whom it hires.
-    #[schemars(with = "HiresSchema")]
+    #[schemars(with = "schemas::Hires")]
     pub hires: Hires,
     /// Whether the operator has yet to say that.
     pub is_unanswered: bool,

@@ -60,10 +60,7 @@ pub fn languages(spoken: &[terms::Language], stated: &Particulars, language: Lan
 }
 
 fn pay(wish: &PayWish, language: Language) -> String {
-    let mut amount = Cost { amount: wish.minimum, currency: wish.currency.clone() }.to_string();
-    if language.is_german() {
-        amount = amount.replace(',', "_").replace('.', ",").replace('_', ".");
-    }
+    let amount = language.number(&Cost { amount: wish.minimum, currency: wish.currency.clone() }.to_string());
     let message = match wish.per {
         Per::Hour => "particular-per-hour",
         Per::Day => "particular-per-day",

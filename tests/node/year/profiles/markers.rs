@@ -238,11 +238,9 @@ fn no_order_request_route_or_disk_gives_a_profile_to_anybody_but_a_reader() {
         for action in actions(&door, signer, &hers) {
             let name = plain(format!("{action:?}").split([' ', '(']).next().expect("a name"));
             let response = door.order(signer, action);
-                let bytes = wire::encode(&response);
-                assert!(!has_marker(&bytes) && !matches!(response, Response::Scores(_)), "{who}: {name}");
-                assert!(
-                    (*who, name.as_str()) != ("a stranger", "search") || contains(&bytes, PUBLIC.as_bytes())
-                );
+            let bytes = wire::encode(&response);
+            assert!(!has_marker(&bytes) && !matches!(response, Response::Scores(_)), "{who}: {name}");
+            assert!((*who, name.as_str()) != ("a stranger", "search") || contains(&bytes, PUBLIC.as_bytes()));
             sent.insert(name);
         }
         assert_eq!(sent, declared, "add the new action to `actions`");

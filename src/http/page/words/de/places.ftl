@@ -1,7 +1,6 @@
 # Towns, distances, countries, languages and hours.
 
 places-town = Ort
-places-travel = Wie weit würden Sie pendeln?
 places-distance = Umkreis
 places-languages = Sprachen
 places-hours = Arbeitszeit

@@ -1,7 +1,6 @@
 # Towns, distances, countries, languages and hours.
 
 places-town = Town
-places-travel = How far would you travel?
 places-distance = Distance
 places-languages = Languages
 places-hours = Hours
