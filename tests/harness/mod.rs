@@ -311,6 +311,21 @@ impl Knack {
         file
     }
 
+    /// A new home, [kept local](Knack::keep_local).
+    #[track_caller]
+    pub fn local(name: &str) -> Knack {
+        let home = Knack::new(name);
+        home.keep_local();
+        home
+    }
+
+    /// It asks no router for a port, and may fetch from this machine's sites.
+    #[track_caller]
+    pub fn keep_local(&self) {
+        self.json(&["node", "config", "set", "network.upnp", "false"]);
+        self.json(&["node", "config", "set", "fetch.allow_loopback", "true"]);
+    }
+
     /// This hub invites an employer by name, which joins and is then confirmed.
     #[track_caller]
     pub fn confirm(&self, employer: &Knack) {
@@ -329,9 +344,7 @@ impl Knack {
     /// A new, running employer that this hub has confirmed.
     #[track_caller]
     pub fn reader(&self) -> Knack {
-        let mut reader = Knack::new("reader");
-        reader.json(&["node", "config", "set", "network.upnp", "false"]);
-        reader.json(&["node", "config", "set", "fetch.allow_loopback", "true"]);
+        let mut reader = Knack::local("reader");
         reader.up(&[]);
         self.confirm(&reader);
         reader

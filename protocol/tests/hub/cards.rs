@@ -12,7 +12,6 @@ use knackmesh_protocol::{
         alerts::JobRequest,
         audience::{Hidden, HideList},
         card::{self, Card},
-        endings::EndingLog,
         request::{Action, Denial, Response},
         rules::Work,
         signing::{Plan, Series},
@@ -289,8 +288,8 @@ fn a_restore_revives_no_card() {
         assert_eq!(guild.after(DAY_MS).len(), 6);
         guild.bench.order(&key(11), Action::Hide(hide_list(&key(11), guild.bench.now)));
         // The hub fails before it has told the network.
+        let log = guild.bench.endings();
         let Bench { hub, storage, now, .. } = &mut guild.bench;
-        let log = EndingLog::parse(&hub.unlogged(storage, *now, 999).unwrap().unwrap().text);
         *storage = backup;
         assert_eq!(hub.restore(storage, *now, made, has_log.then_some(&log)).unwrap(), has_log);
         let left: &[u8] = if has_log { &[12, 13, 14, 15, 16] } else { &[] };

@@ -3,7 +3,6 @@
 use knackmesh_protocol::{
     hub::{
         alerts::{Alert, Digest, JobRequest},
-        endings::EndingLog,
         request::{Action, Denial, Response},
         rules::{Errand, MailEvent, Next, Work},
         trends::{Scope, TrendQuery},
@@ -114,7 +113,7 @@ fn a_restore_revives_no_alert() {
         if is_ended {
             ask(&mut bench, JobRequest::Unsubscribe);
         }
-        let log = EndingLog::parse(&bench.hub.unlogged(&bench.storage, bench.now, 99).unwrap().unwrap().text);
+        let log = bench.endings();
         bench.storage = backup;
         bench.hub.restore(&mut bench.storage, bench.now, made, has_log.then_some(&log)).unwrap();
         let kept = bench.hub.job_alert(&bench.storage, &key(1).public()).unwrap();

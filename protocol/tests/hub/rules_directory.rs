@@ -8,7 +8,6 @@ use knackmesh_protocol::{
         HubAddress,
         cases::{Decisions, Ground, LicenceCheck, Outcome, Report, Reported, Submission},
         directory::{Directory, Introduction, Kind},
-        endings::EndingLog,
         moderation::{Approval, Matter, Measure, Named, Objection, Ruled, Ruling},
         request::{Action, Denial, Response},
         rules::{Effect, Hub, Invited, Next, Settings},
@@ -257,10 +256,7 @@ fn a_statutory_licence_counts_only_while_its_issuer_is_confirmed_and_named() {
     let named = bench.rule(authorise("forklift")).unwrap();
     assert_eq!(counts(&mut bench), [true, true, false]);
 
-    let log = EndingLog::parse(&bench.hub.unlogged(&bench.storage, bench.now, 1000).unwrap().unwrap().text);
-    let mut restored = Bench::new();
-    (restored.storage, restored.now) = (backup, bench.now);
-    assert!(restored.hub.restore(&mut restored.storage, restored.now, made, Some(&log)).unwrap());
+    let mut restored = bench.restored((backup, made));
     assert_eq!(counts(&mut restored), [true, true, false]);
 
     let barred = bench.rule(Measure::Bar(school.clone())).unwrap();
@@ -287,10 +283,7 @@ fn a_restore_keeps_what_was_decided_after_the_backup() {
         .unwrap();
     bench.rule(Measure::Remove(key(NURSE).public())).unwrap();
 
-    let log = EndingLog::parse(&bench.hub.unlogged(&bench.storage, bench.now, 1000).unwrap().unwrap().text);
-    let mut restored = Bench::new();
-    (restored.storage, restored.now) = (backup, bench.now);
-    assert!(restored.hub.restore(&mut restored.storage, restored.now, made, Some(&log)).unwrap());
+    let mut restored = bench.restored((backup, made));
     assert_eq!((restored.listed(), restored.shown()), (vec![("Sample Clinic".to_owned(), true)], (0, 0)));
     assert_eq!(restored.order(&key(NURSE), opening(&key(NURSE), "")), denied(Denial::NotMember));
 }

@@ -5,6 +5,7 @@ use std::sync::LazyLock;
 use knackmesh_protocol::{
     hub::{
         HubAddress,
+        endings::EndingLog,
         memory::Memory,
         profiles::Scan,
         request::{Action, Denial, Mailbox, Order, Request, Response, Stored},
@@ -114,6 +115,17 @@ impl Bench {
     }
 
     /// Lets time pass, and things expire.
+    pub fn endings(&self) -> EndingLog {
+        EndingLog::parse(&self.hub.unlogged(&self.storage, self.now, 10_000).unwrap().unwrap().text)
+    }
+
+    /// The hub as a backup and its log of endings bring it back.
+    pub fn restored(&self, (backup, made): (Memory, Timestamp)) -> Bench {
+        let mut restored = Bench { storage: backup, now: self.now, ..Bench::new() };
+        assert!(restored.hub.restore(&mut restored.storage, self.now, made, Some(&self.endings())).unwrap());
+        restored
+    }
+
     pub fn wait(&mut self, ms: u64) {
         self.now = self.now.plus_ms(ms);
         while self.hub.expire(&mut self.storage, self.now, 100).unwrap() {}

@@ -8,7 +8,6 @@ use knackmesh_protocol::{
     hub::{
         audience::{Hidden, HideList, Sighting},
         directory::{Hires, Introduction, Kind, Organisation},
-        endings::EndingLog,
         memory::Memory,
         moderation::{Measure, Named, PartnerReading},
         request::{Action, Denial, Found, Response},
@@ -127,14 +126,6 @@ fn back_up(bench: &mut Bench) -> (Memory, Timestamp) {
     let next = bench.hub.unlogged(&bench.storage, bench.now, 10_000).unwrap().unwrap().next;
     bench.hub.note_logged(&mut bench.storage, next).unwrap();
     (bench.storage.clone(), bench.now)
-}
-
-/// The hub as its backup and its log of endings bring it back.
-fn restored(bench: &Bench, (backup, made): (Memory, Timestamp)) -> Bench {
-    let log = EndingLog::parse(&bench.hub.unlogged(&bench.storage, bench.now, 10_000).unwrap().unwrap().text);
-    let mut restored = Bench { storage: backup, now: bench.now, ..Bench::new() };
-    assert!(restored.hub.restore(&mut restored.storage, restored.now, made, Some(&log)).unwrap());
-    restored
 }
 
 #[test]
@@ -372,12 +363,12 @@ fn a_restore_shows_her_to_nobody_whom_she_hides_from() {
     bench.wait(HOUR_MS);
     hide(&mut bench, typed("Lakeside"));
     // The backup lacks her list, so her profile waits for her app, which sees that.
-    let mut lacking = restored(&bench, before);
+    let mut lacking = bench.restored(before);
     let status = lacking.status(&key(ADA));
     assert_eq!((gets_ada(&mut lacking, LAKESIDE), status.hide_list, status.series), (false, None, 0));
 
     let after = back_up(&mut bench);
-    let mut whole = restored(&bench, after);
+    let mut whole = bench.restored(after);
     assert_eq!([LAKESIDE, CLINIC].map(|root| gets_ada(&mut whole, root)), [false, true]);
 }
 

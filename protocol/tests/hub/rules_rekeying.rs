@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
     hub::{
-        endings::EndingLog,
         pass::{Pass, Passes},
         request::{Action, Denial, Order, Request, Response},
         rules::{MailEvent, Next},
@@ -130,7 +129,7 @@ fn restore_after(bench: &mut Bench, change: impl FnOnce(&mut Bench)) {
     bench.hub.keep_endings(&mut bench.storage, bench.now).unwrap();
     let (backup, made) = (bench.storage.clone(), bench.now);
     change(bench);
-    let log = EndingLog::parse(&bench.hub.unlogged(&bench.storage, bench.now, 1000).unwrap().unwrap().text);
+    let log = bench.endings();
     bench.storage = backup;
     assert!(bench.hub.restore(&mut bench.storage, bench.now, made, Some(&log)).unwrap());
 }

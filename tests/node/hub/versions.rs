@@ -73,9 +73,7 @@ fn join_peers_and_doctor_say_who_must_upgrade() {
 #[test]
 fn a_hubs_site_tells_its_version() {
     for (version, code, _) in CASES {
-        let member = Knack::new("member");
-        member.json(&["node", "config", "set", "network.upnp", "false"]);
-        member.json(&["node", "config", "set", "fetch.allow_loopback", "true"]);
+        let member = Knack::local("member");
         let mut description = json!({ "peer_id": Knack::new("hub").status()["peer_id"], "addresses": [] });
         if version > 1 {
             description["version"] = version.into();

@@ -47,13 +47,6 @@ impl Browser {
     }
 }
 
-fn computer(name: &str) -> Knack {
-    let home = Knack::new(name);
-    home.json(&["node", "config", "set", "network.upnp", "false"]);
-    home.json(&["node", "config", "set", "fetch.allow_loopback", "true"]);
-    home
-}
-
 /// A school with its own relay issues to the address at work.
 fn award(school: &Knack, relay: &Relay, title: &str) -> Value {
     school.json(&["node", "config", "set", "issuer.name", "Sample College"]);
@@ -78,7 +71,7 @@ fn strangers_get_nothing_by_her_link_and_she_keeps_her_licence_under_a_private_a
     for guess in [WRONG, "1", "1111-1111-1111"] {
         stranger.fill("Code from the e-mail", guess).expect_refusal().proceed().sees("This is not the code");
     }
-    let other = computer("other");
+    let other = Knack::local("other");
     assert_eq!(other.run(&["join", &link]).code, REFUSED);
     assert_eq!(other.run(&["join", &link, "--pin", WRONG, "--json"]).code, REFUSED);
     assert_eq!(other.json(&["credential", "list"]), json!([]));
@@ -168,7 +161,7 @@ fn she_proves_her_address_to_a_school_that_is_never_online_with_her() {
 #[virtual_time]
 fn a_school_without_a_relay_has_its_hub_send_the_code() {
     let (guild, _console) = Association::found();
-    let mut joined = computer("joined");
+    let mut joined = Knack::local("joined");
     joined.json(&["join", &text(&guild.hub.json(&["hub", "invite", "--employer"])["link"])]);
     let (mut member, dana) = (guild.member_at_home(""), guild.member_at_home(""));
     for (school, title) in [(&mut member, "Safe Wiring"), (&mut joined, "Safe Ladders")] {
@@ -233,7 +226,7 @@ fn a_forwarded_personal_link_shows_nothing_and_ends_nothing() {
 #[test]
 #[virtual_time]
 fn a_wallet_needs_the_code_as_its_pin_or_from_the_page() {
-    let (relay, school, wallet) = (Relay::start(), computer("school"), computer("wallet"));
+    let (relay, school, wallet) = (Relay::start(), Knack::local("school"), Knack::local("wallet"));
     let serve =
         "node serve wallets --public-url https://localhost:9443 --behind-proxy --listen 127.0.0.1:9443";
     let _server = world::Task::start(&school.command(&Vec::from_iter(serve.split(' '))));
@@ -292,7 +285,7 @@ fn an_employers_invitation_works_only_for_its_address() {
 
     // With its own node, it gets a link for that node.
     let (link, [stranger, own]) =
-        (granted(&guild, "2", "Sample Ward", "ward@clinic.example"), ["a", "b"].map(computer));
+        (granted(&guild, "2", "Sample Ward", "ward@clinic.example"), ["a", "b"].map(Knack::local));
     let [_, second] = [&stranger, &own].map(|home| {
         assert!(home.run(&["join", &link]).stderr.contains("has sent a new link there"));
         guild.mail.read("ward@clinic.example", "confirmation code").link("~").to_owned()

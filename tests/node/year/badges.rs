@@ -44,9 +44,7 @@ impl Association {
     }
 
     pub(super) fn member_at_home(&self, code: &str) -> Knack {
-        let home = Knack::new("member");
-        home.json(&["node", "config", "set", "network.upnp", "false"]);
-        home.json(&["node", "config", "set", "fetch.allow_loopback", "true"]);
+        let home = Knack::local("member");
         let link = if code.is_empty() {
             text(&self.hub.json(&["hub", "invite"])["link"])
         } else {

@@ -92,8 +92,7 @@ fn copy_of(phone: &mut Browser) -> Knack {
     let [file, phrase] = ["backup.age", "phrase"].map(|name| copy.file(name));
     std::fs::write(&file, backup.body()).and_then(|()| std::fs::write(&phrase, PHRASE)).expect("written");
     copy.json(&["node", "restore", &file, "--passphrase-file", &phrase]);
-    copy.json(&["node", "config", "set", "network.upnp", "false"]);
-    copy.json(&["node", "config", "set", "fetch.allow_loopback", "true"]);
+    copy.keep_local();
     copy
 }
 

@@ -654,8 +654,7 @@ fn the_issuers_of_a_silent_hub_are_asked_when_it_is_back_and_she_need_not_return
     assert_eq!(rows.as_array().map(Vec::len), Some(2), "{rows}");
     let mut dana = Knack::new("restored");
     dana.json(&["node", "restore", &backup, "--passphrase-file", &phrase]);
-    dana.json(&["node", "config", "set", "network.upnp", "false"]);
-    dana.json(&["node", "config", "set", "fetch.allow_loopback", "true"]);
+    dana.keep_local();
 
     guild.hub.stop();
     let stopped = dana.run(&["node", "erase", "--yes", "--wait", "0s", "--json"]);

@@ -15,8 +15,7 @@ pub fn plain(number: u16, name: &str) -> Knack {
 }
 
 pub fn set_up(hub: &Knack, number: u16, name: &str, options: &[&str]) -> serde_json::Value {
-    hub.json(&["node", "config", "set", "network.upnp", "false"]);
-    hub.json(&["node", "config", "set", "fetch.allow_loopback", "true"]);
+    hub.keep_local();
     let (domain, port) = (domain(number), 4001 + number);
     let listen = domain.replace("localhost", "127.0.0.1");
     let site =

@@ -70,8 +70,7 @@ fn copy_of(run: impl Fn(&[&str]) -> Outcome) -> Knack {
     fs::write(&phrase, PHRASE).expect("written");
     run(&["node", "backup", &file, "--passphrase-file", &phrase]).ok();
     copy.json(&["node", "restore", &file, "--passphrase-file", &phrase]);
-    copy.json(&["node", "config", "set", "network.upnp", "false"]);
-    copy.json(&["node", "config", "set", "fetch.allow_loopback", "true"]);
+    copy.keep_local();
     copy
 }
 

@@ -31,9 +31,7 @@ impl Association {
 
     /// A home on a computer that has joined by an invitation.
     pub(super) fn computer(&self, name: &str, invitation: &[&str]) -> Knack {
-        let home = Knack::new(name);
-        home.json(&["node", "config", "set", "network.upnp", "false"]);
-        home.json(&["node", "config", "set", "fetch.allow_loopback", "true"]);
+        let home = Knack::local(name);
         home.json(&["join", &text(&self.hub.json(&[&["hub", "invite"], invitation].concat())["link"])]);
         home
     }

@@ -28,9 +28,7 @@ fn status(link: &str, token: &str) -> u16 {
 
 /// An organisation with a node of its own, which is stopped.
 fn own_home(contact: &str) -> Knack {
-    let home = Knack::new("own");
-    home.json(&["node", "config", "set", "network.upnp", "false"]);
-    home.json(&["node", "config", "set", "fetch.allow_loopback", "true"]);
+    let home = Knack::local("own");
     home.json(&["inquiry", "organisation", "--name", "Example Clinic", "--contact", contact]);
     home
 }

@@ -124,8 +124,7 @@ fn a_restored_copy_of_a_workspace_posts_nothing_on_the_board() {
     guild.run_at("Sample Hospital", &["node", "backup", &backup, "--passphrase-file", &phrase]).ok();
     fs::remove_dir_all(copy.home()).expect("emptied");
     copy.json(&["node", "restore", &backup, "--passphrase-file", &phrase]);
-    copy.json(&["node", "config", "set", "network.upnp", "false"]);
-    copy.json(&["node", "config", "set", "fetch.allow_loopback", "true"]);
+    copy.keep_local();
     let until = hiring::date(30);
     let post = ["job", "publish", &advert, "--until", &until, "--board"];
     for _ in 0..2 {

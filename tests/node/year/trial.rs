@@ -16,13 +16,6 @@ fn invitation(hub: &Knack) -> String {
     text(&hub.json(&["hub", "invite"])["link"])
 }
 
-fn computer() -> Knack {
-    let member = Knack::new("member");
-    member.json(&["node", "config", "set", "network.upnp", "false"]);
-    member.json(&["node", "config", "set", "fetch.allow_loopback", "true"]);
-    member
-}
-
 fn doctor(hub: &Knack) -> Option<serde_json::Value> {
     let report: serde_json::Value =
         serde_json::from_str(&hub.run(&["--json", "doctor"]).stdout).expect("JSON");
@@ -51,14 +44,14 @@ fn of_twelve_people_ten_join_and_are_told_and_the_others_join_once_the_operator_
     assert_eq!(doctor(hub).expect("a check")["state"], "weak");
 
     let link = text(&hub.json(&["hub", "invite", "--uses", "12"])["link"]);
-    let guarded = computer();
+    let guarded = Knack::local("member");
     guarded.json(&["node", "config", "set", "fetch.allow_loopback", "false"]);
     for place in [link.as_str(), "https://localhost:8443"] {
         let said = guarded.run(&["join", place]).stderr;
         assert!(said.contains("is loopback") && said.contains("set fetch.allow_loopback true"), "{said}");
         assert!(!said.contains("later"), "{said}");
     }
-    let people = Vec::from_iter((0..12).map(|_| computer()));
+    let people = Vec::from_iter((0..12).map(|_| Knack::local("member")));
     for member in &people[..10] {
         assert!(member.run(&["join", &link]).ok().stderr.contains(TRIAL));
     }
@@ -184,7 +177,7 @@ pub(super) fn assert_admits_eleven_more(hub: &Knack) {
     assert_eq!([&before["trial_lacks"], &before["caveats"]], [&json!([]); 2]);
     let link = invitation(hub);
     for _ in 0..11 {
-        assert!(!computer().run(&["join", &link]).ok().stderr.contains("This hub"));
+        assert!(!Knack::local("member").run(&["join", &link]).ok().stderr.contains("This hub"));
     }
     assert_eq!(
         hub.json(&["hub", "status"])["mailboxes"],

@@ -109,7 +109,7 @@ fn counts_and_the_operators_choices_survive_a_restore() {
     take(&mut bench, LAKESIDE, 450);
     let reading = PartnerReading { reads: false, factor: 1 };
     bench.hub.set_partner_reading(&mut bench.storage, &key(PARTNER).public(), reading).unwrap().unwrap();
-    let mut bench = restored(&bench, backup);
+    let mut bench = bench.restored(backup);
     assert_eq!((take(&mut bench, LAKESIDE, 300).views.len(), reads(&bench, OTHER)), (50, false));
 }
 
