@@ -114,7 +114,6 @@ impl Bench {
         bench
     }
 
-    /// Lets time pass, and things expire.
     pub fn endings(&self) -> EndingLog {
         EndingLog::parse(&self.hub.unlogged(&self.storage, self.now, 10_000).unwrap().unwrap().text)
     }
@@ -126,6 +125,7 @@ impl Bench {
         restored
     }
 
+    /// Lets time pass, and things expire.
     pub fn wait(&mut self, ms: u64) {
         self.now = self.now.plus_ms(ms);
         while self.hub.expire(&mut self.storage, self.now, 100).unwrap() {}
