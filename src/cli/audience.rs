@@ -188,7 +188,12 @@ pub(super) fn hiding(readers: Readers, hidden: &[Hidden]) -> Option<String> {
 }
 
 /// Whom the entries of a hide list mean today, where their own words do not say it.
-pub(super) async fn tell_matches(session: &Client, hidden: &[Hidden], screen: &Screen) -> Result<(), Error> {
+pub(super) async fn tell_matches(
+    session: &Client,
+    visibility: &Visibility,
+    screen: &Screen,
+) -> Result<(), Error> {
+    let hidden = &visibility.hidden;
     for HiddenMatch { entry, listed, similar } in session.publication().match_hidden(hidden).await? {
         let name = shown(&entry.to_string());
         if listed.is_empty() {
@@ -198,7 +203,7 @@ pub(super) async fn tell_matches(session: &Client, hidden: &[Hidden], screen: &S
         }
         for other in similar {
             let text = other.to_string();
-            let is_hidden = hidden.contains(&other) || hidden.iter().any(|one| one.covers(None, &text, &[]));
+            let is_hidden = visibility.means(&other) || hidden.iter().any(|one| one.covers(None, &text, &[]));
             screen.say(&match is_hidden {
                 true => {
                     format!("`{name}` is close to `{text}`, so you hide from that too; --show-to undoes it")
@@ -276,7 +281,7 @@ impl Args {
         let Some(visibility) = self.choice.applied(&session).await? else {
             let visibility = session.publication().visibility().await?;
             screen.show(&serde_json::json!({ "visibility": visibility }), || print(&visibility));
-            tell_matches(&session, &visibility.hidden, screen).await?;
+            tell_matches(&session, &visibility, screen).await?;
             return Ok(ExitCode::SUCCESS);
         };
         let report = session.publication().set_visibility(visibility).await?;
@@ -284,7 +289,7 @@ impl Args {
             print(&report.visibility);
             lease::print_receipts(&report.hubs, "has confirmed");
         });
-        tell_matches(&session, &report.visibility.hidden, screen).await?;
+        tell_matches(&session, &report.visibility, screen).await?;
         warn_of_unconfirmed(&report.visibility.hidden, &report.hubs, screen);
         tell_changes(report.was_narrowed, report.offers_new_number, screen);
         if let Some(notice) = lease::draft_notice(&session, &session.call(GetPublication).await?).await {

@@ -72,6 +72,10 @@ impl Args {
             visibility: self.audience.applied(&client(home)).await?,
             ..Publish::default()
         };
+        let visibility = match draft.visibility.clone() {
+            Some(tried) => tried,
+            None => client(home).publication().visibility().await?,
+        };
         let OfferedPreview { preview, proof_offers, .. } =
             client(home).publication().preview_with_offers(draft).await?;
         let hubs = client(home).publication().hubs().await?;
@@ -90,7 +94,7 @@ impl Args {
             exposure::notices(&exposure).iter().for_each(|line| screen.say(line));
         });
         lease::warn_of_hubs(&hubs, preview.readers, screen);
-        audience::tell_matches(&client(home), &preview.hidden, screen).await?;
+        audience::tell_matches(&client(home), &visibility, screen).await?;
         audience::tell_discretion(&client(home), screen).await?;
         if client(home).call(GetPublication).await?.differs_from(&preview.content) {
             screen.say("this is a draft: until `knack publish`, others see what `knack status` lists");

@@ -13,10 +13,7 @@ use super::{
     screen::{self, counted, instant},
 };
 use crate::{
-    api::{
-        ClaimsOrder, ProofsOrder,
-        publication::{GetPublication, SetVisibility},
-    },
+    api::{ClaimsOrder, ProofsOrder, publication::GetPublication},
     client::publication::{ProofOffer, Publish},
     home::Home,
 };
@@ -118,10 +115,11 @@ impl Args {
         let session = client(home);
         let hubs = session.publication().hubs().await?;
         self.audience.check_hiding(!hubs.is_empty())?;
-        let (earlier, visibility) =
-            (session.publication().visibility().await?, self.audience.applied(&session).await?);
-        // The hide list does not depend on what there is to publish.
-        let offers_new_number = session.call(SetVisibility { visibility, is_reviewed: false }).await?;
+        // The choice does not depend on what there is to publish.
+        if let Some(wanted) = self.audience.applied(&session).await? {
+            let applied = session.publication().apply_visibility(wanted).await?;
+            audience::tell_changes(applied.was_narrowed, applied.offers_new_number, screen);
+        }
         let lease_ms = match self.lease {
             Some(lease_ms) => lease_ms,
             None => session.publication().default_lease_ms().await?,
@@ -152,11 +150,8 @@ impl Args {
         for fact in facts.iter().filter(|fact| fact.links_profiles()) {
             screen.say(&format!("you have published {}", super::exposure::fact(fact)));
         }
-        let was_narrowed = earlier.readers == Readers::Everybody
-            && preview.readers != Readers::Everybody
-            && !preview.hidden.is_empty();
-        audience::tell_changes(was_narrowed, offers_new_number, screen);
-        audience::tell_matches(&session, &preview.hidden, screen).await?;
+        audience::tell_changes(false, report.offers_new_number, screen);
+        audience::tell_matches(&session, &session.publication().visibility().await?, screen).await?;
         audience::tell_discretion(&session, screen).await?;
         preview.withheld.iter().for_each(|one| screen.say(&audience::withheld(one)));
         if preview.readers == Readers::Everybody {

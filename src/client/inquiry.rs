@@ -216,11 +216,12 @@ impl Inquiries<'_> {
     /// When an entry for the hide list names nobody, or the list is full.
     pub async fn rules(&self, change: Rules) -> Result<RulesReport, Error> {
         let Rules { from, a_day, hide_from, show_to } = change;
+        let (publication, mut hiding) = (self.client.publication(), None);
         if !hide_from.is_empty() || !show_to.is_empty() {
-            let publication = self.client.publication();
-            publication.apply_visibility(publication.visibility_with(&hide_from, &show_to).await?).await?;
+            let wanted = publication.visibility_with(&hide_from, &show_to).await?;
+            hiding = Some(publication.apply_visibility(wanted).await?);
         }
-        self.client.call(ChangeRules { from, a_day }).await
+        Ok(RulesReport { hiding, ..self.client.call(ChangeRules { from, a_day }).await? })
     }
 
     /// Fetches the status lists and keys of the credentials presented for an inquiry, so that [`Inquiries::show`] verifies with them.

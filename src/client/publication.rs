@@ -134,7 +134,9 @@ impl Publication<'_> {
         };
         let wants_proposal = publish.proofs.attach
             || publish.proofs_from.iter().flatten().any(|name| name.trim().eq_ignore_ascii_case("proposed"));
-        if wants_proposal || !visibility.hidden.is_empty() {
+        // The operator may have undone a removal.
+        let is_removed = self.hubs().await?.iter().any(Membership::is_removed);
+        if wants_proposal || is_removed || !visibility.hidden.is_empty() {
             self.client.associations().refresh().await;
         }
         Ok(())
@@ -182,13 +184,13 @@ impl Publication<'_> {
         let wants_proofs = publish.proofs.attach || publish.proofs_from.is_some();
         let work = async {
             // Before any copy is fetched, since no issuer that she hides from is asked.
-            self.choose_audience(&publish).await?;
+            let offers_new_number = self.choose_audience(&publish).await?;
             if wants_proofs {
                 tokio::time::timeout(COPYING, self.client.wallet().fetch_copies()).await.unwrap_or(Ok(()))?;
             }
             self.client.wallet().refresh_stale().await?;
             let offered = self.drafted(publish.clone()).await?;
-            let report = self.deposit(publish.clone()).await?;
+            let report = PublishReport { offers_new_number, ..self.deposit(publish.clone()).await? };
             Ok((self.placed(report).await?, offered))
         };
         if self.client.hub().is_member().await? {
@@ -201,16 +203,14 @@ impl Publication<'_> {
     /// Publishes without waiting for replicas.
     #[doc(hidden)]
     pub async fn announce(&self, publish: Publish) -> Result<PublishReport, Error> {
-        self.choose_audience(&publish).await?;
-        self.deposit(publish).await
+        let offers_new_number = self.choose_audience(&publish).await?;
+        Ok(PublishReport { offers_new_number, ..self.deposit(publish).await? })
     }
 
-    /// Records that the owner has seen who reads her.
-    async fn choose_audience(&self, publish: &Publish) -> Result<(), Error> {
-        // First, since the directories say which employers have a name like one on her list.
+    /// Records that the owner has seen who reads her, and says whether a new pseudonym is to be offered.
+    async fn choose_audience(&self, publish: &Publish) -> Result<bool, Error> {
         self.refresh_directories_for(publish).await?;
-        self.client.call(SetVisibility { visibility: publish.visibility.clone(), is_reviewed: true }).await?;
-        Ok(())
+        self.client.call(SetVisibility { visibility: publish.visibility.clone(), is_reviewed: true }).await
     }
 
     /// Publishes for the stored audience. That of an upgraded home stays unconfirmed.

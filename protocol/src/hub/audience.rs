@@ -2,11 +2,14 @@
 //!
 //! Specification: `spec/hub-audience.md`.
 
-use std::fmt;
+mod similar;
+
+use std::{collections::BTreeSet, fmt};
 
 use serde::{Deserialize, Serialize};
 
-use super::directory::{Hires, Organisation};
+use self::similar::{are_close, distinctive};
+use super::directory::Hires;
 use crate::{
     key::{Did, PublicKey},
     limits::{DIRECTORY_DOMAIN_BYTES_MAX, HEADER_VALUE_BYTES_MAX, HIDDEN_MAX, HIDE_LIST_BYTES_MAX},
@@ -43,7 +46,7 @@ pub enum Hidden {
         /// Its name when she picked it; may be empty.
         name: String,
     },
-    /// Every organisation whose name begins with these words.
+    /// Every organisation whose name begins with these words, or is close to them.
     Name(String),
     /// Every organisation with this domain, or one below or above it.
     Domain(String),
@@ -103,6 +106,18 @@ impl Hidden {
         }
     }
 
+    /// Whether it may mean an employer of this name. A picked organisation may differ only by words such as "Group".
+    pub fn resembles(&self, name: &str) -> bool {
+        match self {
+            Hidden::Organisation { name: picked, .. } => {
+                let picked = distinctive(picked).concat();
+                !picked.is_empty() && picked == distinctive(name).concat()
+            }
+            Hidden::Name(typed) => are_close(&distinctive(typed), &distinctive(name)),
+            Hidden::Domain(_) => false,
+        }
+    }
+
     /// Whether it is within its bounds.
     pub fn is_legal(&self) -> bool {
         match self {
@@ -123,6 +138,21 @@ impl fmt::Display for Hidden {
     }
 }
 
+/// All by which a hide list can name an organisation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Identity {
+    /// Its present DID.
+    pub did: Did,
+    /// The DIDs that it had before.
+    pub earlier: BTreeSet<Did>,
+    /// Its present and former names.
+    pub names: BTreeSet<String>,
+    /// Its domains.
+    pub domains: Vec<String>,
+    /// For whom it hires; for itself if no directory lists it.
+    pub hires: Hires,
+}
+
 /// Whom a member hides from. Her view signs it, and only her hubs get it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -133,6 +163,9 @@ pub struct HideList {
     pub issued: Timestamp,
     /// At most [`HIDDEN_MAX`]. An empty list ends her hiding.
     pub entries: Vec<Hidden>,
+    /// The employers that she does not mean, although an entry [resembles](Hidden::resembles) them. At most [`HIDDEN_MAX`].
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub not_meant: Vec<Did>,
     /// Whether agencies read her profile although there are entries.
     pub allows_agencies: bool,
 }
@@ -149,7 +182,8 @@ impl Statement for HideList {
 impl HideList {
     /// Whether it is within its bounds.
     pub fn is_legal(&self) -> bool {
-        self.entries.len() <= HIDDEN_MAX && self.entries.iter().all(Hidden::is_legal)
+        self.entries.len().max(self.not_meant.len()) <= HIDDEN_MAX
+            && self.entries.iter().all(Hidden::is_legal)
     }
 
     /// Whether it hides her from agencies, which may work for those on it.
@@ -157,12 +191,22 @@ impl HideList {
         !self.entries.is_empty() && !self.allows_agencies
     }
 
-    /// Whether it hides her from an entry of a directory.
-    pub fn covers(&self, organisation: &Organisation) -> bool {
-        let Organisation { did, name, domain, domains, hires, .. } = organisation;
-        let domains = Vec::from_iter(domains.iter().chain(domain).cloned());
-        (*hires == Hires::Agency && self.covers_agencies())
-            || self.entries.iter().any(|entry| entry.covers(Some(did), name, &domains))
+    /// Whether it hides her from an organisation.
+    pub fn covers(&self, whom: &Identity) -> bool {
+        (whom.hires == Hires::Agency && self.covers_agencies()) || self.names(whom)
+    }
+
+    /// Whether one of its entries means an organisation. No other organisation affects that, so none that joins can undo it.
+    pub fn names(&self, whom: &Identity) -> bool {
+        let is_it = |did: &Did| whom.did == *did || whom.earlier.contains(did);
+        let may_resemble = whom.hires != Hires::No && !self.not_meant.iter().any(is_it);
+        self.entries.iter().any(|entry| {
+            let is_named = |name: &str| {
+                entry.covers(None, name, &whom.domains) || (may_resemble && entry.resembles(name))
+            };
+            matches!(entry, Hidden::Organisation { did, .. } if is_it(did))
+                || whom.names.iter().map(String::as_str).chain([""]).any(is_named)
+        })
     }
 }
 

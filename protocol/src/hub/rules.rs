@@ -44,6 +44,7 @@ mod reading;
 mod reading_limits;
 mod referrals;
 mod relays;
+mod renames;
 mod restoration;
 mod retention;
 mod retractions;

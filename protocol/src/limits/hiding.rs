@@ -1,10 +1,12 @@
 //! Hide lists, "Seen by", and how much one employer reads at a hub.
 
 limits! {
-    /// Entries of a member's hide list.
+    /// Entries of a member's hide list, and also its exceptions.
     HIDDEN_MAX: usize = 50;
     /// A signed hide list.
     HIDE_LIST_BYTES_MAX: usize = 64 * 1024;
+    /// Former names of an organisation by which hide lists still cover it.
+    FORMER_NAMES_MAX: usize = 4;
     /// Domains of one entry of a directory.
     DIRECTORY_DOMAINS_MAX: usize = 8;
     /// For how many days a hub keeps that an organisation has received a profile.

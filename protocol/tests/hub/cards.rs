@@ -54,7 +54,10 @@ fn signed(view: &SecretKey, region: &str, hubs: &[NodeId], now: Timestamp) -> Se
 
 fn hide_list(view: &SecretKey, issued: Timestamp) -> Signed<HideList> {
     let entries = vec![Hidden::Domain("lakeside.example".to_owned())];
-    Signed::sign(HideList { view: view.public(), issued, entries, allows_agencies: false }, view)
+    Signed::sign(
+        HideList { view: view.public(), issued, entries, not_meant: Vec::new(), allows_agencies: false },
+        view,
+    )
 }
 
 fn with_card(series: &Series, at: usize, card: Option<Card>, standby_for: Option<HubAddress>) -> Action {

@@ -80,7 +80,13 @@ fn guild() -> Bench {
 }
 
 fn list(bench: &Bench, entries: Vec<Hidden>, allows_agencies: bool) -> Action {
-    let list = HideList { view: key(ADA).public(), issued: bench.now, entries, allows_agencies };
+    let list = HideList {
+        view: key(ADA).public(),
+        issued: bench.now,
+        entries,
+        not_meant: Vec::new(),
+        allows_agencies,
+    };
     Action::Hide(Signed::sign(list, &key(ADA)))
 }
 
@@ -230,6 +236,69 @@ fn a_hide_list_covers_employers_that_are_confirmed_later_here_or_by_a_partner() 
             follow(&mut bench, &partner);
             let got = [LAKESIDE, OTHER, CLINIC].map(|root| gets_ada(&mut bench, root));
             assert_eq!(got, [false, false, true], "{entry}, by a partner: {is_partners}");
+        }
+    }
+}
+
+#[test]
+fn a_similar_name_is_covered_whoever_else_joins_unless_she_does_not_mean_it() {
+    let names = ["Sample Lakeside Hospital NHS Trust", "Sample Lakeside Hospital"];
+    let picked = Hidden::Organisation { did: key(OTHER).did(), name: names[0].to_owned() };
+    for (entry, name) in [
+        (typed(names[0]), names[1]),
+        (typed(names[1]), names[0]),
+        (typed("Sample Lakesdie"), names[1]),
+        (picked, names[1]),
+    ] {
+        let (mut bench, mut partner) = (guild(), hub(PARTNER));
+        hide(&mut bench, entry.clone());
+        confirm(&mut partner, LAKESIDE, employer(name));
+        confirm(&mut bench, OTHER, employer(&entry.to_string()));
+        confirm(&mut bench, CLINIC, employer("Sample Clinic"));
+        follow(&mut bench, &partner);
+        let got = |bench: &mut Bench| [LAKESIDE, OTHER, CLINIC].map(|root| gets_ada(bench, root));
+        assert_eq!(got(&mut bench), [false, false, true], "{entry} and {name}");
+
+        bench.wait(1);
+        let (entries, not_meant) = (vec![entry.clone()], vec![key(LAKESIDE).did(), key(OTHER).did()]);
+        let list = HideList {
+            view: key(ADA).public(),
+            issued: bench.now,
+            entries,
+            not_meant,
+            allows_agencies: false,
+        };
+        assert_eq!(bench.order(&key(ADA), Action::Hide(Signed::sign(list, &key(ADA)))), DONE);
+        assert_eq!(got(&mut bench), [!entry.covers(None, name, &[]), false, true], "{entry} and {name}");
+    }
+}
+
+#[test]
+fn an_employer_learns_nothing_by_stating_another_name() {
+    let (mut bench, mut partner, mailbox) = (guild(), hub(PARTNER), key(CLINIC - 1));
+    hide(&mut bench, typed("Sample Lakeside Hospital"));
+    confirm(&mut partner, CLINIC, employer("Sample Clinic"));
+    follow(&mut bench, &partner);
+    bench.order(&mailbox, opening(&mailbox, ""));
+    for name in ["Sample Bakery", "Sample Lakeside Hospital"] {
+        introduce(&mut bench, CLINIC, &mailbox, [name, "", ""]);
+        assert!(bench.hub.organisations(&bench.storage).unwrap().iter().any(|record| record.name == name));
+        assert!(gets_ada(&mut bench, CLINIC), "{name}");
+    }
+}
+
+#[test]
+fn a_renamed_employer_stays_hidden_from() {
+    for is_partners in [false, true] {
+        let (mut bench, mut partner) = (guild(), hub(PARTNER));
+        hide(&mut bench, typed("Lakeside"));
+        confirm(&mut partner, CLINIC, employer("Sample Clinic"));
+        for name in ["Lakeside Hospital", "Sample Northern Trust", "Sample Health"] {
+            confirm(if is_partners { &mut partner } else { &mut bench }, LAKESIDE, employer(name));
+            follow(&mut bench, &partner);
+            let reader =
+                bench.hub.find_reader(&bench.storage, bench.now, &key(LAKESIDE).did()).unwrap().unwrap();
+            assert_eq!((reader.name(), gets_ada(&mut bench, LAKESIDE)), (name, false));
         }
     }
 }

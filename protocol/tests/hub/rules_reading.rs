@@ -121,7 +121,13 @@ fn an_employer_with_a_new_key_gets_the_answers_of_a_hub_where_she_never_publishe
         let mut bench = hub_of(&[1, 2]);
         if publishes {
             let entries = vec![Hidden::Organisation { did: key(CLINIC).did(), name: String::new() }];
-            let list = HideList { view: view(5), issued: bench.now, entries, allows_agencies: false };
+            let list = HideList {
+                view: view(5),
+                issued: bench.now,
+                entries,
+                not_meant: Vec::new(),
+                allows_agencies: false,
+            };
             publish(&mut bench, 5, |action| {
                 let Action::Deposit { hidden, .. } = action else { panic!() };
                 *hidden = Some(Signed::sign(list, &key(15)));

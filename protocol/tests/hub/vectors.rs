@@ -475,8 +475,10 @@ fn every_wire_type_is_as_the_schema_says() {
         .extend([Forgotten::Done, Forgotten::Unavailable].map(|one| ("forget-answer", wire::encode(&one))));
     let picked = Hidden::Organisation { did: key(9).did(), name: "Sample Inn".to_owned() };
     let entries = vec![picked, Hidden::Name("Sample".to_owned()), Hidden::Domain("inn.example".to_owned())];
-    let hidden =
-        Signed::sign(HideList { view: member, issued: start(), entries, allows_agencies: false }, &view);
+    let hidden = Signed::sign(
+        HideList { view: member, issued: start(), entries, not_meant: Vec::new(), allows_agencies: false },
+        &view,
+    );
     samples.push(("hide-list", wire::encode(hidden.body())));
     let day = knackmesh_protocol::time::Day::in_utc(start());
     let sighting = Sighting {

@@ -166,7 +166,16 @@ impl Audience {
         let hidden = hides_from.map(|employer| {
             let did = self.employers[employer as usize].0.clone();
             let entries = vec![Hidden::Organisation { did, name: String::new() }];
-            Signed::sign(HideList { view: view.public(), issued: now, entries, allows_agencies: false }, view)
+            Signed::sign(
+                HideList {
+                    view: view.public(),
+                    issued: now,
+                    entries,
+                    not_meant: Vec::new(),
+                    allows_agencies: false,
+                },
+                view,
+            )
         });
 
         let terms = Terms { region: "GB".parse().ok(), ..Terms::default() };

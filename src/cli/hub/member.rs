@@ -176,6 +176,11 @@ pub(crate) fn print(hub: &HubRow) {
         if hub.label == hub.name { hub.name.clone() } else { format!("{} ({})", hub.name, hub.label) };
     match hub.closes {
         Some(at) => data!("left       {label}; its mailbox is emptied until {}", instant(at)),
+        None if hub.removed => {
+            data!(
+                "{role}    {label} has removed you, so employers do not find you there; its operator can undo that"
+            )
+        }
         None if hub.lost => {
             data!("{role}    {label} no longer has your mailbox: `knack hub use` opens it again")
         }

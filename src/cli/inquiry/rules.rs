@@ -49,18 +49,17 @@ impl Args {
             From::Nobody => Askers::Nobody,
         });
         let session = client(home);
-        if !self.hide_from.is_empty() || !self.show_to.is_empty() {
-            let visibility = session.publication().visibility_with(&self.hide_from, &self.show_to).await?;
-            let report = session.publication().apply_visibility(visibility).await?;
+        let change = Rules { from, a_day: self.a_day, hide_from: self.hide_from, show_to: self.show_to };
+        let rules = session.inquiry().rules(change).await?;
+        if let Some(report) = &rules.hiding {
             let hiding = audience::hiding(report.visibility.readers, &report.visibility.hidden);
             hiding.iter().for_each(|line| screen.say(line));
-            audience::tell_matches(&session, &report.visibility.hidden, screen).await?;
+            audience::tell_matches(&session, &report.visibility, screen).await?;
             audience::tell_changes(report.was_narrowed, report.offers_new_number, screen);
             for hub in report.hubs.iter().filter(|hub| !hub.confirmed) {
                 screen.say(&format!("hub {} has not confirmed that yet; `knack up` keeps trying", hub.label));
             }
         }
-        let rules = session.inquiry().rules(Rules { from, a_day: self.a_day, ..Rules::default() }).await?;
         screen.show(&rules, || print_rules(&rules));
         Ok(ExitCode::SUCCESS)
     }

@@ -35,7 +35,10 @@ pub struct Approval {
 /// What became of an [`Approval`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Approved {
-    Published,
+    Published {
+        /// As in the publication's report.
+        offers_new_number: bool,
+    },
     /// The draft has changed, or more was chosen than the preview showed. Nothing is published.
     Unseen,
     NothingChosen,
@@ -116,16 +119,17 @@ impl Publication<'_> {
         }
         let claims =
             if leave_out.is_empty() { everything() } else { ClaimsOrder { show: Vec::new(), leave_out } };
-        self.announce(Publish {
-            lease_ms,
-            present: Some(present),
-            claims,
-            proofs_from: Some(proofs_from),
-            visibility,
-            ..Publish::default()
-        })
-        .await?;
-        Ok(Approved::Published)
+        let report = self
+            .announce(Publish {
+                lease_ms,
+                present: Some(present),
+                claims,
+                proofs_from: Some(proofs_from),
+                visibility,
+                ..Publish::default()
+            })
+            .await?;
+        Ok(Approved::Published { offers_new_number: report.offers_new_number })
     }
 
     /// Adds a certificate with its proof to what is published, until the same end. Publishes nothing, and returns false, if the

@@ -75,7 +75,7 @@ impl Publication<'_> {
         let invalid = |message: String, hint: &str| {
             Error::new(Exit::Usage, message, hint.to_owned()).with_code(Code::HIDE_LIST_INVALID)
         };
-        for typed in hide_from {
+        for typed in hide_from.iter().filter(|typed| !is_rest(typed, hide_from)) {
             let is_it =
                 |one: &Hidden| matches!(one, Hidden::Organisation { did, .. } if did.as_str() == typed);
             let listed =
@@ -88,11 +88,11 @@ impl Publication<'_> {
             };
             visibility.hide(entry, has_hub);
         }
+        let matches =
+            if show_to.is_empty() { Vec::new() } else { self.match_hidden(&visibility.hidden).await? };
+        let similar = Vec::from_iter(matches.into_iter().flat_map(|one| one.similar));
         for typed in show_to {
-            // The command line splits "Sample, Inc." at its comma.
-            let word = typed.trim().replace('.', "").to_lowercase();
-            let is_rest = show_to.len() > 1 && LEGAL_FORMS.split(' ').any(|form| form == word);
-            if !visibility.show_to(typed) && !is_rest {
+            if !visibility.show_to(typed, &similar) && !is_rest(typed, show_to) {
                 let message = format!("nothing was changed: `{}` is not on your hide list", shown(typed));
                 return Err(invalid(message, "`knack consent audience` shows the list"));
             }
@@ -109,13 +109,12 @@ impl Publication<'_> {
         let visibility = self.visibility().await?;
         let hubs = self.client.hub();
         let deliver = async {
-            // The list does not wait for the directory, which adds similar names and says whose certificates are withheld.
+            // The list does not wait for the directory, which says whose certificates are withheld.
             let first = hubs.deliver_series().await?;
             if visibility.hidden.is_empty() {
                 return Ok(first);
             }
             self.client.associations().refresh().await;
-            self.client.call(SetVisibility { visibility: None, is_reviewed: false }).await?;
             hubs.deliver_series().await
         };
         let delivery = if hubs.is_member().await? { hubs.with_node(deliver).await } else { deliver.await }?;
@@ -208,6 +207,12 @@ impl Publication<'_> {
             _ => None,
         })
     }
+}
+
+/// Whether a text is the legal form of the name before it. Lists are split at commas, and so is "Sample, Inc.".
+fn is_rest(typed: &str, all: &[String]) -> bool {
+    let word = typed.trim().replace('.', "").to_lowercase();
+    all.first().is_some_and(|first| first != typed) && LEGAL_FORMS.split(' ').any(|form| form == word)
 }
 
 /// Whether a hub hides the profile from somebody, which does better what the discreet switch is for.

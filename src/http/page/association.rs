@@ -65,15 +65,13 @@ fn button((action, hub): (&str, &str), shown: Shown, back: &str, text: &str, is_
     }
 }
 
-/// Why the owner cannot be found, if each of her hubs has removed her.
-pub(super) async fn removal(site: &Site, language: Language) -> Result<Option<(String, Markup)>, Error> {
-    let (all, title) = (site.client().call(ListAssociations {}).await?.0, language.say("home-hidden"));
-    let removals: Option<Vec<Markup>> =
-        all.iter().map(|(_, known)| Some(sentences(language, known, known.removal()?))).collect();
-    Ok(removals.filter(|removals| !removals.is_empty()).map(|removals| {
-        let window = html! { section.standing #window aria-labelledby="state" { div { h1 #state { (title) } @for one in removals { (one) } } } };
-        (title, window)
-    }))
+/// Why the owner cannot be found, if her first hub has removed her.
+pub(super) async fn removal(site: &Site, language: Language) -> Result<Option<Markup>, Error> {
+    let hubs = site.client().publication().hubs().await?;
+    let Some(first) = hubs.first().filter(|first| first.is_removed()) else { return Ok(None) };
+    let known =
+        site.client().call(ListAssociations {}).await?.0.into_iter().find(|(hub, _)| *hub == first.hub.node);
+    Ok(known.and_then(|(_, known)| Some(sentences(language, &known, known.removal()?))))
 }
 
 /// Unread decisions, and the one question to those who joined before there were directories.

@@ -178,7 +178,7 @@ fn are_alike(one: &str, other: &str) -> bool {
 }
 
 /// A name without what a reader overlooks: case, accents, punctuation, and letters of other scripts that look Latin.
-pub(crate) fn skeleton(name: &str) -> String {
+fn skeleton(name: &str) -> String {
     const FOREIGN: &str = "аеорсухіјѕкмнтвαοριυκντβεηζ01l5";
     const LATIN: &str = "aeopcyxijskmhtbaopiukvtbehzoiis";
     let latin = |c: char| {

@@ -23,6 +23,7 @@ use crate::{
         hub::{
             console::Appearance,
             directory::{Association, AssociationChange, Choice, TakeDirectories},
+            membership::Change,
         },
         jobs::postings::Listing,
         party::{Party, PartyStanding, Vouching, caveats::Override},
@@ -171,12 +172,15 @@ impl OpenHome {
     /// Says whether the directories have to be applied again.
     pub(crate) fn take_directories(&mut self, taken: TakeDirectories) -> Result<bool, Error> {
         let TakeDirectories { hub, mut answer } = taken;
+        let (mut known_removal, mut removal) = (None, None);
         self.update_association(&hub, |state| {
+            known_removal = state.removal().map(|decision| decision.at);
             // A restored hub has lost the latest.
             answer.decisions.retain(|decision| !state.decisions.contains(decision));
             state.decisions.extend(answer.decisions.into_iter().take(DECISIONS_MAX));
             state.decisions.sort_by_key(|decision| decision.at);
             state.decisions.drain(..state.decisions.len().saturating_sub(2 * DECISIONS_MAX));
+            removal = state.removal().map(|decision| decision.at);
             state.reports.retain(|(id, _)| state.decisions.iter().all(|one| one.case != Some(*id)));
             state.open = answer.open.into_iter().take(10 * DECISIONS_MAX).collect();
             if !is_browser()
@@ -185,6 +189,15 @@ impl OpenHome {
                 state.asked = Some(now());
             }
         })?;
+        if let Some(own) = self.used_hubs()?.into_iter().find(|one| one.hub.node == hub) {
+            if own.observed.was_removed != removal.is_some() {
+                self.change_membership(&hub, Change::Removed(removal.is_some()))?;
+            }
+            // One that she knew of, or from before she joined, says nothing of her mailbox now.
+            if removal != known_removal && removal >= Some(own.joined) {
+                self.change_membership(&hub, Change::Lost(true))?;
+            }
+        }
         self.has_unapplied_directories()
     }
 

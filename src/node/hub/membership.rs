@@ -111,6 +111,7 @@ impl OpenHome {
                 one.is_lost = is_lost;
                 one.observed.hold = one.observed.hold.or(is_lost.then_some(Hold::Removed));
             }
+            Change::Removed(was_removed) => one.observed.was_removed = was_removed,
             Change::SeriesLost => one.observed.hold = Some(Hold::Hidden),
             Change::Resumed => (one.is_lost, one.observed.hold) = (false, None),
             Change::Moved(url) => one.hub.url = Some(url),

@@ -379,4 +379,7 @@ pub struct RulesReport {
     /// The names and domains of the hide list, from which nothing is taken in.
     #[serde(default)]
     pub hidden_from: Vec<String>,
+    /// What has followed from a change of that list.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub hiding: Option<crate::api::publication::VisibilityReport>,
 }

@@ -369,7 +369,7 @@ impl OpenHome {
         let rules = self.store.rules()?;
         let blocked = rules.blocked.iter().map(PublicKey::did).collect();
         let hidden_from = self.visibility()?.hidden.iter().map(ToString::to_string).collect();
-        Ok(RulesReport { from: rules.from, a_day: rules.a_day, blocked, hidden_from })
+        Ok(RulesReport { from: rules.from, a_day: rules.a_day, blocked, hidden_from, hiding: None })
     }
 
     #[operation(role = Recruiter, logs = "wrote", conversation = number)]

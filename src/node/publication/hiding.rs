@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use knackmesh_protocol::{
     credential::Credential,
     hub::{
-        audience::Hidden,
+        audience::{Hidden, Identity},
         directory::{Hires, Organisation},
         succession,
     },
@@ -15,22 +15,21 @@ use knackmesh_protocol::{
     skill::SkillId,
     summary::{Content, Opening},
     text::shown,
+    time::Timestamp,
 };
 
-use super::similar::{are_close, distinctive};
 use crate::{
     api::{
         Error,
         publication::visibility::{HiddenMatch, HideOffer, HideReason, Visibility, Withheld},
     },
-    clock::now,
     open_home::OpenHome,
 };
 
 /// Decides for each credential of a draft whether it is withheld, and remembers those of hidden issuers.
 pub(crate) struct Withholding<'v> {
     visibility: &'v Visibility,
-    issuers: BTreeMap<Did, bool>,
+    issuers: BTreeMap<(Did, String), bool>,
     pub(super) rows: Vec<Withheld>,
 }
 
@@ -43,9 +42,9 @@ impl<'v> Withholding<'v> {
         let Some(issuer) = credential.issuer_did().filter(|_| !self.visibility.hidden.is_empty()) else {
             return false;
         };
-        let (hidden, name) = (&self.visibility.hidden, credential.issuer_name().unwrap_or_default());
-        *self.issuers.entry(issuer.clone()).or_insert_with(|| home.is_covered(hidden, issuer, &name, &[]))
-            || hidden.iter().any(|entry| entry.covers(None, &name, &[]))
+        let (visibility, name) = (self.visibility, credential.issuer_name().unwrap_or_default());
+        let known = self.issuers.entry((issuer.clone(), name.clone()));
+        *known.or_insert_with(|| home.is_named(visibility, issuer, &name))
     }
 
     pub(crate) fn withholds(&mut self, home: &OpenHome, credential: &Credential) -> bool {
@@ -67,47 +66,49 @@ impl<'v> Withholding<'v> {
 
 #[knackmesh_macros::operations]
 impl OpenHome {
-    /// Whether an entry covers an organisation: by any of its keys, by what the directories say, or by what it states.
-    fn is_covered(&self, hidden: &[Hidden], did: &Did, stated: &str, domains: &[String]) -> bool {
+    /// An organisation by all of its keys, by what the directories say, and by the name and domains that it states.
+    fn identity_of(&self, did: &Did, stated: &str, mut domains: Vec<String>) -> Identity {
         let vouching = self.vouching();
         let (all, listed) = (&vouching.merged.successions, &vouching.merged.organisations);
         let latest =
             |did: &Did| succession::latest(all, did).map_or_else(|| did.clone(), |one| one.new.clone());
         let current = latest(did);
-        let earlier = all.iter().map(|one| &one.old).filter(|old| latest(old) == current);
-        let covers = |did: &Did| {
+        let earlier =
+            BTreeSet::from_iter(all.iter().map(|one| one.old.clone()).filter(|old| latest(old) == current));
+        let mut names = BTreeSet::from([stated.to_owned()]);
+        for did in earlier.iter().chain([&current]) {
             let party = self.party(did, None);
-            let mut domains = domains.to_vec();
             // Any `did:web` below a domain points there, whoever controls it.
             let host = did.as_str().strip_prefix("did:web:").and_then(|rest| rest.split([':', '%']).next());
             domains.extend(party.domain.into_iter().chain(host.map(str::to_owned)));
             domains.extend(listed.get(did).into_iter().flat_map(|one| one.domains.iter().cloned()));
-            let names = [Some(stated), party.name.as_deref(), listed.get(did).map(|one| one.name.as_str())];
-            names
-                .into_iter()
-                .flatten()
-                .any(|name| hidden.iter().any(|one| one.covers(Some(did), name, &domains)))
-        };
-        !hidden.is_empty() && [did, &current].into_iter().chain(earlier).any(covers)
+            names.extend(party.name.into_iter().chain(listed.get(did).map(|one| one.name.clone())));
+        }
+        let hires = listed.get(&current).map_or(Hires::Itself, |one| one.hires);
+        Identity { did: current, earlier, names, domains, hires }
+    }
+
+    /// Whether an entry of the hide list means an issuer.
+    fn is_named(&self, visibility: &Visibility, issuer: &Did, stated: &str) -> bool {
+        !visibility.hidden.is_empty()
+            && self.list_of(visibility, Timestamp::EPOCH).names(&self.identity_of(issuer, stated, Vec::new()))
     }
 
     /// Whether the owner hides from an organisation, or from agencies and it is one. `website` is the one that it states.
     #[operation]
     pub(crate) fn hides_from(&self, did: &Did, name: &str, website: &str) -> Result<bool, Error> {
-        let visibility = self.visibility()?;
-        let is_listed = |one: &Organisation| self.list_of(&visibility, now()).covers(one);
-        Ok(self.is_covered(&visibility.hidden, did, name, &hosts(website))
-            || (!visibility.hidden.is_empty()
-                && self.has_chosen_visibility()?
-                && self.vouching().merged.organisations.get(did).is_some_and(is_listed)))
+        let mut list = self.list_of(&self.visibility()?, Timestamp::EPOCH);
+        // A block list of an earlier release says nothing of agencies.
+        list.allows_agencies |= !self.has_chosen_visibility()?;
+        Ok(!list.entries.is_empty() && list.covers(&self.identity_of(did, name, hosts(website))))
     }
 
     /// Whether a request is from an organisation that she hides from, by all that it says of itself. Her hub knows less.
     /// `issuer` has vouched for the sender.
     pub(crate) fn hides_from_sender(&self, inquiry: &Inquiry, issuer: Option<&Did>) -> Result<bool, Error> {
-        let (hidden, did, terms) = (self.visibility()?.hidden, inquiry.seeker().did(), inquiry.undertaking());
+        let (visibility, did, terms) = (self.visibility()?, inquiry.seeker().did(), inquiry.undertaking());
         // An employer answers her own application with a request.
-        if hidden.is_empty()
+        if visibility.hidden.is_empty()
             || (terms.is_application() && self.applications(false)?.iter().any(|one| one.by == did))
         {
             return Ok(false);
@@ -115,7 +116,7 @@ impl OpenHome {
         let job = inquiry.invitation().map(|invitation| &invitation.job);
         let (name, website) = job.map_or(("", ""), |job| (job.employer.as_str(), job.website.as_str()));
         let places = [website, terms.contact.as_str(), terms.host.as_deref().unwrap_or_default()].join(" ");
-        Ok(issuer.is_some_and(|issuer| self.is_covered(&hidden, issuer, "", &[]))
+        Ok(issuer.is_some_and(|issuer| self.is_named(&visibility, issuer, ""))
             || self.hides_from(&did, name, &places)?)
     }
 
@@ -135,7 +136,7 @@ impl OpenHome {
             let opening = openings.iter().find(|one| one.skill == *claim.skill());
             let is_withheld = match opening.map(|one| self.parsed(&one.credential)).transpose()?.flatten() {
                 Some(credential) => withholding.withholds(self, &credential),
-                None => self.is_covered(&visibility.hidden, &backing.issuer, "", &[]),
+                None => self.is_named(&visibility, &backing.issuer, ""),
             };
             skills.extend(is_withheld.then(|| claim.skill().clone()));
         }
@@ -145,19 +146,20 @@ impl OpenHome {
     /// What a form offers for the hide list, without what it covers already. The CV's employers come latest first.
     #[operation(name = ListHideOffers)]
     pub(crate) fn hide_offers(&self, employers: &[String]) -> Result<Vec<HideOffer>, Error> {
-        let (mut known, mut offers) = (self.visibility()?.hidden, Vec::new());
+        let (mut known, mut offers) = (self.visibility()?, Vec::new());
         // She has seen these before, and what she left unticked stays so.
         let is_first = !self.has_chosen_visibility()?;
         let mut employers = employers.iter().map(|name| Hidden::parse(name).ok().map(|entry| (name, entry)));
         let latest = employers.next().flatten();
         let mut offer =
-            |entry: Hidden, is_known: &dyn Fn(&[Hidden]) -> bool, why: HideReason, ticked: bool| {
-                if known.len() < HIDDEN_MAX && !known.contains(&entry) && !is_known(&known) {
-                    known.push(entry.clone());
+            |entry: Hidden, is_known: &dyn Fn(&Visibility) -> bool, why: HideReason, ticked: bool| {
+                if known.hidden.len() < HIDDEN_MAX && !known.hidden.contains(&entry) && !is_known(&known) {
+                    known.hidden.push(entry.clone());
                     offers.push(HideOffer { entry, why, ticked });
                 }
             };
-        let names = |name: &str, known: &[Hidden]| known.iter().any(|one| one.covers(None, name, &[]));
+        let names =
+            |name: &str, known: &Visibility| known.hidden.iter().any(|one| one.covers(None, name, &[]));
         if let Some((name, entry)) = latest {
             offer(entry, &|known| names(name, known), HideReason::LatestEmployer, true);
         }
@@ -166,7 +168,7 @@ impl OpenHome {
         for original in originals.iter().filter(|one| hiring.contains(one.issuer())) {
             let (Some(did), stated) = (original.issuer_did(), original.issuer_name()) else { continue };
             let Some(name) = self.party(did, stated.as_deref()).name else { continue };
-            let is_known = |known: &[Hidden]| self.is_covered(known, did, &name, &[]);
+            let is_known = |known: &Visibility| self.is_named(known, did, &name);
             let entry = Hidden::Organisation { did: did.clone(), name: name.clone() };
             offer(entry, &is_known, HideReason::Issuer, is_first);
         }
@@ -183,51 +185,34 @@ impl OpenHome {
             return Ok(Vec::new());
         }
         let vouching = self.vouching();
-        let all: Vec<&Organisation> = vouching.merged.organisations.values().collect();
-        let hiring = all.iter().copied().filter(|one| one.hires != Hires::No);
-        let hiring: Vec<(&Organisation, Vec<String>)> =
-            hiring.map(|one| (one, distinctive(&one.name))).collect();
-        let mut matches = Vec::new();
-        for entry in entries {
-            let is_covered = |one: &&Organisation| {
+        let compare = |entry: Hidden| {
+            let (mut listed, mut similar) = (Vec::new(), Vec::new());
+            for one in vouching.merged.organisations.values() {
                 let domains = Vec::from_iter(one.domains.iter().chain(&one.domain).cloned());
-                entry.covers(Some(&one.did), &one.name, &domains)
-            };
-            let covered: Vec<&Organisation> = all.iter().copied().filter(is_covered).collect();
-            let mut similar = Vec::new();
-            // A namesake that reads no profiles does not settle whom she means.
-            if let Hidden::Name(name) = &entry
-                && !covered.iter().any(|one| one.confirmed && one.hires != Hires::No)
-            {
-                let words = distinctive(name);
-                for (one, own) in &hiring {
-                    if are_close(&words, own) && !is_covered(one) {
-                        similar.push(Hidden::Organisation { did: one.did.clone(), name: shown(&one.name) });
-                    }
+                if entry.covers(Some(&one.did), &one.name, &domains) {
+                    listed.push(shown(&one.name));
+                } else if one.hires != Hires::No && entry.resembles(&one.name) {
+                    similar.push(Hidden::Organisation { did: one.did.clone(), name: shown(&one.name) });
                 }
             }
-            let listed = covered.iter().map(|one| shown(&one.name)).collect();
-            matches.push(HiddenMatch { entry, listed, similar });
-        }
-        Ok(matches)
+            HiddenMatch { entry, listed, similar }
+        };
+        Ok(entries.into_iter().map(compare).collect())
     }
 
-    /// Adds the employers whose names are close to one on the list, except those that she has said she does not mean.
-    pub(super) fn hide_from_similar(&self, wanted: &mut Visibility) -> Result<(), Error> {
-        let not_meant = std::mem::take(&mut wanted.not_meant);
-        for entry in self.match_hidden(wanted.hidden.clone())?.into_iter().flat_map(|one| one.similar) {
-            let Hidden::Organisation { did, name } = &entry else { continue };
-            if wanted.not_meant.contains(did)
-                || wanted.hidden.iter().any(|one| one.covers(Some(did), name, &[]))
-            {
-                continue;
-            }
-            if not_meant.contains(did) {
-                wanted.not_meant.push(did.clone());
-            } else if wanted.hidden.len() < HIDDEN_MAX {
-                wanted.hidden.push(entry);
-            }
-        }
+    /// Drops the exceptions that no entry needs, and the earlier ones that a new entry may mean.
+    pub(super) fn prune_exceptions(&self, wanted: &mut Visibility) -> Result<(), Error> {
+        let (held, vouching) = (self.visibility()?, self.vouching());
+        let (entries, mut seen) = (&wanted.hidden, BTreeSet::new());
+        wanted.not_meant.retain(|did| {
+            let (name, is_earlier) =
+                (vouching.merged.organisations.get(did).map(|one| &one.name), held.not_meant.contains(did));
+            // An employer may be missing from the directories for a while.
+            let may_mean = |entry: &Hidden| name.map_or(is_earlier, |name| entry.resembles(name));
+            let is_overruled =
+                is_earlier && entries.iter().any(|one| !held.hidden.contains(one) && may_mean(one));
+            entries.iter().any(may_mean) && !is_overruled && seen.insert(did.clone())
+        });
         Ok(())
     }
 

@@ -12,7 +12,6 @@ pub(crate) mod offers;
 pub(crate) mod proofs;
 pub(crate) mod renewal;
 pub(crate) mod revision;
-mod similar;
 pub(crate) mod state;
 mod unrecorded;
 pub(crate) mod validity;

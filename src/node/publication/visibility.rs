@@ -84,7 +84,7 @@ impl OpenHome {
         for entry in std::mem::take(&mut wanted.hidden) {
             wanted.hide(entry, false);
         }
-        self.hide_from_similar(&mut wanted)?;
+        self.prune_exceptions(&mut wanted)?;
         let hubs = self.used_hubs()?;
         let refused = |code: Code, message: &str, hint: &str| {
             Err(Error::new(Exit::Refused, message.to_owned(), hint.to_owned()).with_code(code))
@@ -104,7 +104,9 @@ impl OpenHome {
             return refused(Code::HIDING_NEEDS_EMPLOYERS, message, hint);
         }
         if !self.list_of(&wanted, now()).is_legal() {
-            let message = format!("a hide list has at most {HIDDEN_MAX} short names or domains");
+            let message = format!(
+                "a hide list has at most {HIDDEN_MAX} short names or domains, and as many exceptions"
+            );
             return refused(Code::HIDE_LIST_INVALID, &message, "remove some with --show-to");
         }
         Ok(wanted)
@@ -129,8 +131,7 @@ impl OpenHome {
             visibility.readers = self.chosen_visibility()?.readers;
         }
         let is_same = |old: &&Kept| {
-            (&old.visibility.hidden, old.visibility.allows_agencies)
-                == (&visibility.hidden, visibility.allows_agencies)
+            self.list_of(&old.visibility, Timestamp::EPOCH) == self.list_of(&visibility, Timestamp::EPOCH)
         };
         let list = match old.as_ref().filter(is_same) {
             Some(old) => old.list.clone(),
@@ -187,6 +188,7 @@ impl OpenHome {
             view: self.identity.view.public(),
             issued,
             entries: visibility.hidden.clone(),
+            not_meant: visibility.not_meant.clone(),
             allows_agencies: visibility.allows_agencies,
         }
     }

@@ -152,6 +152,7 @@ impl Node {
                     ends_with: None,
                     expiring: Vec::new(),
                     begins: None,
+                    offers_new_number: false,
                 });
                 sender.send(answer);
             }

@@ -69,11 +69,7 @@ fn lost_hub() -> (Knack, [Knack; 4]) {
     members.iter_mut().for_each(Knack::kill);
     members[2].json(&["inquiry", "inbox"]);
     assert_eq!(members[2].json(&["hub", "list"])["hubs"][0]["lost"], true);
-    assert_eq!(
-        members[2].status()["obstacle"]["reason"],
-        "mailbox_lost",
-        "she is told that nobody finds her"
-    );
+    assert!(members[2].status()["published_until"].is_null(), "she is told that nobody finds her");
 
     hub.stop();
     (hub, members)

@@ -95,24 +95,31 @@ fn her_employer_finds_neither_her_nor_its_certificate_and_others_see_her_skill_a
 
 #[test]
 #[virtual_time]
-fn a_near_miss_hides_from_the_listed_employer_until_she_shows_herself_to_it() {
+fn a_near_miss_hides_from_a_later_employer_until_she_shows_herself_to_it() {
     const PRIME: &str = "Prime Samplers Inc.";
     let (guild, mut console) = Association::found();
-    guild.open_workspace(&mut console, PRIME, "hr@prime.example", false);
     guild.open_workspace(&mut console, CLINIC, RECRUITER, false);
     let ada = nurse(&guild, "ada");
     let finds = || {
         settle();
         [PRIME, CLINIC].map(|reader| found(&guild, reader, "nurse").len())
     };
-    assert_eq!(ada.json(&["preview"])["employers"], 2);
     let said = ada.run(&["publish", "--hide-from", "Prime Samplers Electric"]).ok().stderr;
-    assert!(said.contains("not at your hub yet") && said.contains(PRIME), "{said}");
-    assert_eq!((finds(), &ada.json(&["preview"])["employers"]), ([0, 1], &json!(1)));
+    assert!(said.contains("not at your hub yet"), "{said}");
+    // It joins while she is away.
+    guild.open_workspace(&mut console, PRIME, "hr@prime.example", false);
+    assert_eq!(finds(), [0, 1]);
+    let said = ada.run(&["preview"]).ok().stderr;
+    assert!(said.contains(&format!("`{PRIME}`, so you hide from that too")), "{said}");
+    assert_eq!(ada.json(&["preview"])["employers"], 1);
 
     ada.json(&["consent", "audience", "--show-to", PRIME]);
+    assert_eq!((finds(), &ada.json(&["preview"])["employers"]), ([1, 1], &json!(2)));
     ada.json(&["publish"]);
     assert_eq!(finds(), [1, 1], "the similar name stays, and does not bring it back");
+
+    ada.json(&["consent", "audience", "--hide-from", "Prime Samplers Wiring"]);
+    assert_eq!(finds(), [0, 1], "a new name may mean it");
 
     ada.json(&["consent", "audience", "--hide-from", PRIME]);
     let report = ada.json(&["consent", "audience", "--show-to", "Prime Samplers"]);
@@ -135,6 +142,45 @@ fn the_form_shows_the_employer_that_a_typo_may_mean_and_she_can_untick_it() {
     assert!(!phone.go(FORM).text().contains(HOSPITAL));
     settle();
     assert_eq!(found(&guild, HOSPITAL, TRADES[0]).len(), 1);
+}
+
+#[test]
+#[virtual_time]
+fn hiding_among_the_rules_for_requests_offers_a_new_number() {
+    let _app = phone::install_app();
+    let (guild, _console) = Association::found();
+    let mut phone = guild.join(0);
+    phone.go("https://localhost:8443/app/others-see").tick("Everybody").expect_refusal().proceed().proceed();
+    phone.go("https://localhost:8443/app/home").sees("Everybody can read");
+    phone
+        .go("https://localhost:8443/app/settings")
+        .fill("Block an organisation", "Sample Wards, Inc.")
+        .press("Save");
+    assert!(!phone.sees("they may know your candidate number").sees("Sample Wards").text().contains("Inc."));
+}
+
+#[test]
+#[virtual_time]
+fn a_removed_member_is_told_that_nobody_finds_her() {
+    let _app = phone::install_app();
+    let (guild, _console) = Association::found();
+    let (ada, mut phone) = (nurse(&guild, "ada"), guild.join(0));
+    ada.json(&["publish"]);
+    for view in [ada.view(), text(&guild.hub.json(&["hub", "member", &address(0)])["pseudonym"])] {
+        guild.hub.json(&["hub", "remove", &view]);
+    }
+    ada.json(&["inquiry", "inbox"]);
+    let said = ada.run(&["status"]).ok().stdout;
+    assert!(said.contains("not published") && said.contains("has removed you"), "{said}");
+    assert!(refusal(&ada, &["publish"]).contains("has removed you"));
+    assert_eq!(ada.status()["published_until"], Value::Null);
+    settle();
+    for screen in ["home", "seen"] {
+        phone
+            .go(&format!("https://localhost:8443/app/{screen}"))
+            .sees("Nobody can find you")
+            .sees("has removed your profile");
+    }
 }
 
 #[test]

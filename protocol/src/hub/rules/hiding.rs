@@ -14,14 +14,14 @@ use super::{
     Failure, Hub, Result,
     marks::DAY_MS,
     organisations,
-    readers::{Identity, Lookup, Reader, was_members_only},
+    readers::{Lookup, Reader, was_members_only},
     require,
     restoration::kind,
     tables::{ALL, Table, damaged},
 };
 use crate::{
     hub::{
-        audience::{Hidden, HideList, are_related, own_domain_in},
+        audience::{Hidden, HideList, Identity, are_related, own_domain_in},
         request::Denial,
         storage::Storage,
     },
@@ -102,21 +102,17 @@ impl<'a> Matcher<'a> {
     }
 
     fn covers(&mut self, list: &HideList, whom: &Identity) -> Result<bool> {
-        if whom.is_agency && list.covers_agencies() {
+        if list.covers(whom) {
             return Ok(true);
         }
         for entry in &list.entries {
-            let mut names = whom.names.iter().map(String::as_str).chain([""]);
-            if names.any(|name| entry.covers(Some(&whom.did), name, &whom.domains)) {
-                return Ok(true);
-            }
             let Hidden::Organisation { did, .. } = entry else { continue };
             if !self.domains.contains_key(did) {
                 let domains = self.lookup.identity(did)?.domains;
                 self.domains.insert(did.clone(), domains);
             }
             let is_shared = |domain: &String| whom.domains.iter().any(|own| are_related(own, domain));
-            if whom.earlier.contains(did) || self.domains[did].iter().any(is_shared) {
+            if self.domains[did].iter().any(is_shared) {
                 return Ok(true);
             }
         }
@@ -171,6 +167,8 @@ impl Hub {
         let hides_more = choice.list.as_ref().is_some_and(|list| match &before.list {
             Some(old) => {
                 list.entries.iter().any(|entry| !old.entries.contains(entry))
+                    || (!list.entries.is_empty()
+                        && old.not_meant.iter().any(|did| !list.not_meant.contains(did)))
                     || (list.covers_agencies() && !old.covers_agencies())
             }
             None => !list.entries.is_empty(),
@@ -263,11 +261,12 @@ impl Hub {
         let mut matcher = Matcher::new(self, storage, now)?;
         for did in introducer.into_iter().chain(super::succession::did_of(storage, from)?) {
             let mut sender = matcher.lookup.identity(&did)?;
-            // The answer is the same either way, so a sender learns nothing by stating another's website.
+            // The answer is the same either way, so a sender learns nothing by stating another's name or website.
             if let Some(record) = organisations::load(storage, &did)? {
                 sender.domains.extend(
                     [&record.website, &record.contact].into_iter().filter_map(|text| own_domain_in(text)),
                 );
+                sender.names.insert(record.name);
             }
             if matcher.covers(&list, &sender)? {
                 return Ok(true);

@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use super::{
     Failure, Hub, Result, admission, bars, issuers,
     marks::{DAY_MS, MARK_BYTES},
-    node_key, require,
+    node_key, renames, require,
     restoration::kind,
     rulings,
     tables::{ALL, Table},
@@ -415,6 +415,7 @@ impl Hub {
         };
         super::succession::amend(storage, now, &mut directory)?;
         fit_domains(&mut directory);
+        renames::note(storage, &hub, earlier.as_ref().map(Signed::body), Some(&directory))?;
         let has_earlier = earlier.is_some();
         if let Some(earlier) = earlier {
             if *earlier.body() == directory && now.since_ms(directory.issued) < DIRECTORY_RENEWAL_MS {

@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::{
     Hub, Result,
     organisations::signed_key,
+    renames,
     tables::{ALL, Table},
 };
 use crate::{
@@ -132,6 +133,7 @@ fn replace_directory(
     new: Option<&Signed<Directory>>,
 ) -> Result<()> {
     let earlier = storage.read::<Signed<Directory>>(&signed_key(hub))?;
+    renames::note(storage, hub, earlier.as_ref().map(Signed::body), new.map(Signed::body))?;
     let verdicts = verdicts_in(new);
     for did in verdicts_in(earlier.as_ref()).into_keys().filter(|did| !verdicts.contains_key(did)) {
         storage.remove(&verdict_key(did, hub.as_bytes()))?;

@@ -10,12 +10,14 @@ use std::{
 use super::{
     Failure, Hub, Result, admission, bars,
     organisations::{self, removed_key},
-    partners, succession,
+    partners,
+    renames::{self, FormerNames},
+    succession,
     tables::Table,
 };
 use crate::{
     hub::{
-        audience::median_pay,
+        audience::{Identity, median_pay},
         directory::{Blocklist, Hires, Organisation},
         moderation::{OrganisationRecord, Partner, Status},
         request::{Denial, Response},
@@ -62,24 +64,13 @@ impl Reader {
 
     /// For whom it hires.
     pub fn hires(&self) -> Hires {
-        if self.identity.is_agency { Hires::Agency } else { Hires::Itself }
+        self.identity.hires
     }
 
     /// Whether the hub has confirmed it itself.
     pub fn is_own(&self) -> bool {
         self.partner.is_none()
     }
-}
-
-/// All by which a hide list can name an organisation.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Identity {
-    pub did: Did,
-    /// The DIDs that it had before.
-    pub earlier: BTreeSet<Did>,
-    pub names: BTreeSet<String>,
-    pub domains: Vec<String>,
-    pub is_agency: bool,
 }
 
 /// What a partner's lists say.
@@ -91,6 +82,7 @@ struct Lists {
     expires: Option<Timestamp>,
     confirmed: BTreeMap<Did, Organisation>,
     successors: Vec<Succession>,
+    former_names: FormerNames,
 }
 
 /// The partners' lists as they were last decoded, so that a read does not cost the length of a directory.
@@ -103,6 +95,7 @@ pub(super) struct Lookup<'a> {
     storage: &'a dyn Storage,
     now: Timestamp,
     successors: Vec<Succession>,
+    former_names: FormerNames,
 }
 
 /// A partner that confirms an organisation: its key and name, and its entry.
@@ -125,7 +118,8 @@ fn add_earlier(earlier: &mut BTreeSet<Did>, did: &Did, successors: &[Succession]
 
 impl<'a> Lookup<'a> {
     pub fn new(hub: &'a Hub, storage: &'a dyn Storage, now: Timestamp) -> Result<Self> {
-        Ok(Lookup { hub, storage, now, successors: succession::all(storage)? })
+        let former_names = renames::load(storage, &hub.node.public())?;
+        Ok(Lookup { hub, storage, now, successors: succession::all(storage)?, former_names })
     }
 
     fn lists(&self, key: PublicKey, partner: &Partner) -> Result<Arc<Lists>> {
@@ -134,7 +128,8 @@ impl<'a> Lookup<'a> {
         if let Some(known) = cache.get(&key).filter(|known| known.issued == issued) {
             return Ok(known.clone());
         }
-        let mut lists = Lists { issued, ..Lists::default() };
+        let mut lists =
+            Lists { issued, former_names: renames::load(self.storage, &key)?, ..Lists::default() };
         if let Some(signed) = self.hub.directory(self.storage, &key)? {
             let confirmed = signed.body().organisations.iter().filter(|one| one.confirmed);
             lists.confirmed = confirmed.map(|one| (one.did.clone(), one.clone())).collect();
@@ -157,6 +152,11 @@ impl<'a> Lookup<'a> {
         let record = organisations::load(self.storage, did)?;
         let (mut earlier, mut confirmations) = (BTreeSet::new(), Vec::new());
         let mut entries = Vec::from_iter(record.as_ref().map(organisations::entry));
+        // If a name that it states itself counted, it could try out who hides from which.
+        let mut names = BTreeSet::new();
+        names.extend(
+            entries.iter().filter(|one| one.confirmed).flat_map(|one| self.former_names.with(&one.name)),
+        );
         add_earlier(&mut earlier, did, &self.successors);
         for partner in partners::confirming(self.storage, did)? {
             let Some(key) = partner.key() else { continue };
@@ -164,6 +164,7 @@ impl<'a> Lookup<'a> {
             add_earlier(&mut earlier, did, &lists.successors);
             if let Some(entry) = lists.confirmed.get(did).filter(|_| Some(self.now) < lists.expires) {
                 entries.push(entry.clone());
+                names.extend(lists.former_names.with(&entry.name));
                 // A lost key stays listed for its certificates.
                 if lists.successors.iter().all(|one| one.old != *did) {
                     confirmations.push((key, partner.label(), entry.clone()));
@@ -174,12 +175,13 @@ impl<'a> Lookup<'a> {
         // The hub's own confirmation overrides its partners' word.
         let is_own = record.as_ref().is_some_and(|record| record.status == Status::Confirmed);
         let deciding = if is_own { &entries[..1] } else { &entries[..] };
+        let says = |hires: &Hires| deciding.iter().any(|one| one.hires == *hires);
         let identity = Identity {
             did: did.clone(),
             earlier,
-            names: entries.iter().map(|one| one.name.clone()).collect(),
+            names,
             domains: Vec::from_iter(BTreeSet::from_iter(domains)),
-            is_agency: deciding.iter().any(|one| one.hires == Hires::Agency),
+            hires: [Hires::Agency, Hires::Itself, Hires::No].into_iter().find(says).unwrap_or(Hires::Itself),
         };
         Ok((identity, record, confirmations))
     }

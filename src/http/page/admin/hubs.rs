@@ -123,6 +123,8 @@ fn state(language: Language, hub: &HubRow) -> Markup {
     html! {
         @if let Some(version) = hub.other_version {
             p.note.care { (say(if version == OtherVersion::Older { "hubs-older" } else { "hubs-newer" })) }
+        } @else if hub.removed {
+            p.note.care { (say("decision-removed")) }
         } @else if hub.lost || hub.silent {
             div.note.care {
                 strong { (say(if hub.lost { "hubs-lost" } else { "hubs-silent" })) }

@@ -12,6 +12,7 @@ use super::{
 use crate::{
     api::{Error, Exit, RulesReport, inquiry::BlockSearcher},
     client::inquiry::{Askers, Rules},
+    page::profile::seen,
 };
 
 /// The daily limits that are offered; 0 is no limit.
@@ -35,7 +36,7 @@ fn shown(language: Language, rules: &RulesReport) -> Shown {
 pub(crate) async fn rules(site: &Site, language: Language) -> Result<Markup, Error> {
     let report = site.client().inquiry().rules(Rules::default()).await?;
     let shown = shown(language, &report);
-    let RulesReport { from, a_day, blocked, hidden_from } = report;
+    let RulesReport { from, a_day, blocked, hidden_from, .. } = report;
     let a_day = a_day.unwrap_or(0);
     let mut choices = A_DAY.to_vec();
     // What was chosen elsewhere stays.
@@ -46,6 +47,7 @@ pub(crate) async fn rules(site: &Site, language: Language) -> Result<Markup, Err
     Ok(html! {
         section #rules {
             h2 { (language.say("rules")) }
+            (seen::new_number(site, language))
             div.panel {
                 form.flow method="post" action="/rules" {
                     (shown)
@@ -115,11 +117,14 @@ pub(crate) async fn rules(site: &Site, language: Language) -> Result<Markup, Err
 pub(super) async fn change(site: &Site, language: Language, sent: &Sent) -> Outcome {
     let inquiries = site.client().inquiry();
     shown(language, &inquiries.rules(Rules::default()).await?).check(sent, language)?;
-    match sent.get("unblock") {
+    let report = match sent.get("unblock") {
         "" => inquiries.rules(rules_of(sent)?).await?,
         who => site.client().call(BlockSearcher { who: who.to_owned(), blocked: false }).await?,
     };
-    Ok(Answer::Go("/settings#rules".to_owned()))
+    let next = "/settings#rules";
+    Ok(report
+        .hiding
+        .map_or_else(|| Answer::Go(next.to_owned()), |hiding| seen::after_hiding(site, &hiding, next)))
 }
 
 fn rules_of(sent: &Sent) -> Result<Rules, Error> {

@@ -1,6 +1,7 @@
 //! "Who should not see you?": a member's hide list, in the first steps and later.
 //!
 //! The form carries its own lines: `listed` for each, with the tick `hidden`. So a stale tab removes only what it listed.
+//! A line that is also `similar` is no entry: unticking it makes an exception to a name on the list.
 
 use knackmesh_protocol::{consent::Readers, hub::audience::Hidden};
 use maud::{Markup, html};
@@ -53,13 +54,22 @@ pub(super) async fn show(site: &Site, mut form: Form) -> Outcome {
     form.sent.set("agencies", if held.allows_agencies { "" } else { "hidden" });
     let chosen = entries(&form.sent, "hidden");
     let matches = site.client().publication().match_hidden(&chosen).await?;
-    for entry in matches.iter().flat_map(|one| &one.similar) {
-        if !matches!(entry, Hidden::Organisation { did, .. } if held.not_meant.contains(did)) {
-            form.sent.push("hidden", value(entry));
-        }
+    for entry in similar(&held, &matches) {
+        form.sent.push("hidden", value(entry));
+        form.sent.push("similar", value(entry));
     }
     let matches = matches_of(site, &form, &held, &offers).await?;
     draw(&form, &held, &offers, &matches)
+}
+
+/// The employers that these entries cover only by a similar name.
+fn similar<'m>(choice: &Visibility, matches: &'m [HiddenMatch]) -> Vec<&'m Hidden> {
+    let is_listed = |entry: &Hidden| matches.iter().any(|one| one.listed.contains(&entry.to_string()));
+    matches
+        .iter()
+        .flat_map(|one| &one.similar)
+        .filter(|entry| choice.means(entry) && !is_listed(entry))
+        .collect()
 }
 
 /// Whom each line of the form means.
@@ -92,6 +102,7 @@ fn draw(form: &Form, held: &Visibility, offers: &[HideOffer], matches: &[HiddenM
         form.steps method="post" action=(PLACE) {
             input type="hidden" name="back" value=(sent.get("back"));
             @for entry in &listed { input type="hidden" name="listed" value=(value(entry)); }
+            @for entry in sent.all("similar") { input type="hidden" name="similar" value=(entry); }
             @if !listed.is_empty() {
                 div.firms role="group" aria-label=(language.say("hide-list")) {
                     @for entry in listed { (line(language, entry, offers, matches, ticked.contains(entry))) }
@@ -170,14 +181,20 @@ pub(super) async fn save(site: &Site, mut form: Form) -> Outcome {
         (entries(&form.sent, "listed"), entries(&form.sent, "hidden"), held.clone());
     listed.iter().filter(|entry| !ticked.contains(entry)).for_each(|entry| wanted.unhide(entry));
     let has_hub = !publication.hubs().await?.is_empty();
-    ticked.into_iter().chain(added).for_each(|entry| wanted.hide(entry, has_hub));
+    let alike = entries(&form.sent, "similar");
+    ticked
+        .into_iter()
+        .filter(|entry| !alike.contains(entry))
+        .chain(added)
+        .for_each(|entry| wanted.hide(entry, has_hub));
     wanted.allows_agencies = form.sent.get("agencies").is_empty();
     if !form.has_faults() {
-        let chosen = wanted.hidden.clone();
         match publication.set_visibility(wanted).await {
             Ok(report) => {
-                // She sees the employers that were added for their similar names, and can untick them.
-                let has_grown = report.visibility.hidden.iter().any(|entry| !chosen.contains(entry));
+                // She sees the employers that she hides from for their similar names, and can untick them.
+                let has_grown = similar(&report.visibility, &report.matches)
+                    .into_iter()
+                    .any(|entry| !listed.contains(entry));
                 let next = match (has_grown, form.sent.get("back").is_empty()) {
                     (true, true) => PLACE,
                     (true, false) => "/start/hide?back=seen",

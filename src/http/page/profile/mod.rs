@@ -20,7 +20,7 @@ mod paper;
 mod portfolio;
 pub(super) mod renewal;
 mod review;
-mod seen;
+pub(super) mod seen;
 mod seen_by;
 mod steps;
 pub(super) mod upload;

@@ -430,14 +430,15 @@ pub(super) async fn publish(site: &Site, language: Language, sent: Sent) -> Outc
     }
     renewal::save_every_visit(site, &form.sent).await?;
     let approved = site.client().publication().publish_approved(approval).await;
-    if matches!(approved, Ok(Approved::Published)) {
+    if let Ok(Approved::Published { offers_new_number }) = approved {
+        site.profile().offers_new_number |= offers_new_number;
         site.profile().draft = None;
     }
     match approved {
-        Ok(Approved::Published) if form.sent.get("step").is_empty() => {
+        Ok(Approved::Published { .. }) if form.sent.get("step").is_empty() => {
             return Ok(Answer::Go("/home".to_owned()));
         }
-        Ok(Approved::Published) => return notifying::onward(site, &form.sent, "/home").await,
+        Ok(Approved::Published { .. }) => return notifying::onward(site, &form.sent, "/home").await,
         Ok(Approved::Unseen) => form.fault("", language.say("review-changed")),
         Ok(Approved::NothingChosen) => form.fault("", language.say("review-nothing-ticked")),
         Err(error) => form.error("", &error),

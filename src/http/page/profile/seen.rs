@@ -15,13 +15,13 @@ use crate::api::publication::{Visibility, VisibilityReport};
 
 const PLACE: &str = "/seen";
 
-pub(super) fn after_hiding(site: &Site, report: &VisibilityReport, next: &str) -> Answer {
+pub(crate) fn after_hiding(site: &Site, report: &VisibilityReport, next: &str) -> Answer {
     site.profile().offers_new_number |= report.offers_new_number;
     Answer::Go(next.to_owned())
 }
 
 /// Offered once, on the screen after she has begun to hide.
-pub(super) fn new_number(site: &Site, language: Language) -> Markup {
+pub(crate) fn new_number(site: &Site, language: Language) -> Markup {
     let is_offered = std::mem::take(&mut site.profile().offers_new_number);
     html! {
         @if is_offered { p.note { (language.say("hide-was-public")) " " a href="/profiles/renew" { (language.say("renew")) } } }

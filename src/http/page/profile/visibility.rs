@@ -43,12 +43,16 @@ pub(super) async fn standing(
     language: Language,
     is_heading: bool,
 ) -> Result<(String, Markup), Error> {
-    if let Some(removal) = crate::page::association::removal(site, language).await?.filter(|_| is_heading) {
-        return Ok(removal);
-    }
     let (status, publication) = (site.status().await?, site.client().call(GetPublication).await?);
     let has_hub = !site.client().publication().hubs().await?.is_empty();
+    let removal = crate::page::association::removal(site, language).await?;
+    let is_removed = removal.is_some();
     let state = match status.published_until {
+        _ if is_removed => State {
+            title: language.say("home-hidden"),
+            text: removal.unwrap_or_default(),
+            ..State::default()
+        },
         Some(until) if publication.obstacle.is_some() => obstructed(language, until, publication.obstacle),
         Some(until) if has_hub && publication.shared => visible(language, until, &publication),
         Some(until) if has_hub => unconnected(language, until, ("home-undeposited", "home-undeposited-why")),
@@ -76,7 +80,7 @@ pub(super) async fn standing(
         @if !publication.hiding_pending_at.is_empty() {
             p.note.care role="status" { (language.with("hide-unconfirmed", [("hub", publication.hiding_pending_at.join(", ").into())])) }
         }
-        @if is_heading { (expiry(site, language, &publication).await?) }
+        @if is_heading && !is_removed { (expiry(site, language, &publication).await?) }
     };
     Ok((state.title, panel))
 }
@@ -117,6 +121,7 @@ pub(crate) async fn show(site: &Site, language: Language) -> Outcome {
     let (title, standing) = standing(site, language, true).await?;
     let body = html! {
         (standing)
+        (super::seen::new_number(site, language))
         @if status.published_until.is_some() && !is_upgraded && !is_removed { p { a href="/others-see" { (language.say("profile-preview")) } } }
         @if is_upgraded { p.note.care { (language.say("home-upgraded")) " " a href="/others-see" { (language.say("changes-review")) } } }
         (collecting::arrived(site, language).await?)

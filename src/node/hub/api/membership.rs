@@ -155,6 +155,11 @@ impl Membership {
         self.left.is_none()
     }
 
+    /// Whether the operator has removed her, and she has not come back.
+    pub fn is_removed(&self) -> bool {
+        self.is_lost && self.observed.was_removed
+    }
+
     /// The address that waits for its code.
     pub fn unconfirmed_mail(&self) -> Option<&str> {
         self.mail_next
@@ -223,6 +228,8 @@ pub enum Change {
     MailStopped(bool),
     Visitor(bool),
     Lost(bool),
+    /// The operator has removed her, or undone that.
+    Removed(bool),
     ErasureDue(bool),
     Clocks(Clocks),
     /// Another computer used the mailbox at that time.
@@ -298,6 +305,9 @@ pub struct HubRow {
     pub other_version: Option<OtherVersion>,
     /// Whether it has no mailbox for this home any more.
     pub lost: bool,
+    /// Whether that is because its operator has removed the owner.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub removed: bool,
     /// When the mailbox of a hub that was left is closed.
     #[serde(with = "rfc3339::optional")]
     #[schemars(with = "Option<schemas::DateTime>")]
@@ -370,6 +380,7 @@ impl HubList {
             silent: now.since_ms(one.last_contact.unwrap_or(one.joined)) > STANDBY_SILENCE_MS,
             other_version: one.observed.other_version,
             lost: one.is_lost,
+            removed: one.is_removed(),
             closes: one.left.map(|left| left.plus_ms(Membership::DRAIN_MS)),
             clock: one.observed.wrong_clock().map(Into::into),
             other_computer: one.observed.other_computer(now),

@@ -16,6 +16,9 @@ pub struct Observed {
     pub other_computer: Option<Timestamp>,
     /// Why nothing is deposited there until the owner publishes again.
     pub hold: Option<Hold>,
+    /// Whether the operator's last decision on her was a removal. She may have joined again since.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub was_removed: bool,
     /// Set while the hub speaks another version.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub other_version: Option<knackmesh_protocol::version::OtherVersion>,

@@ -21,7 +21,7 @@ use tokio::sync::oneshot;
 
 use crate::{
     api::{
-        ClaimsOrder, ClockRow, Error, Exit, ProofsOrder,
+        ClaimsOrder, ClockRow, Code, Error, Exit, ProofsOrder,
         carried::Cbor,
         hub::{
             membership::{self, Membership},
@@ -76,6 +76,7 @@ impl Node {
             ends_with: None,
             expiring: Vec::new(),
             begins: None,
+            offers_new_number: false,
         })
     }
 
@@ -124,6 +125,11 @@ impl Node {
         grant: Grant,
         lease_ms: u64,
     ) -> Result<Series, Error> {
+        if let Some(first) = hubs.first().filter(|first| first.is_removed()) {
+            let message = format!("nothing was published: the operator of {} has removed you", first.label());
+            let hint = "ask the operator to undo that; or join another hub, and leave this one";
+            return Err(Error::new(Exit::Refused, message, hint).with_code(Code::HUB_NOT_MEMBER));
+        }
         let previous_end = self.live_publication().map(|one| one.summary.body().expires());
         let series = self.sign_series(content, openings, hubs, grant, now().plus_ms(lease_ms))?;
         let noted = self.own.note_visible_period(lease_ms, previous_end).map_err(Error::from);
@@ -364,6 +370,7 @@ impl Node {
     }
 
     /// Signs tombstones for a series that the peer ended on news from the network, or just before a kill. A restore ends none.
+    /// Her removal ends one too: the network carries no news of a series for employers.
     fn retire_abandoned_series(&mut self) -> Result<(), Error> {
         if let Some(ceiling) = self.abandoned_ceiling()? {
             let state = self.series_state()?;
@@ -378,7 +385,12 @@ impl Node {
         let state = self.series_state()?;
         let Some(series) = state.series.as_ref().filter(|series| series.end > now()) else { return Ok(None) };
         let is_restored = self.own.store.restored()?.is_some_and(|restored| restored.at >= series.signed);
-        Ok((self.current_series(&state).is_none() && !is_restored).then_some(series.ceiling))
+        let is_removed = self
+            .own
+            .used_hubs()?
+            .iter()
+            .any(|one| one.is_removed() && series.hubs.first() == Some(&one.hub.node));
+        Ok((is_removed || (self.current_series(&state).is_none() && !is_restored)).then_some(series.ceiling))
     }
 
     /// The deposit for a hub, if the current series is for that hub.

@@ -51,6 +51,9 @@ pub struct PublishReport {
     #[serde(default, with = "rfc3339::optional", skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<schemas::DateTime>")]
     pub begins: Option<Timestamp>,
+    /// Whether she begins to hide with it, under a pseudonym that was public. Copies may remain, so a new one is safer.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub offers_new_number: bool,
 }
 
 /// A withdrawal, and the nodes that confirmed it.

@@ -37,8 +37,8 @@ pub struct Visibility {
     /// The organisations that get neither the profile nor a way to write. Without a hub, only their requests are blocked.
     #[schemars(with = "Vec<schemas::Hidden>")]
     pub hidden: Vec<Hidden>,
-    /// The DIDs of organisations whose name is close to one in `hidden`, and that the owner does not mean. Any other such
-    /// organisation is added to `hidden`.
+    /// The DIDs of organisations whose name is close to one in `hidden`, and that the owner does not mean. She is hidden from
+    /// any other such employer.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(with = "Vec<String>")]
     pub not_meant: Vec<Did>,
@@ -79,7 +79,7 @@ impl Visibility {
         }
     }
 
-    /// Removes an entry, and keeps a similar name on the list from bringing it back.
+    /// Removes an entry. An organisation also becomes an exception to the similar names on the list.
     #[doc(hidden)]
     pub fn unhide(&mut self, entry: &Hidden) {
         self.hidden.retain(|one| one != entry);
@@ -88,13 +88,20 @@ impl Visibility {
         }
     }
 
-    /// Removes the entries that this name, domain or DID covers, and says whether there was one.
+    /// Whether an employer of [`HiddenMatch::similar`] is hidden from by its similar name.
     #[doc(hidden)]
-    pub fn show_to(&mut self, typed: &str) -> bool {
+    pub fn means(&self, similar: &Hidden) -> bool {
+        !matches!(similar, Hidden::Organisation { did, .. } if self.not_meant.contains(did))
+    }
+
+    /// Removes the entries and the `similar` employers that this name, domain or DID covers, and says whether there was one.
+    #[doc(hidden)]
+    pub fn show_to(&mut self, typed: &str, similar: &[Hidden]) -> bool {
+        let all =
+            Vec::from_iter(self.hidden.iter().chain(similar.iter().filter(|one| self.means(one))).cloned());
         let is_typed = |entry: &Hidden| entry.to_string().to_lowercase() == typed.trim().to_lowercase();
         // An organisation's full name means it alone, and not all whose names begin alike.
-        let named =
-            self.hidden.iter().find(|one| matches!(one, Hidden::Organisation { .. }) && is_typed(one));
+        let named = all.iter().find(|one| matches!(one, Hidden::Organisation { .. }) && is_typed(one));
         let meant = named.cloned().or_else(|| Hidden::parse(typed).ok());
         let is_covered = |entry: &Hidden| {
             meant.as_ref().is_some_and(|meant| match entry {
@@ -103,8 +110,7 @@ impl Visibility {
                 Hidden::Domain(_) => meant == entry,
             })
         };
-        let gone: Vec<Hidden> =
-            self.hidden.iter().filter(|one| is_typed(one) || is_covered(one)).cloned().collect();
+        let gone: Vec<Hidden> = all.iter().filter(|one| is_typed(one) || is_covered(one)).cloned().collect();
         for entry in &gone {
             self.unhide(entry);
         }
@@ -231,7 +237,7 @@ pub struct HiddenMatch {
     pub entry: Hidden,
     /// The names of the listed organisations that it covers.
     pub listed: Vec<String>,
-    /// The employers with a name close to it, if it covers none. They join the list unless they are `not_meant`.
+    /// The further employers with a name close to it. She is hidden from them too, unless they are `not_meant`.
     #[schemars(with = "Vec<schemas::Hidden>")]
     pub similar: Vec<Hidden>,
 }

@@ -73,7 +73,13 @@ fn actions(door: &Door<'_>, signer: &SecretKey, hers: &Series) -> Vec<Action> {
     let (folder, sign_in) = (|| FolderKey::new(signer, &hub), SignInKey::new([1; 16]));
     let (address, language, code) =
         (|| "sample@example.org".to_owned(), || "en".to_owned(), || view.to_string());
-    let list = HideList { view: signer.public(), issued: now(), entries: Vec::new(), allows_agencies: false };
+    let list = HideList {
+        view: signer.public(),
+        issued: now(),
+        entries: Vec::new(),
+        not_meant: Vec::new(),
+        allows_agencies: false,
+    };
     let greeting = Greeting {
         address: HubAddress::of(own.clone()),
         name: String::new(),

@@ -47,6 +47,15 @@ fn by_orders(door: &Door<'_>, root: &SecretKey) -> String {
     format!("{scores:?} {:?}", found.map(counts))
 }
 
+fn replace_key(hub: &Knack, name: &str, home: Knack) -> Knack {
+    let old = keys_of(&home).root.did();
+    let code = text(&home.json(&["node", "replace-key", "--request"])["codes"][0]["code"]);
+    hub.json(&["hub", "replace-key", name, "--code", &code]);
+    home.json(&["node", "replace-key"]);
+    assert_ne!(keys_of(&home).root.did(), old);
+    home
+}
+
 /// What each employer gets from whom she hides.
 fn answers(publishes: bool) -> Vec<(&'static str, String)> {
     let (guild, mut console) = Association::found();
@@ -57,6 +66,8 @@ fn answers(publishes: bool) -> Vec<(&'static str, String)> {
     let mut by_domain =
         union.open_workspace(&mut other_console, "Sample Clinic", "hr@harbour.example", false);
     let by_did = employer(&guild.hub, "Sample Meadow Care");
+    let rekeyed = [(&guild.hub, "Sample Orchard Home"), (&union.hub, "Sample Riverside Practice")]
+        .map(|(hub, name)| (hub, name, employer(hub, name)));
     let agency = other_door.enter(40, "Sample Staffing", &["--name", "Sample Staffing"]);
     union.hub.json(&["hub", "readers", "Sample Staffing", "--hires", "agency"]);
     let other = door.enter(42, "Sample Surgery", &["--name", "Sample Surgery"]);
@@ -67,15 +78,26 @@ fn answers(publishes: bool) -> Vec<(&'static str, String)> {
     }
     if publishes {
         let ada = key(9);
-        let entries = vec![
+        let mut entries = vec![
             Hidden::Name("sample lakeside".to_owned()),
             Hidden::Domain("harbour.example".to_owned()),
-            Hidden::Organisation { did: keys_of(&by_did).root.did(), name: String::new() },
+            Hidden::Name("Sample Hilltop Hospice NHS Trust".to_owned()),
         ];
-        let list = HideList { view: ada.public(), issued: now(), entries, allows_agencies: false };
+        let picked =
+            |home: &Knack| Hidden::Organisation { did: keys_of(home).root.did(), name: String::new() };
+        entries.extend([&by_did, &rekeyed[0].2, &rekeyed[1].2].map(picked));
+        let list = HideList {
+            view: ada.public(),
+            issued: now(),
+            entries,
+            not_meant: Vec::new(),
+            allows_agencies: false,
+        };
         door.publish(&ada, &door.series(&ada, "Sample midwife 9", Readers::Employers), Some(list));
     }
     let later = employer(&union.hub, "Sample Lakeside Trust Ltd");
+    let similar = other_door.enter(44, "Sample Hilltop Hospice", &["--name", "Sample Hilltop Hospice"]);
+    let [replaced_here, replaced_there] = rekeyed.map(|(hub, name, home)| replace_key(hub, name, home));
     world::sleep(Duration::from_secs(180));
 
     let all = door.order(&other, Action::Profiles { search: search(), skip: 0, take: 20 });
@@ -87,6 +109,10 @@ fn answers(publishes: bool) -> Vec<(&'static str, String)> {
         ("its orders", by_orders(&door, &keys_of(&by_did).root)),
         ("a node that a partner confirmed later", at_home(&later)),
         ("its orders", by_orders(&door, &keys_of(&later).root)),
+        ("a similar name that a partner confirmed later", by_orders(&door, &similar)),
+        ("a key that her hub has replaced", by_orders(&door, &keys_of(&replaced_here).root)),
+        ("a node whose key a partner has replaced", at_home(&replaced_there)),
+        ("its orders", by_orders(&door, &keys_of(&replaced_there).root)),
         ("a partner's agency", by_orders(&door, &agency)),
     ]
 }

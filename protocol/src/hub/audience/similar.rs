@@ -1,23 +1,14 @@
 //! Whether two names may mean one employer. A CV rarely spells it as a directory does, and a wrong yes only hides from one more.
 
-use knackmesh_protocol::hub::audience::LEGAL_FORMS;
+use super::{LEGAL_FORMS, has, words};
 
-use crate::api::party::skeleton;
-
-/// Words that people add to a name or leave out of it.
-const FILLERS: &str = "and companies company das der die for foundation für group gruppe holding holdings international nhs of \
+/// Words that people add to a name or leave out of it, as [`words`] spells them.
+const FILLERS: &str = "and companies company das der die for foundation fur group gruppe holding holdings international nhs of \
     saint sankt service services solutions st the trust und";
 
 /// The words that tell a name from others.
 pub(super) fn distinctive(name: &str) -> Vec<String> {
-    let is_common = |word: &str| {
-        let word = word.replace('.', "");
-        LEGAL_FORMS.split(' ').chain(FILLERS.split(' ')).any(|common| common == word)
-    };
-    let name = name.to_lowercase().replace(['\'', '’'], "");
-    let parts = name.split(|c: char| !c.is_alphanumeric() && c != '.').filter(|part| !is_common(part));
-    let words = parts.flat_map(|part| part.split('.')).filter(|word| !is_common(word));
-    words.map(skeleton).filter(|word| !word.is_empty()).collect()
+    words(name).into_iter().filter(|word| !has(LEGAL_FORMS, word) && !has(FILLERS, word)).collect()
 }
 
 /// Whether two texts differ by an ending or a slip of the finger. Those below `least` letters must be equal.
@@ -31,13 +22,13 @@ fn are_near(one: &str, other: &str, least: usize, edits: usize) -> bool {
 
 /// Whether the names with these [`distinctive`] words are close.
 pub(super) fn are_close(one: &[String], other: &[String]) -> bool {
-    let has = |all: &[String], word: &str| {
+    let contains = |all: &[String], word: &str| {
         all.iter().any(|own| are_near(own, word, 5, if own.len().min(word.len()) < 9 { 1 } else { 2 }))
     };
     // All of its words, or its first and another.
     let is_in = |part: &[String], all: &[String]| {
-        let shared = part.iter().filter(|word| has(all, word)).count();
-        shared == part.len() || (shared > 1 && has(all, &part[0]))
+        let shared = part.iter().filter(|word| contains(all, word)).count();
+        shared == part.len() || (shared > 1 && contains(all, &part[0]))
     };
     !one.is_empty()
         && !other.is_empty()
@@ -55,6 +46,8 @@ mod tests {
             ("Prime Partnres", "Prime Partners Inc.", true),
             ("Buckeye Electrical", "The Buckeye Electric Company", true),
             ("Lake Side Stores", "Lakeside", true),
+            ("Sample Lakeside Hospital NHS Trust", "Sample Lakeside Hospital", true),
+            ("Verein für Muster", "Muster Verein e.V.", true),
             ("Sample Wards", "Sample Works", false),
             ("St. Mary's Hospital", "St. John's Hospital", false),
             ("Leeds General Hospital", "York General Hospital", false),
