@@ -183,7 +183,6 @@ impl Publication<'_> {
     ) -> Result<(PublishReport, OfferedPreview), Error> {
         let wants_proofs = publish.proofs.attach || publish.proofs_from.is_some();
         let work = async {
-            // Before any copy is fetched, since no issuer that she hides from is asked.
             let offers_new_number = self.choose_audience(&publish).await?;
             if wants_proofs {
                 tokio::time::timeout(COPYING, self.client.wallet().fetch_copies()).await.unwrap_or(Ok(()))?;

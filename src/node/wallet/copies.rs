@@ -82,10 +82,12 @@ impl OpenHome {
         })
     }
 
-    /// A discreet profile asks for none, and nobody asks an issuer that she hides from. Of a large wallet, only what backs the publication is copied.
+    /// A discreet profile asks for none. Of a large wallet, only what backs the publication is copied. An issuer that she hides from
+    /// is asked as if she had not published, since her silence would tell it.
     #[operation(name = ListUncopied)]
     pub(crate) fn uncopied(&self) -> Result<Vec<Uncopied>, Error> {
-        let mut ids = match self.has_large_wallet()? {
+        let is_large = self.has_large_wallet()?;
+        let mut ids = match is_large {
             true => self
                 .store
                 .published()?
@@ -116,7 +118,8 @@ impl OpenHome {
                 continue;
             };
             let Ok(original) = Credential::parse(&kept.text) else { continue };
-            if withholding.withholds(self, &original) {
+            let is_withheld = withholding.withholds(self, &original);
+            if is_withheld && is_large {
                 continue;
             }
             let Fetched { topic, source, .. } = fetched.get(&id).cloned().unwrap_or_default();
@@ -136,8 +139,8 @@ impl OpenHome {
                 });
             let was_collected =
                 collections.iter().any(|one| one.collection.credential == Some(id.to_string()));
-            let may_dial =
-                was_collected || original.issuer_did().is_some_and(|issuer| chosen.contains(issuer));
+            let may_dial = was_collected
+                || (!is_withheld && original.issuer_did().is_some_and(|issuer| chosen.contains(issuer)));
             let (topic, team) = (topic.unwrap_or(id), team.collect());
             all.push(Uncopied { id, text: kept.text, topic, source, issuer_key, team, may_dial });
         }

@@ -21,7 +21,6 @@ use crate::{
     },
     clock::now,
     open_home::OpenHome,
-    publication::hiding::Withholding,
     store::{KeptCredential, StoreError},
 };
 
@@ -72,13 +71,10 @@ impl OpenHome {
             return Ok(VersionChecks { due, next });
         }
         let (mut issuers, is_discreet) = (BTreeMap::new(), self.is_discreet()?);
-        let visibility = self.visibility()?;
-        let mut withholding = Withholding::new(&visibility);
         for (id, fetched) in all {
             let Some(original) = self.parsed(&id)? else { continue };
             let name = fetched.name_credential().and_then(|one| stated_name(&one).map(str::to_owned));
-            let wants_copies = !is_discreet && !withholding.withholds(self, &original);
-            let key = wants_copies.then(|| self.copy_key(id, &fetched).public());
+            let key = (!is_discreet).then(|| self.copy_key(id, &fetched).public());
             let reader = copy::issuer_key(&original, &self.knowledge.own().documents)
                 .filter(|_| fetched.source.is_none());
             let by_did =

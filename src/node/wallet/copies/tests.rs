@@ -2,6 +2,7 @@
 
 use knackmesh_protocol::{
     copies::{Copies, GetCopies, Original},
+    hub::audience::Hidden,
     pickup::Handover,
 };
 use tempfile::TempDir;
@@ -37,10 +38,15 @@ async fn an_answer_to_a_request_from_before_the_source_was_noted_loses_no_copies
         let Handover::Issued(text) = school.hand_over(&secret, did.clone()).unwrap() else { panic!() };
         holder.import(&ImportOrder { name: "it".to_owned(), text, email: None }).await.unwrap();
 
+        // An issuer that she hides from must get the same requests as any other.
+        let mut visibility = holder.visibility().unwrap();
+        visibility.hide(Hidden::Name("Sample School".into()), false);
+        holder.set_visibility(Some(visibility), false).unwrap();
         let early = holder.uncopied().unwrap().pop().unwrap();
         let source =
             Source { node: school.identity.node_id.clone(), addresses: Vec::new(), hubs: Vec::new() };
         holder.note_source(early.id, secret.id(), source).unwrap();
+        assert!(holder.version_checks(0).unwrap().due[0].request.held[0].key.is_some());
         let mut answer = |topic| {
             let key = copy::key(&holder.identity.view, topic).public();
             match school.copies_for(&GetCopies::new(key, Original::Credential(early.text.clone())), &did) {
