@@ -99,7 +99,7 @@ fn needs(vocabulary: &Vocabulary, job: &Occupation) -> Vec<Need> {
 
 fn holdings(vocabulary: &Vocabulary, job: &Occupation) -> Vec<Holding> {
     let skills = vocabulary.essential(job);
-    skills.map(|skill| Holding { skill: skill.id.clone(), level: level(3), tier: Tier::Claimed }).collect()
+    skills.map(|skill| Holding::new(skill.id.clone(), level(3), Tier::Claimed)).collect()
 }
 
 /// One to three skills of an occupation. One course in four needs another skill of it first.

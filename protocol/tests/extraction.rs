@@ -11,7 +11,7 @@ use knackmesh_protocol::{
     limits::{CLAIMS_MAX, EXTRACTION_BYTES_MAX, SHOWN_TEXT_BYTES_MAX},
     linking::Linker,
     query,
-    skill::{Level, SkillId},
+    skill::{Level, Rating, SkillId},
     time::Timestamp,
     vocabulary::{Meaning, Vocabulary},
 };
@@ -199,7 +199,7 @@ fn stated_levels_are_read() {
             "!SQL=4; !Python=2",
         )],
     );
-    assert_eq!(read("Skills\nSQL", Genre::Cv).claims()[0].1, None);
+    assert_eq!(read("Skills\nSQL", Genre::Cv).claims()[0].1, Rating::Unstated);
 }
 
 #[test]
@@ -270,13 +270,13 @@ fn titles_and_prose_of_structured_cvs_are_read() {
 fn an_import_lowers_nothing_and_reports_what_does_not_fit() {
     let id = |n: usize| format!("urn:skill:{n}").parse::<SkillId>().unwrap();
     let level = |n: u8| Level::try_from(n).unwrap();
-    let held: BTreeMap<_, _> = (1..CLAIMS_MAX).map(|n| (id(n), Some(level(2)))).collect();
+    let held: BTreeMap<_, _> = (1..CLAIMS_MAX).map(|n| (id(n), Rating::Stated(level(2)))).collect();
     let proposed =
-        [(1, None), (2, Some(1)), (90, None), (91, None), (3, Some(5))].map(|(n, l)| (id(n), l.map(level)));
-    let kept = Merged::Kept(Some(level(2)));
+        [(1, None), (2, Some(1)), (90, None), (91, None), (3, Some(5))].map(|(n, l)| (id(n), Rating::from(l.map(level))));
+    let kept = Merged::Kept(level(2).into());
     assert_eq!(
         merge(held, &proposed),
-        [kept, kept, Merged::Claimed(None), Merged::NoRoom, Merged::Claimed(Some(level(5)))]
+        [kept, kept, Merged::Claimed(Rating::Unstated), Merged::NoRoom, Merged::Claimed(level(5).into())]
     );
 }
 

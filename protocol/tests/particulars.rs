@@ -12,7 +12,7 @@ use knackmesh_protocol::{
     query::{Query, parse},
     ranking,
     signed::Signed,
-    skill::{Level, SkillId},
+    skill::{Level, Rating, SkillId},
     summary::{
         Content, Contract, Education, Experience, Fluency, Particulars, PayWish, Reach, Selection, Start,
         Summary, Terms, Wishes,
@@ -46,12 +46,16 @@ fn id(name: &str) -> SkillId {
 
 /// A nurse in Leeds who also knows SQL, both at this level.
 fn person(level: Option<u8>, particulars: Particulars) -> Summary {
+    rated(level.map(|n| Level::try_from(n).unwrap()).into(), particulars)
+}
+
+fn rated(rating: Rating, particulars: Particulars) -> Summary {
     static SKILLS: LazyLock<[SkillId; 2]> = LazyLock::new(|| {
         let nurse = RANKED[0].skills().into_iter().find(|id| id.is_occupation()).unwrap().clone();
         [nurse, id("SQL")]
     });
-    let (key, level) = (SecretKey::from_seed([1; 32]), level.map(|n| Level::try_from(n).unwrap()));
-    let mut selection = Selection::new(&[], &SKILLS.clone().map(|skill| (skill, level)), &VOCABULARY, &key);
+    let key = SecretKey::from_seed([1; 32]);
+    let mut selection = Selection::new(&[], &SKILLS.clone().map(|skill| (skill, rating)), &VOCABULARY, &key);
     selection.set_place(place::find("Leeds, GB").found().map(|town| town.area()), None);
     selection.set_particulars(particulars);
     let terms =
@@ -87,7 +91,9 @@ fn an_absent_level_is_not_shown_meets_no_bound_and_scores_as_level_3() {
 
 #[test]
 fn earlier_work_has_a_weight_and_no_level() {
-    let earlier = person(Some(2), Particulars::default());
+    let stated = person(Some(2), Particulars::default());
+    assert_eq!(stated.content().claims()[0].level().map(Level::get), Some(2));
+    let earlier = rated(Rating::Earlier, Particulars::default());
     let occupation = &earlier.content().claims()[0];
     assert_eq!((occupation.level(), occupation.weight().map(Level::get)), (None, Some(2)));
     assert!(scores(&earlier)[0].points <= scores(&person(None, Particulars::default()))[0].points);

@@ -5,7 +5,7 @@ use std::process::ExitCode;
 use knackmesh_protocol::{
     keywords::OwnWords,
     place::{Lookup, Town},
-    skill::Level,
+    skill::{Level, Rating},
     summary::{Introduction, Particulars},
     terms::{Region, WorkMode},
     text::shown,
@@ -132,7 +132,7 @@ pub struct Args {
     /// An occupation, a licence or a skill, with a level only if you state one, claimed without proof; OCCUPATION=earlier
     /// marks earlier work; may be repeated
     #[arg(long, value_name = "NAME[=LEVEL]", value_parser = optional_level)]
-    claim: Vec<(String, Option<Level>)>,
+    claim: Vec<(String, Rating)>,
 
     /// A job title in your own words, the latest first; it is published as text, so it can identify you; at most 3
     #[arg(long, value_name = "TITLE")]
@@ -185,10 +185,10 @@ pub struct Args {
 
 /// `SKILL=LEVEL`, or an occupation or credential, which needs no level.
 pub(super) fn claim(text: &str) -> Result<(String, Level), String> {
-    match optional_level(text)? {
-        (name, Some(level)) => Ok((name, level)),
-        (name, None) => {
-            let found = crate::client::wallet::profile::claim_without_level(&name);
+    match text.rsplit_once('=') {
+        Some((name, number)) => Ok((name.to_owned(), level(number)?)),
+        None => {
+            let found = crate::client::wallet::profile::claim_without_level(text);
             found.map(|(id, level)| (id.to_string(), level)).ok_or_else(|| LEVEL_HINT.to_owned())
         }
     }
@@ -197,17 +197,11 @@ pub(super) fn claim(text: &str) -> Result<(String, Level), String> {
 /// In place of a level, it marks an occupation as earlier or lesser work.
 pub(crate) const EARLIER: &str = "earlier";
 
-fn optional_level(text: &str) -> Result<(String, Option<Level>), String> {
+fn optional_level(text: &str) -> Result<(String, Rating), String> {
     match text.rsplit_once('=') {
-        Some((name, EARLIER)) => {
-            let found = crate::client::wallet::profile::claim_without_level(name).map(|(id, _)| id);
-            match found.or_else(|| name.parse().ok()).is_some_and(|id| id.is_occupation()) {
-                true => Ok((name.to_owned(), Some(level("2")?))),
-                false => Err(format!("only an occupation can be `{EARLIER}`")),
-            }
-        }
-        Some((name, number)) => Ok((name.to_owned(), Some(level(number)?))),
-        None => Ok((text.to_owned(), None)),
+        Some((name, EARLIER)) => Ok((name.to_owned(), Rating::Earlier)),
+        Some((name, number)) => Ok((name.to_owned(), level(number)?.into())),
+        None => Ok((text.to_owned(), Rating::Unstated)),
     }
 }
 
@@ -340,13 +334,7 @@ impl Args {
             data!("modes      {}", list(terms.modes.iter().map(ToString::to_string).collect()));
             data!("available  {}", list(terms.available.iter().map(ToString::to_string).collect()));
             stated(&profile.particulars, place.town).iter().for_each(|line| data!("you state  {line}"));
-            let claims = profile.claims.iter().map(|row| {
-                match knackmesh_protocol::summary::Claim::bare(row.skill.clone(), row.level).weight() {
-                    Some(_) => format!("{} (earlier work)", row.label),
-                    None => row.to_string(),
-                }
-            });
-            let claims = claims.collect();
+            let claims = profile.claims.iter().map(ToString::to_string).collect();
             data!("claims     {}", list(claims));
             for (kind, texts) in [("job titles", own.titles()), ("keywords", own.keywords())] {
                 if !texts.is_empty() {

@@ -10,7 +10,7 @@ pub use knackmesh_node::api::{
     IssuedPage, IssuedRow, JoinedReport, Label, LetterRow, LinkedReport, LinkedRow, ListedRow, LogFound,
     LogRow, LogState, MatterRow, Named, NamedRow, NeedRow, NetworkReport, NotAStanding, NotASurveyCode,
     NotAnInvitation, NoticeRow, Occasion, OpeningRow, OrganisationRow, PeerRow, PlacementRow, Position,
-    PresentOrder, PresentationReport, PresentationRow, PresentedReport, PreviewReport, ProfileOrder,
+    PresentOrder, PresentationReport, PresentationRow, PresentedReport, PreviewReport, ProfileClaim, ProfileOrder,
     ProfileReport, PromiseOrder, Promises, ProofsOrder, Proposal, ProtocolsRow, PublishedList, QueryOrder,
     ReachabilityRow, ReasonRow, RecordReport, Registered, RulesReport, ScoreFile, Seating, ShowOrder,
     ShowableRow, ShownRow, SignOrder, SkillRow, SourcesReport, Standing, State, StatusListRow, StatusOrder,

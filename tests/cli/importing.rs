@@ -284,11 +284,15 @@ fn the_weight_of_an_earlier_occupation_is_never_shown_as_a_level() {
     }
 
     let typed = Knack::new("typed");
-    for claim in ["nurse=2", "nurse=earlier"] {
-        assert!(typed.run(&["profile", "--claim", claim]).ok().stdout.contains("(earlier work)"));
-        assert_eq!(typed.json(&["profile"])["claims"][0]["weight"], 2);
-        assert_eq!(typed.json(&["profile", "--claim", "nurse=4"])["claims"][0]["level"], 4);
+    for (claim, level, weight) in [("nurse=earlier", None, Some(2)), ("nurse=2", Some(2), None)] {
+        let said = typed.run(&["profile", "--claim", claim]).ok().stdout;
+        assert_eq!(said.contains("(earlier work)"), weight.is_some(), "{said}");
+        for claims in [&typed.json(&["profile"])["claims"], &typed.json(&["preview"])["content"]["claims"]] {
+            assert_eq!((claims[0]["level"].as_u64(), claims[0]["weight"].as_u64()), (level, weight), "{claim}");
+        }
     }
+    let (_, rows) = import(&typed, &[&file, "--claim-all"]);
+    assert_eq!(rows[0]["claims"]["skills"][0]["outcome"], json!({"result": "kept", "level": 2}));
     assert!(typed.run(&["profile", "--claim", "python=earlier"]).stderr.contains("only an occupation"));
 }
 

@@ -140,6 +140,116 @@ impl fmt::Display for Level {
     }
 }
 
+/// What a claim says besides its skill. A level is stated by its holder or an issuer, and a weight is never shown as one.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(from = "StoredRating", into = "StoredRating")]
+pub enum Rating {
+    /// Nothing.
+    #[default]
+    Unstated,
+    /// A level.
+    Stated(Level),
+    /// Of an occupation: earlier or lesser work, with the weight 2.
+    Earlier,
+    /// The same with the weight 1.
+    Minor,
+}
+
+/// Null, a level, or a map with a weight.
+#[derive(Serialize, Deserialize)]
+#[serde(transparent)]
+struct StoredRating(Option<RatingNumber>);
+
+#[derive(Serialize, Deserialize)]
+#[serde(untagged)]
+enum RatingNumber {
+    Level(Level),
+    Weight { weight: Level },
+}
+
+impl From<StoredRating> for Rating {
+    fn from(stored: StoredRating) -> Rating {
+        match stored.0 {
+            Some(RatingNumber::Level(level)) => Rating::Stated(level),
+            Some(RatingNumber::Weight { weight }) => Rating::new(None, Some(weight)),
+            None => Rating::Unstated,
+        }
+    }
+}
+
+impl From<Rating> for StoredRating {
+    fn from(rating: Rating) -> StoredRating {
+        let weight = rating.weight().map(|weight| RatingNumber::Weight { weight });
+        StoredRating(rating.level().map(RatingNumber::Level).or(weight))
+    }
+}
+
+impl Rating {
+    /// That of a claim with these fields. A level goes before a weight.
+    pub fn new(level: Option<Level>, weight: Option<Level>) -> Rating {
+        match (level, weight) {
+            (Some(level), _) => Rating::Stated(level),
+            (None, Some(Level(1))) => Rating::Minor,
+            (None, Some(Level(2))) => Rating::Earlier,
+            (None, _) => Rating::Unstated,
+        }
+    }
+
+    /// That of a number from a CV's reader, which ranks occupations by it: 3 for the main one, and a weight for the others.
+    pub fn of_reading(skill: &SkillId, number: Option<Level>) -> Rating {
+        let is_rank = skill.is_occupation() && number <= Some(Level::UNSTATED);
+        if is_rank { Rating::new(None, number) } else { Rating::from(number) }
+    }
+
+    /// That of a self-declared level which 0.6.0 stored or signed. It gave a 3 where none was stated, and took over the ranks
+    /// of a CV's reader.
+    #[doc(hidden)]
+    pub fn of_former(skill: &SkillId, level: Option<Level>) -> Rating {
+        Rating::of_reading(skill, level.filter(|level| *level != Level::UNSTATED))
+    }
+
+    /// The level, if one is stated.
+    pub fn level(self) -> Option<Level> {
+        if let Rating::Stated(level) = self { Some(level) } else { None }
+    }
+
+    /// What puts earlier or lesser work behind the main occupation.
+    pub fn weight(self) -> Option<Level> {
+        match self {
+            Rating::Earlier => Some(Level(2)),
+            Rating::Minor => Some(Level(1)),
+            Rating::Stated(_) | Rating::Unstated => None,
+        }
+    }
+
+    /// The level with which it counts in a score. It is never shown.
+    pub fn counted(self) -> Level {
+        Level::counted(self.level().or(self.weight()))
+    }
+
+    /// The same for a further occupation, which must not count as much as the `main` one.
+    #[must_use]
+    pub fn behind(self, main: Rating) -> Rating {
+        match main.counted().0 {
+            main if self.counted().0 < main.max(2) => self,
+            ..=2 => Rating::Minor,
+            _ => Rating::Earlier,
+        }
+    }
+}
+
+impl From<Option<Level>> for Rating {
+    fn from(level: Option<Level>) -> Rating {
+        Rating::new(level, None)
+    }
+}
+
+impl From<Level> for Rating {
+    fn from(level: Level) -> Rating {
+        Rating::Stated(level)
+    }
+}
+
 /// How well a claim is backed, weakest first. What a machine inferred is never shown as what an issuer verified.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]

@@ -17,7 +17,7 @@ use crate::{
     percent,
     place::{Area, Hours},
     signed::Signed,
-    skill::{Level, SkillId},
+    skill::{Level, Rating, SkillId},
     summary::{
         Applicant, CAREER_URI, Claim, Content, ContentDraft, Details, INTRODUCTION_URI, Introduction, Reach,
         Summary, SummaryDraft, SummaryError, Terms,
@@ -112,10 +112,9 @@ pub fn lift_content(literal: Content) -> Result<Content, SummaryError> {
     let part = || take_last(&mut claims, |id| is_of_introduction(id).then(|| id.clone()));
     let mut parts: Vec<SkillId> = std::iter::from_fn(part).take(INTRODUCTION_CLAIMS).collect();
     parts.reverse();
-    // Format 1 required a level, and gave 3 where its holder had stated none.
     for claim in claims.iter_mut().filter(|one| one.backing().is_none()) {
-        let stated = claim.level().or(claim.weight()).filter(|level| *level != Level::UNSTATED);
-        *claim = Claim::bare(claim.skill().clone(), stated);
+        let rating = Rating::of_former(claim.skill(), Some(claim.counted_level()));
+        *claim = Claim::bare(claim.skill().clone(), rating);
     }
     let (labels, words) = split(&headline).unwrap_or_else(|| (headline.as_str(), OwnWords::default()));
     let details = Details { area, hours, introduction: introduction(&parts), words, ..Details::default() };

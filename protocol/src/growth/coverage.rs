@@ -220,6 +220,7 @@ impl<'a> Coverage<'a> {
                 skill: skill.clone(),
                 level: credit.level(),
                 tier: credit.held.tier,
+is_assumed: credit.held.stated_level() != Some(credit.level()),
             })
             .collect()
     }
@@ -236,7 +237,7 @@ fn included_work<'a>(label: &'a str, vocabulary: &'a Vocabulary) -> impl Iterato
 impl Gain {
     /// What somebody holds after the course.
     pub fn holding(&self) -> Holding {
-        Holding { skill: self.skill.clone(), level: self.level, tier: Tier::Issuer }
+        Holding::new(self.skill.clone(), self.level, Tier::Issuer)
     }
 }
 

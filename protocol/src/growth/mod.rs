@@ -24,7 +24,7 @@ pub use self::{
 };
 use crate::{
     limits::NEED_SKILLS_MAX,
-    skill::{Level, SkillId, Tier},
+    skill::{Level, Rating, SkillId, Tier},
 };
 
 /// A line of a role, or what an offer asks for beforehand: one of several skills, at a level, as well backed as asked.
@@ -119,10 +119,26 @@ impl TryFrom<NeedDraft> for Need {
 pub struct Holding {
     /// The skill.
     pub skill: SkillId,
-    /// The level.
+    /// The level with which it counts.
     pub level: Level,
     /// What stands behind it.
     pub tier: Tier,
+    /// Whether nobody stated that level. It is then never shown.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_assumed: bool,
+}
+
+impl Holding {
+    /// A claim with a stated level, a weight or neither.
+    pub fn new(skill: SkillId, rating: impl Into<Rating>, tier: Tier) -> Holding {
+        let rating: Rating = rating.into();
+        Holding { skill, level: rating.counted(), tier, is_assumed: rating.level().is_none() }
+    }
+
+    /// The level that its holder or its issuer stated, if one did.
+    pub fn stated_level(&self) -> Option<Level> {
+        (!self.is_assumed).then_some(self.level)
+    }
 }
 
 /// What an offer gives to whoever completes it: a credential of the tier `issuer`.

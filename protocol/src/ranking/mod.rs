@@ -47,7 +47,7 @@ use crate::{
     published::{ProofState, Published},
     query::{ClaimFacts, JobTerm, Profile, Query, SkillTerm, Words},
     skill::{Level, SkillId, Tier},
-    summary::{Month, Summary, proven_level},
+    summary::{Claim, Month, Summary, proven_level},
     time::Timestamp,
     vocabulary::Vocabulary,
 };
@@ -98,6 +98,18 @@ pub struct Standing {
 }
 
 impl Standing {
+    /// A claim as its holder's word alone.
+    fn self_declared(claim: &Claim) -> Standing {
+        Standing {
+            skill: claim.skill().clone(),
+            level: claim.level(),
+            weight: claim.weight(),
+            tier: Tier::Claimed,
+            award: None,
+            named: false,
+        }
+    }
+
     /// The level with which it counts in a score. It is never shown.
     pub fn counted_level(&self) -> Level {
         Level::counted(self.level.or(self.weight))
@@ -128,7 +140,7 @@ pub fn stated_for_anyone(summary: &Summary) -> Vec<Standing> {
 }
 
 fn as_stated(summary: &Summary, recognition: impl Fn(&Did, &SkillId) -> Recognition) -> Vec<Standing> {
-    let award = |claim: &crate::summary::Claim| {
+    let award = |claim: &Claim| {
         claim.backing().map(|b| Award {
             issuer: b.issuer.clone(),
             recognition: recognition(&b.issuer, claim.skill()),
@@ -137,14 +149,7 @@ fn as_stated(summary: &Summary, recognition: impl Fn(&Did, &SkillId) -> Recognit
     };
     let claims = summary.content().claims().iter();
     claims
-        .map(|c| Standing {
-            skill: c.skill().clone(),
-            level: c.level(),
-            weight: c.weight(),
-            tier: c.tier(),
-            award: award(c),
-            named: false,
-        })
+        .map(|c| Standing { tier: c.tier(), award: award(c), ..Standing::self_declared(c) })
         .collect()
 }
 
@@ -156,7 +161,7 @@ pub fn standing(
     published: &Published,
     trust: &TrustList,
 ) -> Vec<Standing> {
-    let one = |claim: &crate::summary::Claim| {
+    let one = |claim: &Claim| {
         let skill = claim.skill();
         let award = |issuer: &Did, awarded| Award {
             issuer: issuer.clone(),
@@ -165,20 +170,16 @@ pub fn standing(
         };
         let has_level = !proven.is_some_and(|p| p.leaves_level_open(skill));
         let presented = proven.and_then(|p| p.verified_claim(skill)).map(|proof| Standing {
-            skill: skill.clone(),
             level: proven_level(claim.level(), has_level.then_some(proof.level)),
-            weight: claim.weight(),
             tier: claim.tier().min(proof.credential.tier()),
             award: Some(award(proof.issuer, Month::of_award(proof.credential))),
-            named: false,
+ ..Standing::self_declared(claim)
         });
         let published = published.proven(skill).map(|proof| Standing {
-            skill: skill.clone(),
             level: proof.level,
-            weight: claim.weight(),
             tier: proof.tier,
             award: Some(award(&proof.issuer, proof.awarded)),
-            named: false,
+ ..Standing::self_declared(claim)
         });
         match (presented, published) {
             (Some(a), Some(b)) => {
@@ -189,32 +190,14 @@ pub fn standing(
                 }
             }
             (Some(one), None) | (None, Some(one)) => one,
-            (None, None) => {
-                let (skill, level) = (skill.clone(), claim.level());
-                Standing {
-                    skill,
-                    level,
-                    weight: claim.weight(),
-                    tier: Tier::Claimed,
-                    award: None,
-                    named: false,
-                }
-            }
+            (None, None) => Standing::self_declared(claim),
         }
     };
     // Where a credential proves a skill and states no level, the level is the holder's word beside it.
-    let word = |claim: &crate::summary::Claim| {
+    let word = |claim: &Claim| {
         let is_open = proven.is_some_and(|proven| proven.leaves_level_open(claim.skill()))
             && claim.level() > Some(Level::MIN);
-        let (skill, level) = (claim.skill().clone(), claim.level());
-        is_open.then_some(Standing {
-            skill,
-            level,
-            weight: claim.weight(),
-            tier: Tier::Claimed,
-            award: None,
-            named: false,
-        })
+        is_open.then(|| Standing::self_declared(claim))
     };
     summary
         .content()

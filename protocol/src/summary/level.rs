@@ -3,13 +3,13 @@
 //! Specification: `spec/summary.md`, "Levels".
 
 use super::Claim;
-use crate::skill::{Level, SkillId, Tier};
+use crate::skill::{Level, Rating, SkillId, Tier};
 
 impl Claim {
-    /// The holder's word and nothing else. Of an occupation, 1 and 2 are no level but its [weight](Claim::weight).
-    pub fn bare(skill: SkillId, level: impl Into<Option<Level>>) -> Self {
-        let mut level: Option<Level> = level.into();
-        let weight = level.take_if(|level| is_weight(&skill, *level));
+    /// The holder's word and nothing else. Only an occupation gets a [weight](Claim::weight).
+    pub fn bare(skill: SkillId, rating: impl Into<Rating>) -> Self {
+        let rating: Rating = rating.into();
+        let (level, weight) = (rating.level(), rating.weight().filter(|weight| is_weight(&skill, *weight)));
         Claim { skill, level, weight, tier: Tier::Claimed, backing: None, proof: None }
     }
 
@@ -23,9 +23,14 @@ impl Claim {
         self.level
     }
 
+    /// Its level or its weight.
+    pub fn rating(&self) -> Rating {
+        Rating::new(self.level, self.weight)
+    }
+
     /// The level with which it counts in a score. It is never shown.
     pub fn counted_level(&self) -> Level {
-        Level::counted(self.level.or(self.weight))
+        self.rating().counted()
     }
 }
 

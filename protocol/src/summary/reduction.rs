@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::{Claim, Content, ContentDraft, Details, OVERHEAD_BYTES, Particulars, SummaryError, selection};
 use crate::{
     limits::SUMMARY_BYTES_MAX,
-    skill::{Level, SkillId},
+    skill::{Rating, SkillId},
     vocabulary::{Vocabulary, licence},
     wire,
 };
@@ -61,7 +61,7 @@ impl Content {
     pub fn without_backing(
         &self,
         skills: &BTreeSet<SkillId>,
-        own: &BTreeMap<SkillId, Option<Level>>,
+        own: &BTreeMap<SkillId, Rating>,
         vocabulary: &Vocabulary,
     ) -> Result<Content, SummaryError> {
         let kept: Vec<&Claim> = self.claims().iter().filter(|claim| !skills.contains(&claim.skill)).collect();
@@ -70,10 +70,15 @@ impl Content {
             if !skills.contains(&claim.skill) {
                 return Some(Claim { proof: None, ..claim.clone() });
             }
-            let level = own
+            let own = own
                 .get(&claim.skill)
                 .filter(|_| claim.backing.is_some() && !licence::is_exact(&claim.skill))?;
-            Some(Claim::bare(claim.skill.clone(), claim.level.or(claim.weight).min(*level)))
+            let rating = match (*own, claim.rating()) {
+                (Rating::Stated(own), Rating::Stated(published)) => Rating::Stated(own.min(published)),
+                (Rating::Stated(_), published) => published,
+                (own, _) => own,
+            };
+            Some(Claim::bare(claim.skill.clone(), rating))
         };
         self.with_claims(self.claims().iter().filter_map(remainder).collect(), proofs, vocabulary)
     }
@@ -91,7 +96,7 @@ impl Content {
         let kept: Vec<&Claim> = self.claims().iter().filter(|claim| !skills.contains(&claim.skill)).collect();
         let remainder = |claim: &Claim| match skills.contains(&claim.skill) {
             true if licence::is_named_credential(&claim.skill) => None,
-            true => Some(Claim::bare(claim.skill.clone(), claim.level)),
+            true => Some(Claim::bare(claim.skill.clone(), claim.rating())),
             false => Some(Claim { proof: None, ..claim.clone() }),
         };
         let mut claims: Vec<Claim> = self.claims().iter().filter_map(remainder).collect();

@@ -12,7 +12,7 @@ use crate::{
     keywords::OwnWords,
     limits::{CLAIMS_MAX, HEADLINE_BYTES_MAX, OCCUPATIONS_MAX, SUMMARY_BYTES_MAX},
     place::{Area, Hours},
-    skill::{Level, SkillId},
+    skill::{Level, Rating, SkillId},
     vocabulary::{Vocabulary, licence},
     wire,
 };
@@ -58,7 +58,7 @@ impl Selection {
     /// For each skill the best-backed claim of the credentials, else the bare one. Salts come from the view's secret key.
     pub fn new(
         credentials: &[VerifiedCredential],
-        bare: &[(SkillId, impl Into<Option<Level>> + Copy)],
+        bare: &[(SkillId, impl Into<Rating> + Copy)],
         vocabulary: &Vocabulary,
         view: &SecretKey,
     ) -> Selection {
@@ -67,10 +67,10 @@ impl Selection {
             for achieved in verified.credential().skills() {
                 let skill = achieved.known_by(vocabulary);
                 // Where the issuer states no level, the holder may. A licence has none, and always states the lowest.
-                let own: Option<Level> = match licence::is_exact(&skill) {
-                    true => Some(Level::MIN),
+                let own: Rating = match licence::is_exact(&skill) {
+                    true => Level::MIN.into(),
                     false => {
-                        bare.iter().find(|(own, _)| *own == skill).and_then(|(_, level)| (*level).into())
+                        bare.iter().find(|(own, _)| *own == skill).map_or(Rating::Unstated, |(_, rating)| (*rating).into())
                     }
                 };
                 let own = Claim::bare(skill, own);
@@ -81,9 +81,9 @@ impl Selection {
                 selection.back(claim, verified, view);
             }
         }
-        for (skill, level) in bare {
+        for (skill, rating) in bare {
             if !selection.contains(skill) {
-                selection.claims.push(Claim::bare(skill.clone(), *level));
+                selection.claims.push(Claim::bare(skill.clone(), *rating));
             }
         }
         selection
@@ -148,7 +148,7 @@ impl Selection {
                 continue;
             };
             if !self.contains(&claim.skill) {
-                self.claims.push(Claim::bare(claim.skill.clone(), claim.level));
+                self.claims.push(Claim::bare(claim.skill.clone(), claim.rating()));
             }
             if self.openings.iter().all(|own| own.skill != opening.skill) {
                 self.openings.push(opening.uncommitted());
@@ -213,10 +213,8 @@ impl Selection {
     ) -> Result<(Content, Vec<Opening>), SummaryError> {
         if self.is_discreet {
             // Before sorting, so that the order does not tell which claims a credential backs.
-            self.claims = self
-                .claims
-                .into_iter()
-                .map(|claim| Claim::bare(claim.skill, claim.level.or(claim.weight)))
+            self.claims = self.claims.iter()
+                .map(|claim| Claim::bare(claim.skill.clone(), claim.rating()))
                 .collect();
             self.openings = self.openings.into_iter().map(Opening::uncommitted).collect();
         }

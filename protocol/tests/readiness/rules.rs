@@ -2,7 +2,7 @@
 
 use knackmesh_protocol::{
     growth::{By, Coverage, Holding, Need, State, path, requirements},
-    skill::Tier,
+    skill::{Level, Tier},
     vocabulary::Vocabulary,
 };
 
@@ -13,7 +13,7 @@ const NURSE: &str = "nurse responsible for general care";
 fn holdings(names: &[&str], level: u8) -> Vec<Holding> {
     names
         .iter()
-        .map(|name| Holding { skill: id(name), level: level.try_into().unwrap(), tier: Tier::Claimed })
+        .map(|name| Holding::new(id(name), Level::try_from(level).unwrap(), Tier::Claimed))
         .collect()
 }
 

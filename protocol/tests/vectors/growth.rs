@@ -250,7 +250,7 @@ fn needs(text: &str) -> Vec<Need> {
 }
 
 fn holdings(text: &str) -> Vec<Holding> {
-    let one = |need: Need| Holding { skill: need.skill().clone(), level: need.level(), tier: need.tier() };
+    let one = |need: Need| Holding::new(need.skill().clone(), need.level(), need.tier());
     needs(text).into_iter().map(one).collect()
 }
 
@@ -290,11 +290,7 @@ fn changes() -> Vec<Case> {
         let change = changes.last_mut().unwrap();
         match cells[..] {
             ["have", name, level, tier] => {
-                change.have.push(Holding {
-                    skill: id(name),
-                    level: number(level),
-                    tier: tier.parse().unwrap(),
-                });
+                change.have.push(Holding::new(id(name), number(level), tier.parse().unwrap()));
             }
             ["must", names, level, tier] => change.must.push(need(names, level, tier)),
             ["offer", title, cost, days, gains, ref asks @ ..] => {

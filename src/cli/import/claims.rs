@@ -5,7 +5,7 @@ use knackmesh_protocol::{
     keywords::Offers,
     limits::{CLAIMS_MAX, OCCUPATIONS_MAX},
     place,
-    skill::{Level, SkillId},
+    skill::{Rating, SkillId},
     text::shown,
     vocabulary::{Vocabulary, licence},
 };
@@ -111,7 +111,7 @@ fn print_certificate(claims: &Claims, certificate: &PaperCertificate, skills: &[
     data!("    knack profile --certificate {title}{issuer}{expires}");
     for (claim, skill) in skills.iter().filter_map(|claim| Some((claim, claim.skill.as_ref()?))) {
         let name = if claim.is_label_unique { title_of(claim) } else { skill.as_str() };
-        data!("    {}  {WEAK}({}){WEAK:#}", command(name, skill, claim.level), source(claim));
+        data!("    {}  {WEAK}({}){WEAK:#}", command(name, skill, claim.rating()), source(claim));
     }
 }
 
@@ -235,7 +235,7 @@ fn print_proposed(claims: &Claims, known: &[&Claim], all: bool) {
 fn print_command(claim: &Claim) {
     let Some(skill) = &claim.skill else { return };
     let name = if claim.is_label_unique { title_of(claim) } else { skill.as_str() };
-    let command = command(name, skill, claim.level.or(claim.weight));
+    let command = command(name, skill, claim.rating());
     let label =
         if command.contains(title_of(claim)) { String::new() } else { format!("{}; ", title_of(claim)) };
     data!("    {command}  {WEAK}({label}{}){WEAK:#}", source(claim));
@@ -264,14 +264,15 @@ fn source(claim: &Claim) -> String {
 }
 
 /// The command that claims a skill, by its name where a shell takes that as it is, by its URI otherwise.
-pub(super) fn command(name: &str, skill: &SkillId, level: Option<Level>) -> String {
+pub(super) fn command(name: &str, skill: &SkillId, rating: impl Into<Rating>) -> String {
     let is_plain = |c: char| c.is_alphanumeric() || " .+#/_-(),'&".contains(c);
     let name = if name.chars().all(is_plain) { name } else { skill.as_str() };
-    let level = match level {
+    let rating: Rating = rating.into();
+    let level = match rating {
         _ if licence::is_exact(skill) => String::new(),
-        Some(weight) if skill.is_occupation() && weight < Level::UNSTATED => format!("={EARLIER}"),
-        Some(level) => format!("={level}"),
-        None => String::new(),
+        Rating::Earlier | Rating::Minor => format!("={EARLIER}"),
+        Rating::Stated(level) => format!("={level}"),
+        Rating::Unstated => String::new(),
     };
     let quote = if name.contains('\'') && name.chars().all(is_plain) { '"' } else { '\'' };
     format!("knack profile --claim {quote}{name}{level}{quote}")

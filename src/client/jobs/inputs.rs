@@ -165,14 +165,13 @@ pub fn need(
         .map_err(|e| Error::new(Exit::Usage, format!("`{name}`: {e}"), "leave some of the alternatives out"))
 }
 
-/// What somebody holds who does this for a living: what the occupation needs, at the usual level, on their word.
+/// What somebody holds who does this for a living: what the occupation needs, without levels, on their word.
 ///
 /// # Errors
 /// [`Error`] where no occupation is called so.
 pub fn holdings_of(occupation: &str, vocabulary: &Vocabulary) -> Result<Vec<Holding>, Error> {
     let (occupation, _) = crate::readers::job_file::occupation(occupation, vocabulary)?;
-    let usual = Level::try_from(3).unwrap_or(Level::MIN);
-    let holding = |id: &SkillId| Holding { skill: id.clone(), level: usual, tier: Tier::Claimed };
+    let holding = |id: &SkillId| Holding::new(id.clone(), None, Tier::Claimed);
     Ok(vocabulary.essential(occupation).map(|skill| &skill.id).chain([&occupation.id]).map(holding).collect())
 }
 
@@ -182,5 +181,7 @@ pub fn holdings_of(occupation: &str, vocabulary: &Vocabulary) -> Result<Vec<Hold
 /// [`Error`] where no skill is called so.
 pub fn holding(name: &str, level: Level, vocabulary: &Vocabulary) -> Result<Holding, Error> {
     let skill = known_as(skill_named(name, vocabulary)?, vocabulary);
-    Ok(Holding { skill, level, tier: Tier::Claimed })
+    // An occupation that is named without a level has got this one.
+    let stated = Some(level).filter(|level| !skill.is_occupation() || *level != Level::UNSTATED);
+    Ok(Holding::new(skill, stated, Tier::Claimed))
 }

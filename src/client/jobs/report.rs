@@ -84,8 +84,21 @@ pub struct GapRow {
     /// How usual the skill is among people in like occupations, in thousandths.
     pub usual: u32,
     /// The claim that counts.
+    #[serde(serialize_with = "as_stated")]
     #[schemars(with = "Option<schemas::Holding>")]
     pub held: Option<Holding>,
+}
+
+/// Without a level that nobody stated.
+fn as_stated<S: serde::Serializer>(held: &Option<Holding>, serializer: S) -> Result<S::Ok, S::Error> {
+    #[derive(Serialize)]
+    struct Stated<'a> {
+        skill: &'a SkillId,
+        level: Option<Level>,
+        tier: Tier,
+    }
+    let stated = held.as_ref().map(|held| Stated { skill: &held.skill, level: held.stated_level(), tier: held.tier });
+    stated.serialize(serializer)
 }
 
 impl GapReport {

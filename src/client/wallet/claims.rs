@@ -7,7 +7,7 @@ use knackmesh_protocol::{
     keywords::Offers,
     limits::{CV_SKILLS_MAX, LANGUAGES_MAX},
     linking::Linker,
-    skill::SkillId,
+    skill::{Rating, SkillId},
     text::shown,
     vocabulary::{Vocabulary, licence},
 };
@@ -128,10 +128,7 @@ pub(super) fn of_paper(file: &str, reading: Reading, vocabulary: &Vocabulary) ->
 fn of_review(file: &str, review: Review, vocabulary: &Vocabulary) -> Claims {
     let Curriculum { format, skills, is_cut, dropped } = review.curriculum;
     let claim = |ClaimedSkill { name, skill, place, level, unclear_level }| {
-        let level =
-            skill.as_ref().map_or(level, |id| knackmesh_protocol::extraction::claimed_level(id, level));
-        let bare = skill.clone().map(|id| knackmesh_protocol::summary::Claim::bare(id, level));
-        let (level, weight) = bare.map_or((level, None), |bare| (bare.level(), bare.weight()));
+        let rating = skill.as_ref().map_or(Rating::from(level), |id| Rating::of_reading(id, level));
         let label = skill.as_ref().map(|skill| vocabulary.label(skill).to_owned());
         let is_label_unique =
             label.as_ref().is_some_and(|label| names::claim(label, vocabulary).ok() == skill);
@@ -141,8 +138,8 @@ fn of_review(file: &str, review: Review, vocabulary: &Vocabulary) -> Claims {
             name,
             skill,
             label,
-            level,
-            weight,
+            level: rating.level(),
+            weight: rating.weight(),
             unclear_level,
             place,
             sentence,

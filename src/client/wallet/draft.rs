@@ -4,11 +4,11 @@
 
 use knackmesh_protocol::{
     career::{Education, Experience, Fluency},
-    extraction::{Merged, claimed_level, merge},
+    extraction::{Merged, merge},
     keywords::{Offers, OwnWords},
     limits::{CLAIMS_MAX, OCCUPATIONS_MAX},
     place::Town,
-    skill::{Level, SkillId},
+    skill::{Level, Rating, SkillId},
     summary::{Particulars, Terms},
     terms::Language,
     text::shown,
@@ -75,6 +75,7 @@ pub struct ProfileDraft {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct DraftJob {
     pub title: String,
+    /// Each with its [rank](Rating::of_reading).
     pub occupations: Vec<(SkillId, Level)>,
     /// Not so for a guess, or for other work after the main one.
     pub is_stated: bool,
@@ -97,8 +98,8 @@ pub struct DraftSkill {
 /// A profile as its owner confirmed it.
 #[derive(Clone, Debug)]
 pub struct ConfirmedProfile {
-    /// Each with the level that the owner stated.
-    pub claims: Vec<(SkillId, Option<Level>)>,
+    /// Each with the level that the owner stated, or the weight of earlier work.
+    pub claims: Vec<(SkillId, Rating)>,
     /// What was shown to the owner. These are removed unless they are in `claims`; all other claims stay.
     pub shown: Vec<SkillId>,
     /// The URIs and words that the owner decided on, each with whether it was left out.
@@ -181,28 +182,28 @@ impl ProfileDraft {
     }
 
     /// All that is stated, with any stated level: the jobs' occupations, licences, then skills.
-    pub fn statements(&self) -> Vec<(SkillId, Option<Level>)> {
+    pub fn statements(&self) -> Vec<(SkillId, Rating)> {
         let jobs = self.jobs.iter().filter(|job| job.is_stated).flat_map(|job| &job.occupations);
         let mut skills: Vec<&DraftSkill> = self.skills.iter().filter(|one| one.is_stated).collect();
         skills.sort_by_key(|one| !licence::is_exact(&one.skill));
-        let skills = skills.into_iter().map(|one| (one.skill.clone(), one.level));
-        jobs.map(|(id, level)| (id.clone(), claimed_level(id, Some(*level)))).chain(skills).collect()
+        let skills = skills.into_iter().map(|one| (one.skill.clone(), Rating::from(one.level)));
+        jobs.map(|(id, level)| (id.clone(), Rating::of_reading(id, Some(*level)))).chain(skills).collect()
     }
 
     /// What an empty profile gets if its owner changes nothing. Room is left for the licences, which only the owner ticks.
-    pub fn claims(&self) -> Vec<(SkillId, Option<Level>)> {
+    pub fn claims(&self) -> Vec<(SkillId, Rating)> {
         self.claims_beside([])
     }
 
     /// What is added to a profile that has these claims.
     pub fn claims_beside(
         &self,
-        held: impl IntoIterator<Item = (SkillId, Option<Level>)>,
-    ) -> Vec<(SkillId, Option<Level>)> {
+        held: impl IntoIterator<Item = (SkillId, Rating)>,
+    ) -> Vec<(SkillId, Rating)> {
         let stated = self.statements();
         let outcomes = merge(held.into_iter().collect(), &stated);
         let claim = |((id, _), outcome)| match outcome {
-            Merged::Claimed(level) if !licence::is_exact(&id) => Some((id, level)),
+            Merged::Claimed(rating) if !licence::is_exact(&id) => Some((id, rating)),
             _ => None,
         };
         stated.into_iter().zip(outcomes).filter_map(claim).collect()
@@ -247,7 +248,7 @@ impl ProfileDraft {
             match &claim.skill {
                 None => self.unread.push(claim.name.clone()),
                 Some(id) if id.is_occupation() => {
-                    self.add_job(words, id, Level::counted(claim.level.or(claim.weight)), claim.is_stated());
+                    self.add_job(words, id, claim.rating().counted(), claim.is_stated());
                 }
                 Some(id) if claim.is_guess => {
                     if self.skills.iter().all(|known| known.skill != *id) {
@@ -359,11 +360,11 @@ impl Wallet<'_> {
         }
         let changed = claims
             .iter()
-            .filter(|(id, level)| !held.iter().any(|row| row.skill == *id && row.level == *level));
+            .filter(|(id, rating)| !held.iter().any(|row| row.skill == *id && row.rating() == *rating));
         let order = ProfileOrder {
             terms: Some(terms),
             particulars: Some(particulars),
-            claim: changed.map(|(id, level)| (id.to_string(), *level)).collect(),
+            claim: changed.map(|(id, rating)| (id.to_string(), *rating)).collect(),
             drop: dropped.iter().map(ToString::to_string).collect(),
         };
         self.profile(order).await?;

@@ -248,13 +248,9 @@ impl<'a> Importer<'a> {
         self.wallet.profile(order).await?;
         for claim in &mut claims.skills {
             let at = stated.iter().position(|(id, _)| claim.skill.as_ref() == Some(id));
-            // The weight of an earlier occupation is no level.
-            let level_of = |at: usize, number: Option<knackmesh_protocol::skill::Level>| {
-                knackmesh_protocol::summary::Claim::bare(stated[at].0.clone(), number).level()
-            };
             claim.outcome = at.map(|at| match outcomes[at] {
-                Merged::Claimed(number) => ClaimOutcome::Claimed(level_of(at, number)),
-                Merged::Kept(number) => ClaimOutcome::Kept(level_of(at, number)),
+                Merged::Claimed(rating) => ClaimOutcome::Claimed(rating.level()),
+                Merged::Kept(rating) => ClaimOutcome::Kept(rating.level()),
                 _ => ClaimOutcome::NoRoom,
             });
         }

@@ -4,7 +4,7 @@ use knackmesh_node::{names, publication::words};
 use knackmesh_protocol::{
     extraction::Merged,
     keywords::{OwnWords, is_same},
-    skill::{Level, SkillId},
+    skill::{Level, Rating, SkillId},
     summary::{CareerStage, Introduction, Terms},
     terms::{Language, Region, WorkMode},
     time::Day,
@@ -38,7 +38,7 @@ pub struct ProfileEdit {
     /// When the holder can start.
     pub available: Option<Day>,
     /// By name or URI. Each has a level only if its owner states one.
-    pub claim: Vec<(String, Option<Level>)>,
+    pub claim: Vec<(String, Rating)>,
     /// The claims, own job titles and keywords to remove, by name or URI. An own word goes before a claim of its name.
     pub drop: Vec<String>,
     /// Own job titles to add, the latest first. They are published as free text, so their owner must have confirmed each.
@@ -101,12 +101,12 @@ impl Wallet<'_> {
         let introduction = self.edited_introduction(edit.introduction.as_deref(), edit.career).await?;
         let ProfileEdit { claim: typed, mut drop, titles, mut keywords, .. } = edit;
         let mut claim = Vec::new();
-        for (name, level) in typed {
-            if is_keyword(&name, &vocabulary) {
+        for (name, rating) in typed {
+            if rating.weight().is_none() && is_keyword(&name, &vocabulary) {
                 on_reading(Reading::Keyword(&name));
                 keywords.push(name);
             } else {
-                claim.push(read(&name, level, &vocabulary, on_reading)?);
+                claim.push(read(&name, rating, &vocabulary, on_reading)?);
             }
         }
         let own = self.client.call(GetOwnWords {}).await?;
@@ -160,7 +160,7 @@ impl Wallet<'_> {
 
     /// Claims skills by the rules of an import, or none of them if they do not all fit. Returns how many are too many.
     #[doc(hidden)]
-    pub async fn claim_all_or_none(&self, skills: &[(SkillId, Option<Level>)]) -> Result<usize, Error> {
+    pub async fn claim_all_or_none(&self, skills: &[(SkillId, Rating)]) -> Result<usize, Error> {
         let (order, outcomes) = self.profile(ProfileOrder::default()).await?.import(skills);
         let excess = outcomes.iter().filter(|outcome| **outcome == Merged::NoRoom).count();
         if excess == 0 {
@@ -208,13 +208,13 @@ pub fn is_keyword(name: &str, vocabulary: &Vocabulary) -> bool {
 /// Resolves a claim, and reports any reading other than a skill's exact name.
 fn read(
     name: &str,
-    level: Option<Level>,
+    rating: Rating,
     vocabulary: &Vocabulary,
     on_reading: &dyn Fn(Reading<'_>),
-) -> Result<(String, Option<Level>), Error> {
+) -> Result<(String, Rating), Error> {
     let id = names::claim(name, vocabulary)?;
     // Without a level, a name that a licence has too means the licence.
-    let id = names::without_level(name, id.clone()).filter(|_| level.is_none()).map_or(id, |(id, _)| id);
+    let id = names::without_level(name, id.clone()).filter(|_| rating.level().is_none()).map_or(id, |(id, _)| id);
     let kind = if id.is_occupation() {
         Some("occupation")
     } else if licence::is_exact(&id) {
@@ -228,5 +228,5 @@ fn read(
     if let Some(licence) = licence::named(name).filter(|licence| licence.id != id) {
         on_reading(Reading::NotLicence(&licence.label));
     }
-    Ok((id.to_string(), level))
+    Ok((id.to_string(), rating))
 }

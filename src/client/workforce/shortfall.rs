@@ -314,7 +314,7 @@ pub(super) fn planned(
 
 /// Whether working in an occupation implies the need: an essential skill at a working level, or the licence that the law demands.
 fn is_presumed(need: &Need, occupation: &Need, vocabulary: &Vocabulary) -> bool {
-    let job = [Holding { skill: occupation.skill().clone(), level: Level::UNSTATED, tier: Tier::Claimed }];
+    let job = [Holding::new(occupation.skill().clone(), None, Tier::Claimed)];
     let is_typical =
         Coverage::new(&job, vocabulary).credits(need.any_of()).any(|credit| credit.basis == Basis::Typical);
     let mut licences = need.any_of().iter().filter_map(licence::get);

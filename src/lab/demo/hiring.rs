@@ -101,7 +101,7 @@ pub(super) async fn search(
     collect_licence(employer, &people[0], dir, bootstrap).await?;
     for (person, (_, cv)) in people.iter().zip(cast) {
         let claims = extract(cv, Genre::Cv, &mut linker, &vocabulary).claims();
-        let claim = claims.into_iter().map(|(skill, level)| (skill.to_string(), level)).collect();
+        let claim = claims.into_iter().map(|(skill, rating)| (skill.to_string(), rating)).collect();
         person
             .named(person.client.wallet().profile(ProfileOrder { claim, ..ProfileOrder::default() }).await)?;
         let publish = Publish { proofs_from: Some(vec!["proposed".to_owned()]), ..Publish::default() };

@@ -63,7 +63,7 @@ pub use self::{
     wallet::{
         ImportOrder, ImportedRow, SuggestionRow,
         presentation::{DisclosedCredential, DisclosedRow, Occasion, ShowOrder, ShownRow},
-        profile::{ProfileOrder, ProfileReport},
+        profile::{ProfileClaim, ProfileOrder, ProfileReport},
         report::{CredentialRow, SkillRow},
     },
     workforce::{JoinedReport, NotASurveyCode, SurveyCode, SurveyReport},

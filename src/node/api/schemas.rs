@@ -324,7 +324,8 @@ pub struct ScreeningAnswer {
 pub struct Holding {
     /// The skill's URI.
     skill: String,
-    level: Level,
+    /// Null where nobody stated one.
+    level: Option<Level>,
     tier: Tier,
 }
 

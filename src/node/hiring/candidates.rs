@@ -210,11 +210,7 @@ impl<'a> Comparison<'a> {
 
     /// A CV rarely states levels, so its skills meet a requirement at any.
     fn holdings(&self, summary: &Summary, from_cv: &[CandidateClaim]) -> Vec<Holding> {
-        let read = from_cv.iter().map(|claim| Holding {
-            skill: claim.skill.clone(),
-            level: Level::MAX,
-            tier: Tier::Claimed,
-        });
+        let read = from_cv.iter().map(|claim| Holding::new(claim.skill.clone(), Level::MAX, Tier::Claimed));
         holdings(summary).into_iter().chain(read).collect()
     }
 

@@ -11,7 +11,7 @@ use knackmesh_protocol::{
     limits::QUERY_EXPANSION_MAX,
     linking::Embedding,
     ranking::Band,
-    skill::SkillId,
+    skill::{Rating, SkillId},
     summary::Summary,
     vocabulary::{Vocabulary, licence},
 };
@@ -275,21 +275,13 @@ pub fn in_force<'p>(
 pub fn holdings(summary: &Summary) -> Vec<Holding> {
     let claims = summary.content().claims().iter();
     claims
-        .map(|claim| Holding {
-            skill: claim.skill().clone(),
-            level: claim.counted_level(),
-            tier: claim.tier(),
-        })
+        .map(|claim| Holding::new(claim.skill().clone(), claim.rating(), claim.tier()))
         .collect()
 }
 
 /// The same of a query's result.
 pub fn result_holdings(row: &Candidate) -> Vec<Holding> {
-    let holding = |claim: &ClaimRow| Holding {
-        skill: claim.skill.clone(),
-        level: claim.counted_level(),
-        tier: claim.stated_tier,
-    };
+    let holding = |claim: &ClaimRow| Holding::new(claim.skill.clone(), Rating::new(claim.level, claim.weight), claim.stated_tier);
     row.claims.iter().map(holding).collect()
 }
 
@@ -314,7 +306,7 @@ mod tests {
         let judge = |occupation: Option<&str>, skills: &[&str]| {
             let ids = occupation.map(title).into_iter().chain(skills.iter().map(|name| skill(name)));
             let held: Vec<_> =
-                ids.map(|skill| Holding { skill, level: Level::MAX, tier: Tier::Claimed }).collect();
+                ids.map(|skill| Holding::new(skill, Level::MAX, Tier::Claimed)).collect();
             let criteria = Criteria::new(&advert, &vocabulary);
             criteria.place(&held, None).is_match.then(|| criteria.met(&held))
         };

@@ -29,13 +29,13 @@ impl OpenHome {
         let (SaveAnswers { yes, no, drops_claims }, claimed) = (answers, self.claimed()?);
         // A yes lowers no level, and a no leaves a claim at a lower level alone.
         let is_claimed =
-            |one: &Question| claimed.get(&one.skill).is_some_and(|level| Level::counted(*level) >= one.level);
+            |one: &Question| claimed.get(&one.skill).is_some_and(|own| own.counted() >= one.level);
         let added = yes.iter().filter(|one| !is_claimed(one));
         let dropped = no.iter().filter(|one| drops_claims && is_claimed(one));
         // A question names its level only above the usual one.
         let stated = |one: &Question| Some(one.level).filter(|level| *level != Level::UNSTATED);
         self.profile(&ProfileOrder {
-            claim: added.map(|one| (one.skill.to_string(), stated(one))).collect(),
+            claim: added.map(|one| (one.skill.to_string(), stated(one).into())).collect(),
             drop: dropped.map(|one| one.skill.to_string()).collect(),
             ..ProfileOrder::default()
         })?;

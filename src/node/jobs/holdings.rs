@@ -2,7 +2,7 @@
 
 use knackmesh_protocol::{
     growth::Holding,
-    skill::{Level, Tier},
+    skill::{Level, Rating, Tier},
 };
 
 use crate::{api::Error, open_home::OpenHome};
@@ -16,7 +16,7 @@ impl OpenHome {
     #[operation(name = ListHoldings, role = Anyone)]
     pub(crate) async fn holdings(&mut self) -> Result<(Vec<Holding>, Vec<String>), Error> {
         let (mut own, badges) = (self.claimed()?, self.held_badges().await?);
-        own.extend(badges.iter().map(|badge| (badge.claim.clone(), Some(Level::MIN))));
+        own.extend(badges.iter().map(|badge| (badge.claim.clone(), Level::MIN.into())));
         let (mut found, mut left_out) = (Vec::new(), self.unproven(&badges)?);
         for digest in self.digests().await? {
             let tier = match &digest.tier {
@@ -28,16 +28,13 @@ impl OpenHome {
             };
             for (skill, level) in &digest.skills {
                 // Where the issuer states no level, the holder may.
-                let level = level.or(own.get(skill).copied().map(Level::counted)).unwrap_or(Level::MIN);
-                found.push(Holding { skill: skill.clone(), level, tier });
+                let rating = level.map(Rating::Stated).or(own.get(skill).copied());
+                let holding = Holding::new(skill.clone(), rating.unwrap_or_default(), tier);
+                found.push(Holding { level: rating.map_or(Level::MIN, Rating::counted), ..holding });
             }
-            found.extend(digest.name.clone().map(|skill| Holding { skill, level: Level::MIN, tier }));
+            found.extend(digest.name.clone().map(|skill| Holding::new(skill, Level::MIN, tier)));
         }
-        found.extend(own.into_iter().map(|(skill, level)| Holding {
-            skill,
-            level: Level::counted(level),
-            tier: Tier::Claimed,
-        }));
+        found.extend(own.into_iter().map(|(skill, rating)| Holding::new(skill, rating, Tier::Claimed)));
         found.sort();
         found.dedup();
         Ok((found, left_out))

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh_protocol::{
-    skill::{Level, SkillId},
+    skill::{Rating, SkillId},
     summary::Content,
     text::shown,
     vocabulary::licence,
@@ -53,7 +53,7 @@ impl OpenHome {
         for digest in self.digests().await? {
             let Ok(tier) = digest.tier else { continue };
             for (skill, stated) in digest.skills.iter().filter(|(skill, _)| !licence::is_exact(skill)) {
-                let Some(declared) = declared.get(skill).copied().flatten() else { continue };
+                let Some(declared) = declared.get(skill).and_then(|own| own.level()) else { continue };
                 let rank = (tier, stated.unwrap_or(declared), declared);
                 let known = best.entry(skill.clone()).or_insert(rank);
                 *known = rank.max(*known);
@@ -72,7 +72,7 @@ impl OpenHome {
     pub(crate) fn choose_level(&self, choice: &ChooseLevel) -> Result<(), Error> {
         let (declared, mut own) = (self.claimed()?, self.own_levels()?);
         let skill = self.own_claim(&choice.skill, |id| declared.contains_key(id))?;
-        if declared.get(&skill).is_none_or(Option::is_none) {
+        if declared.get(&skill).is_none_or(|own| own.level().is_none()) {
             let message = format!("your profile states no level for `{}`", shown(&choice.skill));
             return Err(Error::new(Exit::Usage, message, "claim one: `knack profile --claim NAME=LEVEL`"));
         }
@@ -82,9 +82,9 @@ impl OpenHome {
     }
 
     /// A line for each self-declared level that gives way to a credential's lower one.
-    pub(super) fn lowered(&self, content: &Content, declared: &[(SkillId, Option<Level>)]) -> Vec<String> {
-        let line = |(skill, own): &(SkillId, Option<Level>)| {
-            let own = (*own)?;
+    pub(super) fn lowered(&self, content: &Content, declared: &[(SkillId, Rating)]) -> Vec<String> {
+        let line = |(skill, own): &(SkillId, Rating)| {
+            let own = own.level()?;
             let certified = content.claim(skill)?.level().filter(|level| *level < own)?;
             let name = self.vocabulary.display_name(skill);
             Some(format!(

@@ -9,9 +9,9 @@ use knackmesh_protocol::{
     id::Id,
     keywords::OwnWords,
     limits::{CLAIMS_MAX, OCCUPATIONS_MAX, SUMMARY_BYTES_MAX},
-    skill::{Level, SkillId},
+    skill::{Level, Rating, SkillId},
     summary::{Content, Opening, Particulars, ParticularsError, Selection, SummaryError, Terms},
-    text::counted,
+    text::{counted, shown},
     vocabulary::{Vocabulary, licence},
 };
 use serde::{Deserialize, Serialize};
@@ -19,7 +19,7 @@ use serde::{Deserialize, Serialize};
 use super::{exposure::not_discreet, hiding::Withholding, proofs::Attached, words};
 use crate::{
     api::{
-        ClaimsOrder, Error, Exit, PreviewReport, ProfileOrder, ProfileReport, ProofsOrder, SkillRow,
+        ClaimsOrder, Error, Exit, PreviewReport, ProfileOrder, ProfileReport, ProofsOrder, ProfileClaim,
         place::Place,
         publication::{
             Field, Visibility, Withheld,
@@ -49,10 +49,10 @@ const DISCREET_PARTICULARS: &str = "experience, latest role, education, pay, oth
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 struct Profile {
     terms: Terms,
-    claims: BTreeMap<SkillId, Option<Level>>,
+    claims: BTreeMap<SkillId, Rating>,
     #[serde(default, skip_serializing_if = "Particulars::is_empty")]
     particulars: Particulars,
-    /// Not so where 0.6.0 stored it, which gave level 3 to a claim without one.
+    /// Not so where 0.6.0 stored it, which gave every claim a level.
     #[serde(default)]
     has_only_stated_levels: bool,
 }
@@ -263,7 +263,7 @@ impl OpenHome {
         let (mut verified, mut unusable): (Vec<VerifiedCredential>, _) =
             (Vec::new(), self.unproven(&badges)?);
         unusable.extend(self.remove_expired(&mut profile.claims)?);
-        profile.claims.extend(badges.into_iter().map(|badge| (badge.claim, Some(Level::MIN))));
+        profile.claims.extend(badges.into_iter().map(|badge| (badge.claim, Level::MIN.into())));
         let mut left_out = unusable.clone();
         let (mut candidates, mut copies) = (Vec::new(), Vec::new());
         let Contenders { entries, unusable: others, outranked } = match proofs.attach {
@@ -317,7 +317,7 @@ impl OpenHome {
         withheld.sort_by_key(|(_, is_copy)| *is_copy);
         copied.extend(withheld.iter().filter(|(_, is_copy)| *is_copy).map(|(one, _)| one.credential().id()));
         let withheld: Vec<VerifiedCredential> = withheld.into_iter().map(|(one, _)| one).collect();
-        let bare: Vec<(SkillId, Option<Level>)> = profile.claims.into_iter().collect();
+        let bare: Vec<(SkillId, Rating)> = profile.claims.into_iter().collect();
         let select = |credentials: &[VerifiedCredential]| {
             let mut selection = Selection::new(credentials, &bare, &self.vocabulary, &self.identity.view);
             for original in credentials.iter().filter(|one| !copied.contains(&one.credential().id())) {
@@ -328,9 +328,9 @@ impl OpenHome {
         let mut selection = select(&verified);
         let mut titled = selection.add_self_declared(select(&withheld));
         let own_levels = self.own_levels()?;
-        for (skill, level) in bare.iter().filter(|(skill, _)| own_levels.contains(skill)) {
-            if let Some(level) = level {
-                selection.prefer_own(skill, *level);
+        for (skill, rating) in bare.iter().filter(|(skill, _)| own_levels.contains(skill)) {
+            if let Some(level) = rating.level() {
+                selection.prefer_own(skill, level);
             }
         }
         selection.set_place(place.area().filter(|_| !is_discreet), place.hours);
@@ -528,8 +528,8 @@ impl OpenHome {
     fn kept_profile(&self) -> Result<Profile, StoreError> {
         let mut profile = self.store.get(PROFILE)?.unwrap_or_default();
         if !std::mem::replace(&mut profile.has_only_stated_levels, true) {
-            for level in profile.claims.values_mut().filter(|level| **level == Some(Level::UNSTATED)) {
-                *level = None;
+            for (skill, rating) in &mut profile.claims {
+                *rating = Rating::of_former(skill, rating.level());
             }
         }
         // The place has the one distance. Here it only says that she publishes it.
@@ -544,7 +544,7 @@ impl OpenHome {
     }
 
     /// The skills that the holder claims with nothing behind them.
-    pub(crate) fn claimed(&self) -> Result<BTreeMap<SkillId, Option<Level>>, StoreError> {
+    pub(crate) fn claimed(&self) -> Result<BTreeMap<SkillId, Rating>, StoreError> {
         let mut claims = self.kept_profile()?.claims;
         self.remove_expired(&mut claims)?;
         Ok(claims)
@@ -565,11 +565,15 @@ impl OpenHome {
             changed = true;
         }
         let mut adds_occupation = false;
-        for (name, level) in &order.claim {
+        for (name, rating) in &order.claim {
             let id = names::claim(name, &self.vocabulary)?;
             adds_occupation |= id.is_occupation();
-            let level = if licence::is_exact(&id) { Some(Level::MIN) } else { *level };
-            profile.claims.insert(id, level);
+            if rating.weight().is_some() && !id.is_occupation() {
+                let message = format!("only an occupation can be earlier work, and `{}` is none", shown(name));
+                return Err(Error::new(Exit::Usage, message, "state a level from 1 to 5, or none"));
+            }
+            let rating = if licence::is_exact(&id) { Level::MIN.into() } else { *rating };
+            profile.claims.insert(id, rating);
             changed = true;
         }
         for name in &order.drop {
@@ -596,11 +600,11 @@ impl OpenHome {
             self.store.flush()?;
         }
         let claims = profile.claims.into_iter();
-        let row = |(skill, level): (SkillId, Option<Level>)| SkillRow {
+        let row = |(skill, rating): (SkillId, Rating)| ProfileClaim {
             label: self.vocabulary.display_name(&skill).into_owned(),
             skill,
-            level,
-            evidence: false,
+            level: rating.level(),
+            weight: rating.weight(),
         };
         Ok(ProfileReport {
             terms: profile.terms,

@@ -7,7 +7,7 @@ use knackmesh_protocol::{
     peer::{Coverage, Found, Outcome, Proof, Ranked, Scoring},
     published::Proofs,
     ranking::{self, Ranker, Standing},
-    skill::Tier,
+    skill::{Rating, Tier},
     wire,
 };
 use serde::{Deserialize, Serialize};
@@ -158,7 +158,7 @@ impl OpenHome {
             let holding = |standing: &Standing| {
                 let tier =
                     summary.content().claim(&standing.skill).map_or(Tier::Claimed, |claim| claim.tier());
-                Holding { skill: standing.skill.clone(), level: standing.counted_level(), tier }
+                Holding::new(standing.skill.clone(), Rating::new(standing.level, standing.weight), tier)
             };
             let proofs = self.result_proofs(&one.standing, &one.published, &one.proof);
             let holdings = in_force(one.standing.iter().map(holding).collect(), &proofs);

@@ -12,7 +12,7 @@ pub mod words;
 
 use knackmesh_protocol::{
     extraction::{self, Merged},
-    skill::{Level, SkillId},
+    skill::{Rating, SkillId},
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -86,11 +86,11 @@ pub struct SuggestionRow {
 impl ProfileReport {
     /// The order that adds imported claims to this profile, and the outcome of each.
     #[doc(hidden)]
-    pub fn import(&self, proposed: &[(SkillId, Option<Level>)]) -> (ProfileOrder, Vec<Merged>) {
-        let held = self.claims.iter().map(|row| (row.skill.clone(), row.level));
+    pub fn import(&self, proposed: &[(SkillId, Rating)]) -> (ProfileOrder, Vec<Merged>) {
+        let held = self.claims.iter().map(|row| (row.skill.clone(), row.rating()));
         let outcomes = extraction::merge(held.collect(), proposed);
         let claim = proposed.iter().zip(&outcomes).filter_map(|((skill, _), outcome)| match outcome {
-            Merged::Claimed(level) => Some((skill.to_string(), *level)),
+            Merged::Claimed(rating) => Some((skill.to_string(), *rating)),
             _ => None,
         });
         (ProfileOrder { claim: claim.collect(), ..ProfileOrder::default() }, outcomes)

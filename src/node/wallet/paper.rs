@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use knackmesh_protocol::{
     limits::{CLAIMS_MAX, SHOWN_TEXT_BYTES_MAX},
-    skill::{Level, SkillId},
+    skill::{Level, Rating, SkillId},
     text::shown,
     time::Day,
     vocabulary::licence,
@@ -44,7 +44,7 @@ impl OpenHome {
     pub(crate) fn declare_papers(&self, certificates: Vec<PaperCertificate>) -> Result<Vec<PaperRow>, Error> {
         let declared = certificates.into_iter().map(checked).collect::<Result<BTreeMap<_, _>, _>>()?;
         if !declared.is_empty() {
-            let claim = declared.keys().map(|id| (id.to_string(), Some(Level::MIN))).collect();
+            let claim = declared.keys().map(|id| (id.to_string(), Level::MIN.into())).collect();
             let mut papers = self.kept_papers()?;
             papers.extend(declared);
             if papers.len() > CLAIMS_MAX {
@@ -67,7 +67,7 @@ impl OpenHome {
     /// Takes the claims of expired certificates out of `claims`, and says so of each.
     pub(crate) fn remove_expired(
         &self,
-        claims: &mut BTreeMap<SkillId, Option<Level>>,
+        claims: &mut BTreeMap<SkillId, Rating>,
     ) -> Result<Vec<String>, StoreError> {
         let expired =
             self.papers()?.into_iter().filter(|row| row.expired && claims.remove(&row.claim).is_some());

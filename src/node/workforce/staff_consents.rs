@@ -87,12 +87,12 @@ impl OpenHome {
         let counted = joined.map(|one| one.credentials).unwrap_or_default();
         let certificates = self.certified_for(&invitation, &counted).await?;
         let mut claimed = self.claimed()?;
-        claimed.extend(self.held_badges().await?.into_iter().map(|badge| (badge.claim, Some(Level::MIN))));
+        claimed.extend(self.held_badges().await?.into_iter().map(|badge| (badge.claim, Level::MIN.into())));
         Ok(Countable {
             certificates: certificates.into_iter().map(|(_, certificate, _)| certificate).collect(),
             suggested: claimed
                 .into_iter()
-                .map(|(skill, level)| Claim { skill, level: Level::counted(level) })
+                .map(|(skill, rating)| Claim { skill, level: rating.counted() })
                 .collect(),
         })
     }

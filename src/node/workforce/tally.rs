@@ -65,7 +65,7 @@ pub fn covering(people: &[&[Claim]], vocabulary: &Vocabulary) -> BTreeMap<SkillI
     let mut covering = BTreeMap::new();
     for Claim { skill, .. } in people.iter().copied().flatten() {
         if !covering.contains_key(skill) {
-            let held = [Holding { skill: skill.clone(), level: Level::MAX, tier: Tier::Claimed }];
+            let held = [Holding::new(skill.clone(), Level::MAX, Tier::Claimed)];
             let met = Coverage::new(&held, vocabulary).holdings().into_iter().map(|held| held.skill);
             covering.insert(skill.clone(), met.chain(vocabulary.above(skill).into_iter().cloned()).collect());
         }

@@ -55,13 +55,14 @@ impl Person {
     }
 }
 
+/// Each claim's level and weight.
 fn levels(home: &Knack) -> BTreeMap<String, Value> {
     let profile = home.json(&["profile"]);
     profile["claims"]
         .as_array()
         .expect("claims")
         .iter()
-        .map(|row| (text(&row["label"]), row["level"].clone()))
+        .map(|row| (text(&row["label"]), json!([row["level"], row["weight"]])))
         .collect()
 }
 
@@ -79,7 +80,7 @@ fn the_web_ui_the_command_line_and_the_draft_make_one_profile() {
             &vocabulary,
         );
         let drafted =
-            draft.claims().into_iter().map(|(id, level)| (vocabulary.label(&id).to_owned(), json!(level)));
+            draft.claims().into_iter().map(|(id, one)| (vocabulary.label(&id).to_owned(), json!([one.level(), one.weight()])));
         let (mut person, other) = (Person::new(), Knack::new("other"));
         person.uploads(cv).press(WITH);
         std::fs::write(other.file("cv.txt"), cv).expect("written");
@@ -87,6 +88,9 @@ fn the_web_ui_the_command_line_and_the_draft_make_one_profile() {
         assert_eq!(levels(&person.home), drafted.collect(), "{cv}");
         assert_eq!(levels(&person.home), levels(&other), "{cv}");
         assert_eq!(person.words(), json!(draft.words(&vocabulary)), "{cv}");
+        person.go("/profile").press("Save changes");
+        assert_eq!(levels(&person.home), levels(&other), "{cv}");
+        assert!(levels(&other).iter().all(|(label, one)| one[0].is_null() || label == "Polish"), "{cv}");
     }
 }
 
@@ -173,7 +177,7 @@ fn later_work_stays_out_unless_she_looks_for_it() {
     changing.uploads(cv).tick("nanny").press(WITH);
     assert_eq!(
         (&levels(&changing.home)["nanny"], &changing.words()["titles"]),
-        (&Value::Null, &json!(["Nanny"]))
+        (&json!([null, null]), &json!(["Nanny"]))
     );
 }
 

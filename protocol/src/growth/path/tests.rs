@@ -47,7 +47,7 @@ fn taken(chosen: &[&Course], holdings: &[Holding]) -> (Vec<Holding>, bool) {
         let can = |course: &&Course| course.needs.iter().all(|need| need.is_met(&have));
         let Some(at) = rest.iter().position(can) else { return (have, rest.is_empty()) };
         let gains = rest.remove(at).gains.iter();
-        have.extend(gains.map(|g| Holding { skill: g.skill.clone(), level: g.level, tier: Tier::Issuer }));
+        have.extend(gains.map(|g| Holding::new(g.skill.clone(), g.level, Tier::Issuer)));
     }
 }
 
@@ -68,11 +68,7 @@ fn the_path_is_the_best_of_all_sets() {
     for number in 0..10_000 {
         let needs: Vec<Need> = (0..=cases.below(3)).map(|_| cases.need()).collect();
         let holdings: Vec<Holding> = (0..cases.below(3))
-            .map(|_| Holding {
-                skill: skill(cases.below(5)),
-                level: level(1 + cases.below(3)),
-                tier: Tier::Claimed,
-            })
+            .map(|_| Holding::new(skill(cases.below(5)), level(1 + cases.below(3)), Tier::Claimed))
             .collect();
         let courses: Vec<Course> = (0..=cases.below(6)).map(|at| cases.course(at)).collect();
         let by = if cases.below(2) == 0 { By::Cost } else { By::Days };

@@ -46,7 +46,7 @@ pub use self::{
 };
 pub use self::{
     context::{Context, Phrases},
-    merging::{Merged, claimed_level, merge},
+    merging::{Merged, merge},
     names::phrased,
 };
 use self::{
@@ -60,7 +60,7 @@ use crate::{
     keywords::Offers,
     limits::CLAIMS_MAX,
     linking::Linker,
-    skill::{Level, SkillId},
+    skill::{Level, Rating, SkillId},
     text::shown,
     titles::Employment,
     vocabulary::Vocabulary,
@@ -207,9 +207,9 @@ impl Extraction {
     }
 
     /// What an empty profile takes from a CV: as many proposals as can be published, without guesses, with any stated level.
-    pub fn claims(&self) -> Vec<(SkillId, Option<Level>)> {
+    pub fn claims(&self) -> Vec<(SkillId, Rating)> {
         let claim =
-            |proposal: &Proposal| (proposal.skill.clone(), claimed_level(&proposal.skill, proposal.level));
+            |proposal: &Proposal| (proposal.skill.clone(), Rating::of_reading(&proposal.skill, proposal.level));
         self.proposals().filter(|proposal| !proposal.is_guess).take(CLAIMS_MAX).map(claim).collect()
     }
 }

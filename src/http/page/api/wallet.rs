@@ -1,6 +1,6 @@
 //! Importing credentials and CVs, editing the profile, and removing credentials.
 
-use knackmesh_protocol::{skill::Level, terms::WorkMode};
+use knackmesh_protocol::{skill::{Level, Rating}, terms::WorkMode};
 use schemars::JsonSchema;
 use serde::Deserialize;
 
@@ -83,6 +83,9 @@ struct NewClaim {
     /// Only if its owner states one.
     #[schemars(with = "Option<schemas::Level>")]
     level: Option<Level>,
+    /// In place of a level: 2 or 1 for an occupation that is earlier or lesser work.
+    #[schemars(with = "Option<schemas::Level>")]
+    weight: Option<Level>,
 }
 
 #[derive(Deserialize, JsonSchema)]
@@ -128,7 +131,7 @@ pub(super) async fn edit_profile(
         modes: change.modes,
         available: parsed("available", change.available)?,
         particulars: change.particulars,
-        claim: change.claim.into_iter().map(|claim| (claim.skill, claim.level)).collect(),
+        claim: change.claim.into_iter().map(|claim| (claim.skill, Rating::new(claim.level, claim.weight))).collect(),
         drop: change.drop,
         titles: change.titles,
         keywords: change.keywords,

@@ -318,7 +318,7 @@ impl Card {
             groups
                 .entry(one.backing.clone())
                 .or_default()
-                // An occupation's level is its weight in a career, and says nothing of mastery.
+                // An occupation's number may be its weight.
                 .entry(Reverse(one.level.filter(|_| !one.skill.is_occupation())))
                 .or_default()
                 .push(&one.name);

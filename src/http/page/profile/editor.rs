@@ -1,13 +1,13 @@
 //! The profile's form, for her wishes in the first steps and for My profile.
 //!
-//! The form carries its own list of skills: `offer` for each line, with `from:ID`, `level:ID` and the tick `skill`. So an
-//! error returns it as it was sent, and a stale tab removes only what it listed.
+//! The form carries its own list of skills: `offer` for each line, with `from:ID`, `level:ID` or the hidden `weight:ID`, and
+//! the tick `skill`. So an error returns it as it was sent, and a stale tab removes only what it listed.
 
 use knackmesh_protocol::{
     limits::{CLAIMS_MAX, LANGUAGES_MAX, OCCUPATIONS_MAX, PAGE_FIELDS_MAX},
     place::Within,
     role::Pay,
-    skill::{Level, SkillId},
+    skill::{Level, Rating, SkillId},
     summary::Terms,
     terms::WorkMode,
     vocabulary::{licence, namesakes::has_words},
@@ -20,13 +20,14 @@ use super::{
     jobs::{self, Saved},
     labels::{self, Labels, Wanted},
     own_words, parts, places,
+    sent::Sent,
     site::Site,
     wishes,
     words::{Language, Translate},
 };
 use crate::{
     api::{
-        Code, Error, ProfileOrder, SkillRow,
+        Code, Error, ProfileOrder, ProfileClaim,
         place::{GetPlace, Place},
         publication::{GetDeclined, GetIntroduction, GetOwnWords},
         wallet::ListCredentials,
@@ -59,7 +60,7 @@ const FOLDED: [&str; 10] = [
     "career",
 ];
 /// The fields that are merged when another device has saved meanwhile.
-pub(super) const MERGED: [&str; 24] = [
+pub(super) const MERGED: [&str; 25] = [
     "experience",
     "latest-role",
     "education",
@@ -73,6 +74,7 @@ pub(super) const MERGED: [&str; 24] = [
     "title",
     "was-title",
     "read-title",
+    "weight",
     "level",
     "town",
     "travel",
@@ -143,41 +145,45 @@ pub(super) async fn filled(
 fn fill_skills(form: &mut Form, labels: Labels<'_>, saved: &Saved<'_>, draft: &ProfileDraft) {
     let (main, held, declined) = (ids(form, "was-title").pop(), saved.claims, saved.declined);
     let (title, sent) = (main.as_ref(), &mut form.sent);
-    let claims = draft.claims_beside(held.iter().map(|row| (row.skill.clone(), row.level)));
-    let claimed = |id: &SkillId| claims.iter().find(|(known, _)| known == id).map(|(_, level)| *level);
-    // An apprentice's lower level is that of the occupation alone.
-    let general =
-        held.iter().find(|row| Some(&row.skill) == title).map_or_else(|| claimed(title?)?, |row| row.level);
+    let claims = draft.claims_beside(held.iter().map(|row| (row.skill.clone(), row.rating())));
+    let claimed = |id: &SkillId| claims.iter().find(|(known, _)| known == id).map(|(_, rating)| *rating);
+    let general = held.iter().find(|row| Some(&row.skill) == title).map(ProfileClaim::rating);
+    let general = general.or_else(|| claimed(title?)).unwrap_or_default();
     draft.skills.iter().filter(|one| one.is_guess).for_each(|one| sent.push("guess", one.skill.as_str()));
-    if let Some(level) = general {
-        sent.set("level", level.get().to_string());
-    }
-    let mut saved: Vec<&SkillRow> = held.iter().filter(|row| Some(&row.skill) != title).collect();
+    fill_rating(sent, "", general);
+    let mut saved: Vec<&ProfileClaim> = held.iter().filter(|row| Some(&row.skill) != title).collect();
     saved.sort_by_cached_key(|row| labels.of(&row.skill).to_lowercase());
     // A new main occupation must outrank the saved ones.
     let is_new = title.is_some_and(|id| held.iter().all(|row| row.skill != *id));
     let line =
         |id: &SkillId| draft.skills.iter().find(|one| one.skill == *id).map_or("", |one| one.words.as_str());
     let saved = saved.into_iter().map(|row| match is_new && row.skill.is_occupation() {
-        true => (&row.skill, Some(Level::counted(row.level).min(jobs::below(general))), "", true),
-        false => (&row.skill, row.level, line(&row.skill), true),
+        true => (&row.skill, row.rating().behind(general), "", true),
+        false => (&row.skill, row.rating(), line(&row.skill), true),
     });
     let proposed = draft.skills.iter().filter(|new| held.iter().all(|row| row.skill != new.skill));
     let proposed = proposed.map(|new| {
         let is_ticked = claimed(&new.skill).is_some() && !declined.has(new.skill.as_str());
-        (&new.skill, new.level, new.words.as_str(), is_ticked)
+        (&new.skill, Rating::from(new.level), new.words.as_str(), is_ticked)
     });
-    for (at, (skill, level, words, is_ticked)) in saved.chain(proposed).enumerate() {
+    for (at, (skill, rating, words, is_ticked)) in saved.chain(proposed).enumerate() {
         if at == LINES_MAX {
             sent.set("cut", "yes");
             break;
         }
         sent.push("offer", skill.as_str());
         sent.push(if is_ticked { "skill" } else { "optional" }, skill.as_str());
-        if let Some(level) = level {
-            sent.push(&format!("level:{skill}"), level.get().to_string());
-        }
+        fill_rating(sent, &format!(":{skill}"), rating);
         sent.push(&format!("from:{skill}"), words);
+    }
+}
+
+/// A level is a choice. A weight is hidden, and holds until she chooses a level.
+fn fill_rating(sent: &mut Sent, suffix: &str, rating: Rating) {
+    for (name, number) in [("level", rating.level()), ("weight", rating.weight())] {
+        if let Some(number) = number {
+            sent.set(&format!("{name}{suffix}"), number.to_string());
+        }
     }
 }
 
@@ -313,6 +319,7 @@ fn line(form: &Form, labels: Labels<'_>, skill: &SkillId, is_optional: bool) -> 
         li {
             input type="hidden" name="offer" value=(skill);
             @if is_optional { input type="hidden" name="optional" value=(skill); }
+            (hidden(form, &format!("weight:{skill}")))
             div {
                 label.pick {
                     input type="checkbox" name="skill" value=(skill) checked[form.sent.all("skill").any(|one| one == skill.as_str())];
@@ -430,9 +437,9 @@ pub(super) async fn save(site: &Site, form: &mut Form, needs_job: bool) {
 fn claims(
     site: &Site,
     form: &mut Form,
-    occupations: Vec<(SkillId, Option<Level>)>,
+    occupations: Vec<(SkillId, Rating)>,
     keywords: &mut Vec<String>,
-) -> Vec<(SkillId, Option<Level>)> {
+) -> Vec<(SkillId, Rating)> {
     let labels = Labels::new(site, form.language);
     let as_keyword = |name: &str| {
         let is_one = is_keyword(name, site.vocabulary());
@@ -441,19 +448,18 @@ fn claims(
     };
     let added =
         labels.read_all_but(form, "add", Wanted::Either, as_keyword).into_iter().map(|picked| picked.id);
-    let general = level(form.sent.get("level"));
-    let mut wanted: Vec<(SkillId, Option<Level>)> = Vec::new();
-    for (id, level) in occupations {
+    let mut wanted: Vec<(SkillId, Rating)> = Vec::new();
+    for (id, rating) in occupations {
         if wanted.iter().all(|(known, _)| *known != id) {
-            wanted.push((id, level.or(general)));
+            wanted.push((id, rating));
         }
     }
     for id in ids(form, "skill").into_iter().chain(added) {
         if wanted.iter().all(|(known, _)| *known != id) {
             let own = if licence::is_exact(&id) {
-                Some(Level::MIN)
+                Level::MIN.into()
             } else {
-                level(form.sent.get(&format!("level:{id}")))
+                Rating::new(level(form.sent.get(&format!("level:{id}"))), level(form.sent.get(&format!("weight:{id}"))))
             };
             wanted.push((id, own));
         }

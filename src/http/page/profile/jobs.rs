@@ -5,10 +5,9 @@
 //! Each reading of a title but the first has the tick `reading`.
 
 use knackmesh_protocol::{
-    extraction::claimed_level,
     keywords::is_same,
     limits::OCCUPATIONS_MAX,
-    skill::{Level, SkillId},
+    skill::{Level, Rating, SkillId},
 };
 use maud::{Markup, html};
 
@@ -19,7 +18,7 @@ use super::{
     words::Translate,
 };
 use crate::{
-    api::{SkillRow, wallet::words::Declined},
+    api::{ProfileClaim, wallet::words::Declined},
     client::wallet::{
         draft::{DraftJob, ProfileDraft},
         title::Filing,
@@ -28,7 +27,7 @@ use crate::{
 
 /// What the owner has chosen before.
 pub(super) struct Saved<'a> {
-    pub claims: &'a [SkillRow],
+    pub claims: &'a [ProfileClaim],
     pub title: Option<&'a str>,
     pub declined: &'a Declined,
 }
@@ -37,19 +36,19 @@ pub(super) struct Saved<'a> {
 pub(super) struct Jobs {
     /// The title, if it is in their own words.
     pub title: Option<String>,
-    /// The main occupation first. `None` stands for the form's level.
-    pub occupations: Vec<(SkillId, Option<Level>)>,
+    /// The main occupation first.
+    pub occupations: Vec<(SkillId, Rating)>,
 }
 
 /// A typed title replaces the saved one. A CV does not: its jobs are listed below that.
 pub(super) fn fill(form: &mut Form, labels: Labels<'_>, saved: &Saved<'_>, draft: &ProfileDraft) {
-    let held: Vec<&SkillRow> = saved.claims.iter().filter(|row| row.skill.is_occupation()).collect();
+    let held: Vec<&ProfileClaim> = saved.claims.iter().filter(|row| row.skill.is_occupation()).collect();
     let is_new = |id: &SkillId| held.iter().all(|row| row.skill != *id);
     let is_retyped = draft.is_typed && !saved.title.is_some_and(|title| is_same(title, &draft.own_title));
     let kept = held
         .iter()
         .rev()
-        .max_by_key(|row| Level::counted(row.level))
+        .max_by_key(|row| row.rating().counted())
         .map(|row| &row.skill)
         .filter(|_| !is_retyped);
     let main = kept.or(draft.title.as_ref());
@@ -128,7 +127,7 @@ pub(super) fn title(form: &Form, labels: Labels<'_>) -> Markup {
         html! { label.pick { input type="radio" name="filed" value=(value) checked[sent.get("filed") == value]; (name) } }
     };
     html! {
-        @for name in ["was-title", "read-title", "also", "choice", "asks-filing"] { (editor::hidden(form, name)) }
+        @for name in ["was-title", "read-title", "weight", "also", "choice", "asks-filing"] { (editor::hidden(form, name)) }
         (work(form, labels))
         (labels::picker(form, "title", "profile-title", Wanted::Occupation))
         @if is_open || !sent.get("title").is_empty() {
@@ -262,7 +261,7 @@ pub(super) fn read(form: &mut Form, labels: Labels<'_>) -> Jobs {
             let field = format!("job-title:{at}");
             // An employer may follow the comma.
             title = form.sent.get(&field).split(',').next().map(str::to_owned);
-            further.extend(chosen.or(was).map(|id| (id, Level::MIN)));
+            further.extend(chosen.or(was.clone()).map(|id| (id, Level::MIN)));
             let is_as_read = form.sent.get(&field) == form.sent.get(&format!("job-read:{at}"));
             if is_as_read { Some(other) } else { corrected(form, labels, &field) }
         }
@@ -286,17 +285,14 @@ pub(super) fn read(form: &mut Form, labels: Labels<'_>) -> Jobs {
             further.extend(corrected(form, labels, &field).zip(read.first().map(|(_, level)| *level)));
         }
     }
-    let most = below(editor::level(form.sent.get("level")));
-    let further = further.into_iter().map(|(id, level)| {
-        let level = claimed_level(&id, Some(level.min(most)));
-        (id, level)
+    // An apprentice's weight goes with her title.
+    let weight = editor::level(form.sent.get("weight")).filter(|_| !is_edited && main == was);
+    let rating = Rating::new(editor::level(form.sent.get("level")), weight);
+    let further = further.into_iter().map(|(id, rank)| {
+        let own = Rating::of_reading(&id, Some(rank)).behind(rating);
+        (id, own)
     });
-    Jobs { title, occupations: main.map(|id| (id, None)).into_iter().chain(further).collect() }
-}
-
-/// The highest level of a further job: a summary's main occupation is that with the highest level.
-pub(super) fn below(main: Option<Level>) -> Level {
-    Level::try_from(Level::counted(main).get() - 1).unwrap_or(Level::MIN)
+    Jobs { title, occupations: main.map(|id| (id, rating)).into_iter().chain(further).collect() }
 }
 
 /// The occupation of an edited title. It stays unless the new words mean other work.

@@ -262,7 +262,7 @@ pub(super) async fn claim(site: &Site, language: Language, sent: &Sent) -> Outco
             editor::level(sent.get(&format!("level:{skill}"))).or_else(|| editor::level(sent.get("level")));
         let name =
             Labels::new(site, language).resolve(skill, Wanted::Either).map(|picked| picked.id.to_string());
-        claim.push((name.unwrap_or_else(|_| skill.to_owned()), level));
+        claim.push((name.unwrap_or_else(|_| skill.to_owned()), level.into()));
     }
     let drop: Vec<String> = sent.all("drop").map(str::to_owned).collect();
     if !drop.is_empty() {

@@ -37,7 +37,7 @@ pub(super) async fn begin(site: &Site, language: Language) -> Outcome {
             .iter()
             .rev()
             .filter(|row| row.skill.is_occupation())
-            .max_by_key(|row| knackmesh_protocol::skill::Level::counted(row.level));
+            .max_by_key(|row| row.rating().counted());
         let title = client.call(GetOwnWords {}).await?.titles().first().cloned();
         let job = title.or_else(|| main.map(|row| Labels::new(site, language).everyday(&row.skill)));
         if let Some(job) = job {

@@ -189,12 +189,10 @@ fn score(person: &ProfileDraft, query: &Query, vocabulary: &Vocabulary) -> i64 {
 
 /// All that is proposed to a person, and their scores once they confirm it.
 fn outcomes(person: &ProfileDraft, queries: &[(String, Query)], vocabulary: &Vocabulary) -> Vec<String> {
-    let claims = person.claims().into_iter().map(|(id, level)| {
-        format!(
-            "claim {}{}",
-            vocabulary.label(&id),
-            level.map(|level| format!("={level}")).unwrap_or_default()
-        )
+    let claims = person.claims().into_iter().map(|(id, rating)| {
+        let level = rating.level().map(|level| format!("={level}"));
+        let weight = rating.weight().map(|weight| format!(" of weight {weight}"));
+        format!("claim {}{}", vocabulary.label(&id), level.or(weight).unwrap_or_default())
     });
     let mut all: Vec<String> = claims.collect();
     for (kind, texts) in [

@@ -110,7 +110,7 @@ async fn collect(student: &Actor, code: &str) -> Result<(), Error> {
 async fn describe(actor: &Actor, person: &Person) -> Result<Publish, Error> {
     let level = data::level(person.level)?;
     let names = person.skills().chain([person.occupation.as_str()]);
-    let claim = names.map(|name| (name.to_owned(), Some(level))).collect();
+    let claim = names.map(|name| (name.to_owned(), level.into())).collect();
     let languages = person.languages().map(str::parse).collect::<Result<_, _>>().map_err(data::invalid)?;
     let terms = Some(Terms { languages, ..Terms::default() });
     let place = Place {

@@ -316,7 +316,7 @@ async fn prepare(dir: &Path, person: &Person) -> Result<(Node, Config), Error> {
             node.execute(ImportCredential(ImportOrder { name, text, email: None })).await?;
         }
         let bare = content.claims().iter().filter(|claim| claim.backing().is_none());
-        let claim = bare.map(|claim| (claim.skill().to_string(), claim.level().or(claim.weight()))).collect();
+        let claim = bare.map(|claim| (claim.skill().to_string(), claim.rating())).collect();
         let terms = Some(content.terms().clone());
         node.execute(ChangeProfile(ProfileOrder { terms, claim, ..ProfileOrder::default() })).await?;
     }

@@ -186,7 +186,7 @@ pub fn is_in_time(inquiry: &Inquiry) -> bool {
 
 /// Whether a skill can meet a requirement of a job.
 pub fn is_asked_for(skill: &SkillId, role: &Role, vocabulary: &Vocabulary) -> bool {
-    let held = [Holding { skill: skill.clone(), level: Level::MAX, tier: Tier::Issuer }];
+    let held = [Holding::new(skill.clone(), Level::MAX, Tier::Issuer)];
     let coverage = Coverage::new(&held, vocabulary);
     role.must()
         .iter()

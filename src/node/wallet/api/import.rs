@@ -4,7 +4,7 @@ use knackmesh_protocol::{
     career::{Education, Experience, Fluency},
     keywords::Offers,
     place::{self, Hours, Town},
-    skill::{Level, SkillId},
+    skill::{Level, Rating, SkillId},
     terms::Language,
     vocabulary::{Kind, Vocabulary, licence},
 };
@@ -237,6 +237,11 @@ pub struct Claim {
 }
 
 impl Claim {
+    /// Its level or its weight.
+    pub fn rating(&self) -> Rating {
+        Rating::new(self.level, self.weight)
+    }
+
     /// Whether the CV itself says that its owner has it.
     pub fn is_stated(&self) -> bool {
         !self.is_drafted && !self.is_guess

@@ -1,13 +1,16 @@
 //! What the holder states without a credential.
 
+use std::fmt;
+
 use knackmesh_protocol::{
-    skill::{Level, SkillId},
-    summary::{Claim, Particulars, Terms},
+    skill::{Level, Rating, SkillId},
+    summary::{Particulars, Terms},
+    vocabulary::licence,
 };
 use schemars::JsonSchema;
-use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use serde::{Deserialize, Serialize};
 
-use crate::api::{SkillRow, schemas};
+use crate::api::schemas;
 
 /// What to do with the profile. What is not set stays.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -16,16 +19,16 @@ pub struct ProfileOrder {
     pub terms: Option<Terms>,
     /// Replace the experience, education and wishes. A travel distance among them also becomes that of the place.
     pub particulars: Option<Particulars>,
-    /// Add or replace claimed skills, by URI or name, each with the level that the holder states.
-    pub claim: Vec<(String, Option<Level>)>,
+    /// Add or replace claimed skills, by URI or name, each with what the holder says of it.
+    pub claim: Vec<(String, Rating)>,
     /// Drop claimed skills, by URI or name.
     pub drop: Vec<String>,
 }
 
 impl ProfileOrder {
     /// The order that only adds or replaces these claims.
-    pub fn claiming(claims: Vec<(String, impl Into<Option<Level>>)>) -> ProfileOrder {
-        let claim = claims.into_iter().map(|(name, level)| (name, level.into())).collect();
+    pub fn claiming(claims: Vec<(String, impl Into<Rating>)>) -> ProfileOrder {
+        let claim = claims.into_iter().map(|(name, rating)| (name, rating.into())).collect();
         ProfileOrder { claim, ..ProfileOrder::default() }
     }
 }
@@ -42,42 +45,39 @@ pub struct ProfileReport {
     #[schemars(with = "schemas::Particulars")]
     pub particulars: Particulars,
     /// Skills claimed with nothing behind them: URI, label, level.
-    #[serde(serialize_with = "write_claims", deserialize_with = "read_claims")]
-    #[schemars(with = "Vec<ProfileClaim>")]
-    pub claims: Vec<SkillRow>,
+    pub claims: Vec<ProfileClaim>,
 }
 
 /// A claim of the profile, with the weight of an earlier occupation apart from levels.
-#[derive(Serialize, Deserialize, JsonSchema)]
-struct ProfileClaim {
+#[derive(Clone, Debug, Serialize, Deserialize, JsonSchema)]
+pub struct ProfileClaim {
     /// The skill's URI.
     #[schemars(with = "String")]
-    skill: SkillId,
+    pub skill: SkillId,
     /// Its label.
-    label: String,
+    pub label: String,
     /// The level; null where the holder states none.
     #[schemars(with = "Option<schemas::Level>")]
-    level: Option<Level>,
-    /// 1 or 2 for an occupation that is earlier or lesser work. An order gives it in place of the level.
+    pub level: Option<Level>,
+    /// 1 or 2 for an occupation that is earlier or lesser work. It is no level.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<schemas::Level>")]
-    weight: Option<Level>,
+    pub weight: Option<Level>,
 }
 
-fn write_claims<S: Serializer>(rows: &[SkillRow], serializer: S) -> Result<S::Ok, S::Error> {
-    serializer.collect_seq(rows.iter().map(|row| {
-        let (skill, label, claim) =
-            (row.skill.clone(), row.label.clone(), Claim::bare(row.skill.clone(), row.level));
-        ProfileClaim { skill, label, level: claim.level(), weight: claim.weight() }
-    }))
+impl ProfileClaim {
+    /// Its level or its weight.
+    pub fn rating(&self) -> Rating {
+        Rating::new(self.level, self.weight)
+    }
 }
 
-fn read_claims<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<SkillRow>, D::Error> {
-    let row = |ProfileClaim { skill, label, level, weight }| SkillRow {
-        skill,
-        label,
-        level: level.or(weight),
-        evidence: false,
-    };
-    Ok(Vec::<ProfileClaim>::deserialize(deserializer)?.into_iter().map(row).collect())
+impl fmt::Display for ProfileClaim {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.level.filter(|_| !licence::is_exact(&self.skill)) {
+            Some(level) => write!(f, "{} {level}", self.label),
+            None if self.weight.is_some() => write!(f, "{} (earlier work)", self.label),
+            None => f.write_str(&self.label),
+        }
+    }
 }

@@ -81,7 +81,7 @@ fn an_employer_s_name_is_no_skill_and_an_apprenticeship_counts() {
 fn one_line_of_work_gives_its_years_and_no_level() {
     let draft = draft("Sample CV\nSoftware Developer, 2009 - present\nSkills: C#, SQL, Docker, Git\n");
     assert_eq!(draft.experience.as_ref().map(|one| one.value), Some(Experience::From10));
-    assert!(draft.claims().len() > 4 && draft.claims().iter().all(|(_, level)| level.is_none()));
+    assert!(draft.claims().len() > 4 && draft.claims().iter().all(|(_, rating)| rating.level().is_none()));
 }
 
 #[test]

@@ -85,11 +85,7 @@ impl Sample {
 
     fn holding(&mut self, field: &[SkillId]) -> Holding {
         let level = Level::try_from(self.of(&[1, 1, 3, 3, 5])).unwrap();
-        Holding {
-            skill: self.of(field),
-            level,
-            tier: self.of(&[Tier::Claimed, Tier::Claimed, Tier::Claimed, Tier::Issuer]),
-        }
+        Holding::new(self.of(field), level, self.of(&[Tier::Claimed, Tier::Claimed, Tier::Claimed, Tier::Issuer]))
     }
 
     fn region(&mut self) -> Option<Region> {
@@ -104,7 +100,7 @@ impl Sample {
     fn job(&mut self) -> Posting {
         let (field, mut must) = (self.field(), Vec::new());
         for at in 0..self.below(5) {
-            let Holding { skill, level, tier } = self.holding(if at == 0 { &field[..3] } else { &field });
+            let Holding { skill, level, tier, .. } = self.holding(if at == 0 { &field[..3] } else { &field });
             let others = (0..self.below(5) / 3).map(|_| self.of(&field)).collect();
             must.push(Need::new(skill, others, level, tier).unwrap());
         }
