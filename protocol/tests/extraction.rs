@@ -271,8 +271,8 @@ fn an_import_lowers_nothing_and_reports_what_does_not_fit() {
     let id = |n: usize| format!("urn:skill:{n}").parse::<SkillId>().unwrap();
     let level = |n: u8| Level::try_from(n).unwrap();
     let held: BTreeMap<_, _> = (1..CLAIMS_MAX).map(|n| (id(n), Rating::Stated(level(2)))).collect();
-    let proposed =
-        [(1, None), (2, Some(1)), (90, None), (91, None), (3, Some(5))].map(|(n, l)| (id(n), Rating::from(l.map(level))));
+    let proposed = [(1, None), (2, Some(1)), (90, None), (91, None), (3, Some(5))]
+        .map(|(n, l)| (id(n), Rating::from(l.map(level))));
     let kept = Merged::Kept(level(2).into());
     assert_eq!(
         merge(held, &proposed),

@@ -288,7 +288,11 @@ fn the_weight_of_an_earlier_occupation_is_never_shown_as_a_level() {
         let said = typed.run(&["profile", "--claim", claim]).ok().stdout;
         assert_eq!(said.contains("(earlier work)"), weight.is_some(), "{said}");
         for claims in [&typed.json(&["profile"])["claims"], &typed.json(&["preview"])["content"]["claims"]] {
-            assert_eq!((claims[0]["level"].as_u64(), claims[0]["weight"].as_u64()), (level, weight), "{claim}");
+            assert_eq!(
+                (claims[0]["level"].as_u64(), claims[0]["weight"].as_u64()),
+                (level, weight),
+                "{claim}"
+            );
         }
     }
     let (_, rows) = import(&typed, &[&file, "--claim-all"]);

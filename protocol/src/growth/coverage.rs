@@ -220,7 +220,7 @@ impl<'a> Coverage<'a> {
                 skill: skill.clone(),
                 level: credit.level(),
                 tier: credit.held.tier,
-is_assumed: credit.held.stated_level() != Some(credit.level()),
+                is_assumed: credit.held.stated_level() != Some(credit.level()),
             })
             .collect()
     }

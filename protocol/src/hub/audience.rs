@@ -10,6 +10,8 @@ use serde::{Deserialize, Serialize};
 
 use self::similar::{are_close, distinctive};
 use super::directory::Hires;
+#[doc(hidden)]
+pub use crate::titles::LEGAL_FORMS;
 use crate::{
     key::{Did, PublicKey},
     limits::{DIRECTORY_DOMAIN_BYTES_MAX, HEADER_VALUE_BYTES_MAX, HIDDEN_MAX, HIDE_LIST_BYTES_MAX},
@@ -19,11 +21,6 @@ use crate::{
     text::shown,
     time::{Day, Timestamp},
 };
-
-/// The legal forms that end the names of organisations, in lower case and without dots.
-#[doc(hidden)]
-pub const LEGAL_FORMS: &str = "ab ag bv cic co corp corporation eg ev gbr ggmbh gmbh inc incorporated kg kgaa limited llc llp \
-    lp ltd mbh nv ohg oy plc pty sa sarl sas se srl ug";
 
 /// Domains whose addresses belong to many unrelated people.
 const MAIL_PROVIDERS: &str = "126.com 163.com aol.com arcor.de bluewin.ch btinternet.com comcast.net fastmail.com free.fr \

@@ -148,9 +148,7 @@ fn as_stated(summary: &Summary, recognition: impl Fn(&Did, &SkillId) -> Recognit
         })
     };
     let claims = summary.content().claims().iter();
-    claims
-        .map(|c| Standing { tier: c.tier(), award: award(c), ..Standing::self_declared(c) })
-        .collect()
+    claims.map(|c| Standing { tier: c.tier(), award: award(c), ..Standing::self_declared(c) }).collect()
 }
 
 /// Every claim as it counts: proven ones with what their credentials state, the others as *claimed*. What proves more counts,
@@ -173,13 +171,13 @@ pub fn standing(
             level: proven_level(claim.level(), has_level.then_some(proof.level)),
             tier: claim.tier().min(proof.credential.tier()),
             award: Some(award(proof.issuer, Month::of_award(proof.credential))),
- ..Standing::self_declared(claim)
+            ..Standing::self_declared(claim)
         });
         let published = published.proven(skill).map(|proof| Standing {
             level: proof.level,
             tier: proof.tier,
             award: Some(award(&proof.issuer, proof.awarded)),
- ..Standing::self_declared(claim)
+            ..Standing::self_declared(claim)
         });
         match (presented, published) {
             (Some(a), Some(b)) => {

@@ -69,9 +69,10 @@ impl Selection {
                 // Where the issuer states no level, the holder may. A licence has none, and always states the lowest.
                 let own: Rating = match licence::is_exact(&skill) {
                     true => Level::MIN.into(),
-                    false => {
-                        bare.iter().find(|(own, _)| *own == skill).map_or(Rating::Unstated, |(_, rating)| (*rating).into())
-                    }
+                    false => bare
+                        .iter()
+                        .find(|(own, _)| *own == skill)
+                        .map_or(Rating::Unstated, |(_, rating)| (*rating).into()),
                 };
                 let own = Claim::bare(skill, own);
                 let claim = match achieved.level {
@@ -213,9 +214,8 @@ impl Selection {
     ) -> Result<(Content, Vec<Opening>), SummaryError> {
         if self.is_discreet {
             // Before sorting, so that the order does not tell which claims a credential backs.
-            self.claims = self.claims.iter()
-                .map(|claim| Claim::bare(claim.skill.clone(), claim.rating()))
-                .collect();
+            self.claims =
+                self.claims.iter().map(|claim| Claim::bare(claim.skill.clone(), claim.rating())).collect();
             self.openings = self.openings.into_iter().map(Opening::uncommitted).collect();
         }
         self.sort();

@@ -46,9 +46,8 @@ fn people_are_ready_for_their_own_job_and_for_no_other() {
             .filter(|one| licence::is_exact(&one.skill))
             .for_each(|one| one.is_guess = false);
         let claims = found.claims().into_iter();
-        let holdings: Vec<_> = claims
-            .map(|(skill, rating)| Holding::new(skill, rating, Tier::Claimed))
-            .collect();
+        let holdings: Vec<_> =
+            claims.map(|(skill, rating)| Holding::new(skill, rating, Tier::Claimed)).collect();
         let coverage = Coverage::new(&holdings, &vocabulary);
         for (job, must) in &jobs {
             let gap = coverage.readiness(must, |_| 0).gap;
@@ -113,7 +112,8 @@ fn a_requirement_is_met_by_its_equivalents_only() {
         ("Class 2 Driver", "Cat C licence", "taxi driver", false),
     ] {
         let draft = Draft::from_text(&format!("{title}\n\nRequirements\n- {line}"), &mut linker, &vocabulary);
-        let holdings = [Holding::new(id(held), knackmesh_protocol::skill::Level::try_from(3).unwrap(), Tier::Claimed)];
+        let holdings =
+            [Holding::new(id(held), knackmesh_protocol::skill::Level::try_from(3).unwrap(), Tier::Claimed)];
         let coverage = Coverage::new(&holdings, &vocabulary);
         assert_eq!(
             draft.must.iter().any(|one| coverage.meeting(&one.need).is_some()),

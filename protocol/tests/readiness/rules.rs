@@ -11,10 +11,7 @@ use super::id;
 const NURSE: &str = "nurse responsible for general care";
 
 fn holdings(names: &[&str], level: u8) -> Vec<Holding> {
-    names
-        .iter()
-        .map(|name| Holding::new(id(name), Level::try_from(level).unwrap(), Tier::Claimed))
-        .collect()
+    names.iter().map(|name| Holding::new(id(name), Level::try_from(level).unwrap(), Tier::Claimed)).collect()
 }
 
 fn needs(names: &[&str]) -> Vec<Need> {

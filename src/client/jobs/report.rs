@@ -97,7 +97,8 @@ fn as_stated<S: serde::Serializer>(held: &Option<Holding>, serializer: S) -> Res
         level: Option<Level>,
         tier: Tier,
     }
-    let stated = held.as_ref().map(|held| Stated { skill: &held.skill, level: held.stated_level(), tier: held.tier });
+    let stated =
+        held.as_ref().map(|held| Stated { skill: &held.skill, level: held.stated_level(), tier: held.tier });
     stated.serialize(serializer)
 }
 

@@ -11,6 +11,7 @@ use knackmesh_protocol::{
     key::Did,
     skill::SkillId,
     text::shown,
+    titles::Employers,
 };
 use tokio::time::timeout;
 
@@ -148,8 +149,8 @@ impl Publication<'_> {
     ///
     /// # Errors
     /// When the home cannot be read.
-    pub async fn hide_offers(&self, employers_in_cv: &[String]) -> Result<Vec<HideOffer>, Error> {
-        self.client.call(ListHideOffers { employers: employers_in_cv.to_vec() }).await
+    pub async fn hide_offers(&self, employers_in_cv: &Employers) -> Result<Vec<HideOffer>, Error> {
+        self.client.call(ListHideOffers { employers: employers_in_cv.clone() }).await
     }
 
     /// Whom each entry means in the hubs' directories; nothing without a hub. No hub learns the entries.

@@ -4,7 +4,7 @@ use knackmesh_protocol::{
     career::{Education, Fluency},
     credential::cv::Review,
     terms::Language,
-    titles::Employment,
+    titles::{Employers, Employment},
     vocabulary::{Vocabulary, namesakes::has_words},
 };
 
@@ -19,7 +19,7 @@ pub(super) fn suggest(
     let experience = now.and_then(|now| employment.experience(now));
     let experience = experience.map(|(value, line)| Suggested { value, line: line.to_owned() });
     let Employment { latest, employers, .. } = employment;
-    let latest = latest.filter(|(title, _)| !employers.iter().any(|name| has_words(title, name)));
+    let latest = latest.filter(|(title, _)| !employers.names().any(|name| has_words(title, name)));
     Career {
         experience,
         latest_role: latest.map(|(value, line)| Suggested { value, line }),
@@ -31,9 +31,9 @@ pub(super) fn suggest(
 
 /// Takes out the titles and keywords that name an employer, and the skills that were read in such a name. A product keeps the
 /// name of its maker.
-pub(super) fn leave_out_employers(review: &mut Review, employers: &[String], vocabulary: &Vocabulary) {
+pub(super) fn leave_out_employers(review: &mut Review, employers: &Employers, vocabulary: &Vocabulary) {
     let Review { curriculum, sentences, offers, .. } = review;
-    let names = Vec::from_iter(employers.iter().filter(|name| vocabulary.meaning(name).is_none()));
+    let names = Vec::from_iter(employers.names().filter(|name| vocabulary.meaning(name).is_none()));
     let mut parts = Vec::new();
     curriculum.skills.retain(|claim| {
         let sentence = claim.skill.as_ref().filter(|id| !id.is_occupation()).and_then(|id| sentences.get(id));

@@ -12,7 +12,7 @@ use knackmesh_protocol::{
     summary::{Particulars, Terms},
     terms::Language,
     text::shown,
-    titles,
+    titles::{self, Employers},
     vocabulary::namesakes::has_words,
     vocabulary::{Vocabulary, licence},
 };
@@ -59,8 +59,8 @@ pub struct ProfileDraft {
     pub experience: Option<Suggested<Experience>>,
     pub latest_role: Option<Suggested<String>>,
     pub education: Option<Suggested<Education>>,
-    /// The latest first, to hide from.
-    pub employers: Vec<String>,
+    /// To hide from.
+    pub employers: Employers,
     /// Listed skills that were not recognised.
     pub unread: Vec<String>,
     /// Job titles and keywords in the CV's words.
@@ -196,10 +196,7 @@ impl ProfileDraft {
     }
 
     /// What is added to a profile that has these claims.
-    pub fn claims_beside(
-        &self,
-        held: impl IntoIterator<Item = (SkillId, Rating)>,
-    ) -> Vec<(SkillId, Rating)> {
+    pub fn claims_beside(&self, held: impl IntoIterator<Item = (SkillId, Rating)>) -> Vec<(SkillId, Rating)> {
         let stated = self.statements();
         let outcomes = merge(held.into_iter().collect(), &stated);
         let claim = |((id, _), outcome)| match outcome {
@@ -273,7 +270,9 @@ impl ProfileDraft {
         self.experience = self.experience.take().or_else(|| cv.career.experience.clone());
         self.latest_role = self.latest_role.take().or_else(|| cv.career.latest_role.clone());
         self.education = self.education.take().or_else(|| cv.career.education.clone());
-        self.employers.extend(cv.career.employers.iter().cloned());
+        for name in cv.career.employers.names() {
+            self.employers.add(name.clone(), cv.career.employers.latest.contains(name));
+        }
         if self.languages.is_empty() {
             self.languages.clone_from(&cv.languages);
             self.fluency.clone_from(&cv.career.fluency);

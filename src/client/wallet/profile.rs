@@ -214,7 +214,8 @@ fn read(
 ) -> Result<(String, Rating), Error> {
     let id = names::claim(name, vocabulary)?;
     // Without a level, a name that a licence has too means the licence.
-    let id = names::without_level(name, id.clone()).filter(|_| rating.level().is_none()).map_or(id, |(id, _)| id);
+    let id =
+        names::without_level(name, id.clone()).filter(|_| rating.level().is_none()).map_or(id, |(id, _)| id);
     let kind = if id.is_occupation() {
         Some("occupation")
     } else if licence::is_exact(&id) {

@@ -274,14 +274,14 @@ pub fn in_force<'p>(
 /// A summary's claims as they are stated.
 pub fn holdings(summary: &Summary) -> Vec<Holding> {
     let claims = summary.content().claims().iter();
-    claims
-        .map(|claim| Holding::new(claim.skill().clone(), claim.rating(), claim.tier()))
-        .collect()
+    claims.map(|claim| Holding::new(claim.skill().clone(), claim.rating(), claim.tier())).collect()
 }
 
 /// The same of a query's result.
 pub fn result_holdings(row: &Candidate) -> Vec<Holding> {
-    let holding = |claim: &ClaimRow| Holding::new(claim.skill.clone(), Rating::new(claim.level, claim.weight), claim.stated_tier);
+    let holding = |claim: &ClaimRow| {
+        Holding::new(claim.skill.clone(), Rating::new(claim.level, claim.weight), claim.stated_tier)
+    };
     row.claims.iter().map(holding).collect()
 }
 
@@ -305,8 +305,7 @@ mod tests {
         };
         let judge = |occupation: Option<&str>, skills: &[&str]| {
             let ids = occupation.map(title).into_iter().chain(skills.iter().map(|name| skill(name)));
-            let held: Vec<_> =
-                ids.map(|skill| Holding::new(skill, Level::MAX, Tier::Claimed)).collect();
+            let held: Vec<_> = ids.map(|skill| Holding::new(skill, Level::MAX, Tier::Claimed)).collect();
             let criteria = Criteria::new(&advert, &vocabulary);
             criteria.place(&held, None).is_match.then(|| criteria.met(&held))
         };

@@ -19,7 +19,7 @@ use serde::{Deserialize, Serialize};
 use super::{exposure::not_discreet, hiding::Withholding, proofs::Attached, words};
 use crate::{
     api::{
-        ClaimsOrder, Error, Exit, PreviewReport, ProfileOrder, ProfileReport, ProofsOrder, ProfileClaim,
+        ClaimsOrder, Error, Exit, PreviewReport, ProfileClaim, ProfileOrder, ProfileReport, ProofsOrder,
         place::Place,
         publication::{
             Field, Visibility, Withheld,
@@ -569,7 +569,8 @@ impl OpenHome {
             let id = names::claim(name, &self.vocabulary)?;
             adds_occupation |= id.is_occupation();
             if rating.weight().is_some() && !id.is_occupation() {
-                let message = format!("only an occupation can be earlier work, and `{}` is none", shown(name));
+                let message =
+                    format!("only an occupation can be earlier work, and `{}` is none", shown(name));
                 return Err(Error::new(Exit::Usage, message, "state a level from 1 to 5, or none"));
             }
             let rating = if licence::is_exact(&id) { Level::MIN.into() } else { *rating };

@@ -16,6 +16,7 @@ use knackmesh_protocol::{
     summary::{Content, Opening},
     text::shown,
     time::Timestamp,
+    titles::Employers,
 };
 
 use crate::{
@@ -143,14 +144,13 @@ impl OpenHome {
         Ok(skills)
     }
 
-    /// What a form offers for the hide list, without what it covers already. The CV's employers come latest first.
+    /// What a form offers for the hide list, without what it covers already.
     #[operation(name = ListHideOffers)]
-    pub(crate) fn hide_offers(&self, employers: &[String]) -> Result<Vec<HideOffer>, Error> {
+    pub(crate) fn hide_offers(&self, employers: Employers) -> Result<Vec<HideOffer>, Error> {
         let (mut known, mut offers) = (self.visibility()?, Vec::new());
         // She has seen these before, and what she left unticked stays so.
         let is_first = !self.has_chosen_visibility()?;
-        let mut employers = employers.iter().map(|name| Hidden::parse(name).ok().map(|entry| (name, entry)));
-        let latest = employers.next().flatten();
+        let parsed = |name: String| Hidden::parse(&name).ok().map(|entry| (name, entry));
         let mut offer =
             |entry: Hidden, is_known: &dyn Fn(&Visibility) -> bool, why: HideReason, ticked: bool| {
                 if known.hidden.len() < HIDDEN_MAX && !known.hidden.contains(&entry) && !is_known(&known) {
@@ -160,8 +160,8 @@ impl OpenHome {
             };
         let names =
             |name: &str, known: &Visibility| known.hidden.iter().any(|one| one.covers(None, name, &[]));
-        if let Some((name, entry)) = latest {
-            offer(entry, &|known| names(name, known), HideReason::LatestEmployer, true);
+        for (name, entry) in employers.latest.into_iter().filter_map(parsed) {
+            offer(entry, &|known| names(&name, known), HideReason::LatestEmployer, true);
         }
         let originals: Vec<Credential> = self.own()?.into_iter().map(|(_, original)| original).collect();
         let hiring = self.employers(&originals)?;
@@ -172,8 +172,8 @@ impl OpenHome {
             let entry = Hidden::Organisation { did: did.clone(), name: name.clone() };
             offer(entry, &is_known, HideReason::Issuer, is_first);
         }
-        for (name, entry) in employers.flatten() {
-            offer(entry, &|known| names(name, known), HideReason::EarlierEmployer, false);
+        for (name, entry) in employers.earlier.into_iter().filter_map(parsed) {
+            offer(entry, &|known| names(&name, known), HideReason::EarlierEmployer, false);
         }
         Ok(offers)
     }

@@ -79,8 +79,10 @@ fn the_web_ui_the_command_line_and_the_draft_make_one_profile() {
             &claims::read("", CvFormat::Text, cv, &vocabulary).expect("a CV"),
             &vocabulary,
         );
-        let drafted =
-            draft.claims().into_iter().map(|(id, one)| (vocabulary.label(&id).to_owned(), json!([one.level(), one.weight()])));
+        let drafted = draft
+            .claims()
+            .into_iter()
+            .map(|(id, one)| (vocabulary.label(&id).to_owned(), json!([one.level(), one.weight()])));
         let (mut person, other) = (Person::new(), Knack::new("other"));
         person.uploads(cv).press(WITH);
         std::fs::write(other.file("cv.txt"), cv).expect("written");

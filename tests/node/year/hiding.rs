@@ -2,7 +2,7 @@
 
 use knackmesh::Client;
 use knackmesh_node::api::publication::visibility::HideReason;
-use knackmesh_protocol::wire;
+use knackmesh_protocol::{titles::Employers, wire};
 use serde_json::{Value, json};
 
 use super::{licensing::settle, *};
@@ -61,7 +61,8 @@ fn her_employer_finds_neither_her_nor_its_certificate_and_others_see_her_skill_a
     // The directory says that this issuer hires.
     assert_eq!(ada.json(&["publish", "--proofs-from", "proposed"])["proofs"], 0);
     let client = Client::open(ada.home()).expect("a home");
-    let employers = ["Sample Bakery".to_owned(), "Sample Inn".to_owned()];
+    let employers =
+        Employers { latest: vec!["Sample Bakery".to_owned()], earlier: vec!["Sample Inn".to_owned()] };
     let offers = world::block_on(client.publication().hide_offers(&employers)).expect("offers");
     drop(client);
     assert_eq!(

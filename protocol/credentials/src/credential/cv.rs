@@ -38,7 +38,7 @@ use crate::{
     },
     skill::{Level, SkillId},
     text::shown,
-    titles::Employment,
+    titles::{Employers, Employment},
     vocabulary::Vocabulary,
 };
 
@@ -503,7 +503,7 @@ impl<'v> Reading<'v> {
         let education =
             extraction::highest_education(&degrees, year).or(education.filter(|_| degrees.is_empty()));
         if found.format != CvFormat::Text {
-            employment.employers = prose.employers;
+            employment.employers = Employers::listed(&prose.employers);
         }
         // Entries of a structured list that the vocabulary lacks come first: nothing else keeps them.
         let unknown = found

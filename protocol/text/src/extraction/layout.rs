@@ -23,7 +23,7 @@ const JOINED_CHARS: usize = 24;
 const DANGLING: &str = "and or of in with to for the a an on as by no not including using &";
 
 /// Abbreviations whose dot ends no sentence.
-const ABBREVIATIONS: &str = "e.g i.e eg sr jr dr mr mrs ms st vs incl approx exp min no ph.d b.s b.a m.s sc bsc msc b.sc m.sc u.s z.b jan feb mar apr jun jul aug sep sept oct nov dec";
+const ABBREVIATIONS: &str = "e.g i.e eg sr jr dr mr mrs ms st vs incl approx exp min no ph.d b.s b.a m.s sc bsc msc b.sc m.sc u.s z.b jan feb mar apr jun jul aug sep sept oct nov dec pvt pte m/s";
 
 /// A paragraph, heading, list item or table cell.
 pub(super) struct Line {

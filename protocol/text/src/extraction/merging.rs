@@ -19,10 +19,7 @@ pub enum Merged {
 }
 
 /// The outcome of each proposed claim, in order. No claim is lowered or removed.
-pub fn merge(
-    mut held: BTreeMap<SkillId, Rating>,
-    proposed: &[(SkillId, Rating)],
-) -> Vec<Merged> {
+pub fn merge(mut held: BTreeMap<SkillId, Rating>, proposed: &[(SkillId, Rating)]) -> Vec<Merged> {
     let outcome = |(skill, stated): &(SkillId, Rating)| match held.get(skill) {
         Some(own) if !raises(skill, *own, *stated) => Merged::Kept(*own),
         None if held.len() >= CLAIMS_MAX => Merged::NoRoom,

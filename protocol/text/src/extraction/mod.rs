@@ -208,8 +208,9 @@ impl Extraction {
 
     /// What an empty profile takes from a CV: as many proposals as can be published, without guesses, with any stated level.
     pub fn claims(&self) -> Vec<(SkillId, Rating)> {
-        let claim =
-            |proposal: &Proposal| (proposal.skill.clone(), Rating::of_reading(&proposal.skill, proposal.level));
+        let claim = |proposal: &Proposal| {
+            (proposal.skill.clone(), Rating::of_reading(&proposal.skill, proposal.level))
+        };
         self.proposals().filter(|proposal| !proposal.is_guess).take(CLAIMS_MAX).map(claim).collect()
     }
 }

@@ -189,7 +189,12 @@ impl History {
         let mut titles: Vec<String> = Vec::new();
         for entry in entries.iter().filter(|entry| entry.is_job || !has_jobs && entry.title.overlaps.is_known)
         {
-            let title = own::offered(&entry.written, &entry.title, language);
+            // The first title is taken for the main one.
+            let works = entry.readings.first().zip(entries[0].readings.first());
+            if titles.is_empty() && works.is_some_and(|(own, main)| cosine(own.0, main.0) < OTHER_WORK) {
+                continue;
+            }
+            let title = own::offered(&entry.written, &entry.title, language, lines);
             titles.extend(title.filter(|title| !titles.iter().any(|known| is_same(known, title))));
         }
         titles.truncate(OWN_TITLES_MAX);
@@ -205,7 +210,9 @@ impl History {
         let dates = Vec::from_iter(
             dated.map(|at| (at, main.as_ref().map_or(Kinship::Unclear, |main| main.by_duties(at)))),
         );
-        let employment = Employment::of(&jobs(&entries, main.as_ref(), language), lines, &dates);
+        let history = Vec::from_iter((0..lines.len()).filter(|at| is_history(*at)));
+        let employment =
+            Employment::of(&jobs(&entries, main.as_ref(), language, lines), lines, &history, &dates);
         History { held, titles, other_work, untitled, employment }
     }
 }
@@ -264,11 +271,16 @@ impl<'c> MainWork<'c> {
 }
 
 /// The entries with dates, the latest first.
-fn jobs<'c>(entries: &'c [Entry], main: Option<&MainWork<'_>>, language: usize) -> Vec<Job<'c>> {
+fn jobs<'c>(
+    entries: &'c [Entry],
+    main: Option<&MainWork<'_>>,
+    language: usize,
+    lines: &[&str],
+) -> Vec<Job<'c>> {
     let mut jobs = Vec::new();
     for entry in entries.iter().filter(|entry| entry.is_dated()) {
         let kinship = main.map_or(Kinship::Unclear, |main| main.kinship(entry));
-        let own = own::offered(&entry.written, &entry.title, language).filter(|_| entry.is_job);
+        let own = own::offered(&entry.written, &entry.title, language, lines).filter(|_| entry.is_job);
         let (written, line) = (entry.written.as_str(), entry.line);
         jobs.extend(entry.period.map(|period| Job { written, own, line, period, kinship }));
     }

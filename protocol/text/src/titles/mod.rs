@@ -6,6 +6,7 @@
 //! Specification: `spec/titles.md`.
 
 mod choice;
+mod employers;
 mod employment;
 mod entry;
 mod field;
@@ -21,15 +22,16 @@ use std::{cmp::Reverse, sync::LazyLock};
 
 use knackmesh_occupations::{LANGUAGES, PRIORS, TOPICS};
 
-#[doc(hidden)]
-pub use self::period::Period;
 pub use self::{
     choice::{closest, is_certain},
+    employers::Employers,
     employment::Employment,
     gender::{is_gender_mark, neutral, without_gender_marks},
     history::{Held, held},
     language::language,
 };
+#[doc(hidden)]
+pub use self::{employers::LEGAL_FORMS, period::Period};
 pub(crate) use self::{
     gender::{in_english, is_gendered, replacing},
     history::{History, is_no_name},

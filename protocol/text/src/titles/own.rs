@@ -1,8 +1,8 @@
 //! A job title of a CV as its owner's own title: without employer, grade and gender.
 
 use super::{
-    BROAD, ENGLISH, Title, TitleIndex, gender, is_among, is_head_word, is_noise, is_title_word,
-    language::words,
+    BROAD, ENGLISH, LEADING_NOISE, MORE_HEADS, Title, TitleIndex, gender, history::LEARNERS, is_among,
+    is_head_word, is_noise, is_title_word, language::words, without_noise,
 };
 use crate::{
     keywords::{self, lexicon},
@@ -20,7 +20,8 @@ pub(super) const PRAISE: &str = "a an highly experienced dedicated motivated sea
     detail responsive ambitious competent committed compassionate diligent focused hardworking hard working served former company name";
 
 /// The title to offer, if something is left of it. Words at its ends that no title or skill has are names, and go.
-pub(super) fn offered(written: &str, title: &Title, language: usize) -> Option<String> {
+/// `lines` are those of the CV.
+pub(super) fn offered(written: &str, title: &Title, language: usize, lines: &[&str]) -> Option<String> {
     let written = gender::masculine(&gender::without_gender_marks(written), language);
     // After a comma there is an employer, unless the title needs it: "Director, Finance".
     let is_field = |first: &str, rest: &str| {
@@ -36,7 +37,6 @@ pub(super) fn offered(written: &str, title: &Title, language: usize) -> Option<S
         return None;
     }
     let written = without_state(&written).to_owned();
-    let is_joining = |word: &str| !word.contains(char::is_alphabetic) || is_among(JOINING, &normalised(word));
     let is_known = |word: &str| {
         let is_known_part = |part: &str| {
             let is_compound = language != ENGLISH && is_head_word(language, part)
@@ -48,7 +48,9 @@ pub(super) fn offered(written: &str, title: &Title, language: usize) -> Option<S
                 || is_head_word(ENGLISH, part)
         };
         let is_acronym = word.len() <= 4 && !word.contains(char::is_lowercase) && is_mixed_case(&written);
-        is_acronym || words(&normalised(word)).all(is_known_part)
+        // In English, `certain` tells an employer's initials from a trade's.
+        is_acronym && (title.language == ENGLISH || is_skill(word))
+            || words(&normalised(word)).all(is_known_part)
     };
     let all: Vec<&str> = written.split(' ').map(|word| word.trim_end_matches([',', '.'])).collect();
     let is_part = |word: &&str| is_known(word) && !is_joining(word);
@@ -60,12 +62,11 @@ pub(super) fn offered(written: &str, title: &Title, language: usize) -> Option<S
     if !kept.iter().all(|word| is_known(word) || is_joining(word)) {
         return None;
     }
-    let text = kept.join(" ");
+    let text = if title.language == ENGLISH { certain(kept, title, lines)? } else { kept }.join(" ");
     // The classifications of other languages also list fields of work, and a docker in France is no program.
     let has_person =
         words(&text).any(|word| gender::is_person(word, language)) || super::has_english_head(&text);
-    let is_product = matches!(Vocabulary::standard().meaning(&text), Some(Meaning::Skill(skill)) if skill.kind == Kind::Technology);
-    if title.language != ENGLISH && (is_product || !has_person && !title.is_exact()) {
+    if title.language != ENGLISH && (is_product(&text) || !has_person && !title.is_exact()) {
         return None;
     }
     let text = in_title_case(&text, is_mixed_case(&written));
@@ -83,6 +84,79 @@ pub(super) fn offered(written: &str, title: &Title, language: usize) -> Option<S
         .collect();
     let text = gender::neutral_in(&text, if title.language == ENGLISH { ENGLISH } else { language });
     (keywords::check(&text, true).is_ok() && !super::entry::is_degree(&text)).then_some(text)
+}
+
+/// The words of an English title that are surely no name, from the word for the person outwards.
+///
+/// Names are made of ordinary words too: `State Farm Insurance Agent`. So a word stays only if a known title has it with its
+/// inner neighbour, if it names a skill, or if the CV also writes it in lower case.
+fn certain<'t>(all: &'t [&'t str], title: &Title, lines: &[&str]) -> Option<&'t [&'t str]> {
+    let index = TitleIndex::of(ENGLISH);
+    let is_in_title =
+        |text: &str| index.overlaps(&without_noise(text)).containing.iter().any(|titles| *titles > 0);
+    if title.overlaps.is_known || is_in_title(&all.join(" ")) {
+        return Some(all);
+    }
+    let is_person = |word: &str| words(&normalised(word)).any(|part| is_head_word(ENGLISH, part));
+    let is_rank = |word: &str| {
+        words(&normalised(word))
+            .all(|part| is_noise(part) || is_among(LEADING_NOISE, part) || is_among(LEARNERS, part))
+    };
+    let is_lower_case = |word: &str| {
+        let (word, used) = (word.to_lowercase(), lines.iter().flat_map(|line| line.split([' ', '/'])));
+        let mut used = used.map(|used| used.trim_matches(|c: char| !c.is_alphanumeric()));
+        used.any(|used| used.trim_end_matches('s') == word.trim_end_matches('s'))
+    };
+    let head = all.iter().rposition(|word| is_person(word) && !is_rank(word));
+    let head = head.or_else(|| all.iter().rposition(|word| is_person(word))).unwrap_or(all.len() - 1);
+    // How far the words at these places are certain.
+    let reach = |outwards: Vec<usize>| {
+        let (mut inner, mut last) = (all[head], head);
+        for at in outwards {
+            let is_alternative =
+                all[at].contains('/') || all.get(at + 1).is_some_and(|next| is_joining(next));
+            // A product is followed by its module: `SAP FICO`.
+            let is_module =
+                at > 0 && (is_product(all[at - 1]) || is_skill(all[at - 1]) && !is_mixed_case(all[at]));
+            let is_certain = |word: &str| {
+                is_rank(word)
+                    || is_in_title(&format!("{word} {inner}"))
+                    || is_skill(word)
+                    || is_module
+                    || is_lower_case(word)
+                    || is_among(MORE_HEADS, &normalised(word))
+                    || is_alternative && is_person(word)
+            };
+            if is_joining(all[at]) {
+                inner = all[head];
+            } else if all[at].split('/').all(is_certain) {
+                last = at;
+                inner = if is_rank(all[at]) { inner } else { all[at] };
+            } else {
+                break;
+            }
+        }
+        last
+    };
+    let (first, last) = (reach((0..head).rev().collect()), reach((head + 1..all.len()).collect()));
+    // What follows the person is one phrase, and a part of it may be a part of a name.
+    let kept = &all[first..=if last + 1 == all.len() { last } else { head }];
+    let rest = Title::new(&kept.join(" "), Some(ENGLISH));
+    // Alone, the word for the person may mean other work: a member advocate is no advocate.
+    let is_same_work = rest.overlaps.exact.iter().any(|number| title.overlaps.by_occupation[*number] > 0);
+    (kept.len() == all.len() || rest.text.contains(' ') || is_same_work).then_some(kept)
+}
+
+fn is_joining(word: &str) -> bool {
+    !word.contains(char::is_alphabetic) || is_among(JOINING, &normalised(word))
+}
+
+fn is_skill(name: &str) -> bool {
+    matches!(Vocabulary::standard().meaning(name), Some(Meaning::Skill(_) | Meaning::OneOf(_)))
+}
+
+fn is_product(name: &str) -> bool {
+    matches!(Vocabulary::standard().meaning(name), Some(Meaning::Skill(skill)) if skill.kind == Kind::Technology)
 }
 
 /// In `Austin, TX Senior Accountant` the address runs into the title.

@@ -1,6 +1,9 @@
 //! Importing credentials and CVs, editing the profile, and removing credentials.
 
-use knackmesh_protocol::{skill::{Level, Rating}, terms::WorkMode};
+use knackmesh_protocol::{
+    skill::{Level, Rating},
+    terms::WorkMode,
+};
 use schemars::JsonSchema;
 use serde::Deserialize;
 
@@ -131,7 +134,11 @@ pub(super) async fn edit_profile(
         modes: change.modes,
         available: parsed("available", change.available)?,
         particulars: change.particulars,
-        claim: change.claim.into_iter().map(|claim| (claim.skill, Rating::new(claim.level, claim.weight))).collect(),
+        claim: change
+            .claim
+            .into_iter()
+            .map(|claim| (claim.skill, Rating::new(claim.level, claim.weight)))
+            .collect(),
         drop: change.drop,
         titles: change.titles,
         keywords: change.keywords,

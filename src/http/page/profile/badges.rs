@@ -90,7 +90,8 @@ pub(super) async fn save(site: &Site, mut form: Form) -> Outcome {
 
 async fn add(site: &Site, form: &Form, confirms: bool) -> Result<(), Error> {
     let (wallet, sent) = (site.client().wallet(), &form.sent);
-    let skills: Vec<_> = sent.all("skill").filter_map(|id| Some((id.parse().ok()?, Rating::Unstated))).collect();
+    let skills: Vec<_> =
+        sent.all("skill").filter_map(|id| Some((id.parse().ok()?, Rating::Unstated))).collect();
     if wallet.claim_all_or_none(&skills).await? > 0 {
         let error = Error::new(Exit::Usage, "the profile has no room for these skills", "untick them");
         return Err(error.with_code(Code::PROFILE_FULL));

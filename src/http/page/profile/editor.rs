@@ -27,7 +27,7 @@ use super::{
 };
 use crate::{
     api::{
-        Code, Error, ProfileOrder, ProfileClaim,
+        Code, Error, ProfileClaim, ProfileOrder,
         place::{GetPlace, Place},
         publication::{GetDeclined, GetIntroduction, GetOwnWords},
         wallet::ListCredentials,
@@ -459,7 +459,10 @@ fn claims(
             let own = if licence::is_exact(&id) {
                 Level::MIN.into()
             } else {
-                Rating::new(level(form.sent.get(&format!("level:{id}"))), level(form.sent.get(&format!("weight:{id}"))))
+                Rating::new(
+                    level(form.sent.get(&format!("level:{id}"))),
+                    level(form.sent.get(&format!("weight:{id}"))),
+                )
             };
             wanted.push((id, own));
         }

@@ -1,6 +1,10 @@
 //! Certificates on paper: the drafts of an upload for their owner to correct, and those in the profile.
 
-use knackmesh_protocol::{limits::CLAIMS_MAX, skill::{Rating, SkillId}, time::Day};
+use knackmesh_protocol::{
+    limits::CLAIMS_MAX,
+    skill::{Rating, SkillId},
+    time::Day,
+};
 use maud::{Markup, html};
 
 use super::{
@@ -114,7 +118,8 @@ pub(super) async fn save(site: &Site, mut form: Form) -> Outcome {
 
 async fn add(site: &Site, form: &Form, certificates: Vec<PaperCertificate>) -> Result<(), Error> {
     let wallet = site.client().wallet();
-    let skills: Vec<_> = form.sent.all("skill").filter_map(|id| Some((id.parse().ok()?, Rating::Unstated))).collect();
+    let skills: Vec<_> =
+        form.sent.all("skill").filter_map(|id| Some((id.parse().ok()?, Rating::Unstated))).collect();
     if wallet.claim_all_or_none(&skills).await? > 0 {
         let error = Error::new(Exit::Usage, "the profile has no room for these skills", "untick them");
         return Err(error.with_code(Code::PROFILE_FULL));

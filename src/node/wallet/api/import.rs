@@ -6,6 +6,7 @@ use knackmesh_protocol::{
     place::{self, Hours, Town},
     skill::{Level, Rating, SkillId},
     terms::Language,
+    titles::Employers,
     vocabulary::{Kind, Vocabulary, licence},
 };
 use schemars::JsonSchema;
@@ -173,8 +174,9 @@ pub struct Career {
     /// The working languages whose command is stated.
     #[schemars(with = "Vec<(String, String)>")]
     pub fluency: Vec<(Language, Fluency)>,
-    /// The employers, the latest first, to hide from. No profile has them.
-    pub employers: Vec<String>,
+    /// To hide from: the names that may be the `latest` employer's, and the `earlier` ones. No profile has them.
+    #[schemars(with = "std::collections::BTreeMap<String, Vec<String>>")]
+    pub employers: Employers,
 }
 
 impl Career {

@@ -55,7 +55,8 @@ fn a_cv_suggests_a_band_a_role_and_an_education_and_names_no_employer() {
     assert_eq!((experience.value, experience.line.contains("March 2022")), (Experience::From6, true));
     assert_eq!(draft.latest_role.as_ref().expect("a role").value, "Staff Nurse");
     assert_eq!(draft.education.as_ref().expect("an education").value, Education::Bachelor);
-    assert_eq!(draft.employers, ["Colne Valley Hospitals Trust", "Larchfield Care Homes", "Sample Cafe"]);
+    assert_eq!(draft.employers.latest, ["Colne Valley Hospitals Trust"]);
+    assert_eq!(draft.employers.earlier, ["Larchfield Care Homes", "Sample Cafe"]);
     assert_eq!(
         Vec::from_iter(draft.fluency.iter().map(|(_, one)| *one)),
         [Fluency::Fluent, Fluency::Working]
@@ -75,6 +76,56 @@ fn an_employer_s_name_is_no_skill_and_an_apprenticeship_counts() {
     );
     assert!(!has(&draft, "mendel"), "{:?}", offered(&draft));
     assert_eq!(draft.experience.map(|one| one.value), Some(Experience::From6));
+}
+
+#[test]
+fn a_title_is_suggested_only_as_far_as_it_is_surely_one() {
+    for (written, duty, title) in [
+        ("Blue Farm Insurance Agent", "Sold policies", Some("Insurance Agent")),
+        ("QXZ Claims Adjuster", "Settled claims", Some("Claims Adjuster")),
+        ("Blue Cross Electrician", "Wired shops", Some("Electrician")),
+        ("Growth Marketing Manager", "Ran campaigns", Some("Marketing Manager")),
+        ("Growth Marketing Manager", "Doubled the growth of sales", Some("Growth Marketing Manager")),
+        ("Senior Java Developer", "Wrote programs", Some("Senior Java Developer")),
+        ("Blue Farm Manager", "Ran a farm", Some("Farm Manager")),
+        ("Royal Cross Agent", "Sold policies", None),
+    ] {
+        let draft = draft(&format!("Experience\n{written}, 2019 - present\n- {duty}\nSkills\nExcel\n"));
+        assert_eq!(draft.latest_role.map(|role| role.value).as_deref(), title, "{written}");
+        assert_eq!(draft.own_title, title.unwrap_or_default(), "{written}");
+    }
+}
+
+#[test]
+fn the_latest_employer_is_among_those_to_hide_from() {
+    for (jobs, latest) in [
+        (
+            "Cook, Tarnbeck Inn Ltd, 2010 - 2015\nChef, Velmont Foods Ltd, 2015 - present",
+            &["Velmont Foods Ltd"][..],
+        ),
+        (
+            "Chef, Velmont Foods, 2015 - present\nCook, Tarnbeck Inn, 2020 - present",
+            &["Tarnbeck Inn", "Velmont Foods"],
+        ),
+        (
+            "Currently working with Velmont Foods as a chef.\nCook, Tarnbeck Inn Ltd, 2010 - 2015",
+            &["Tarnbeck Inn Ltd", "Velmont Foods"],
+        ),
+        ("Company: Velmont Foods\nDesignation: Chef\nDuration: 3 years", &["Velmont Foods"]),
+        (
+            "Velmont Engineers Ltd\nChef, Fine Dining\n2015 - present",
+            &["Fine Dining", "Velmont Engineers Ltd"],
+        ),
+    ] {
+        let mut found = draft(&format!("Experience\n{jobs}\nSkills\nExcel\n")).employers.latest;
+        found.sort();
+        assert_eq!(found, latest, "{jobs}");
+    }
+    let resume = json!({"basics": {"name": "Dana Sample"}, "work": [
+        {"name": "Tarnbeck Inn", "position": "Cook", "startDate": "2010-01", "endDate": "2015-05"},
+        {"name": "Velmont Foods", "position": "Chef", "startDate": "2015-06"},
+    ]});
+    assert_eq!(draft(&resume.to_string()).employers.latest, ["Velmont Foods"]);
 }
 
 #[test]
@@ -98,7 +149,7 @@ fn nothing_that_she_hid_in_her_cv_builder_is_read() {
             json!([{"name": "SQL"}, {key: value, "name": "COBOL", "level": 4}]);
         let draft = draft(&document.to_string());
         assert_eq!(
-            (draft.own_title.as_str(), &draft.employers[..]),
+            (draft.own_title.as_str(), &draft.employers.latest[..]),
             ("Accountant", &["Sample Works".to_owned()][..])
         );
         assert!(has(&draft, "sql") && has(&draft, "payroll"));

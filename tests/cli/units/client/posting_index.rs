@@ -85,7 +85,11 @@ impl Sample {
 
     fn holding(&mut self, field: &[SkillId]) -> Holding {
         let level = Level::try_from(self.of(&[1, 1, 3, 3, 5])).unwrap();
-        Holding::new(self.of(field), level, self.of(&[Tier::Claimed, Tier::Claimed, Tier::Claimed, Tier::Issuer]))
+        Holding::new(
+            self.of(field),
+            level,
+            self.of(&[Tier::Claimed, Tier::Claimed, Tier::Claimed, Tier::Issuer]),
+        )
     }
 
     fn region(&mut self) -> Option<Region> {

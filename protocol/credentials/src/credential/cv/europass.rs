@@ -60,8 +60,8 @@ impl Reading<'_> {
                     None => self.not_understood(own, &text(node)),
                 },
                 "DigitalSkill" => self.named(&text(node), own.to_owned(), &Stated::Nothing),
-                "OrganizationName" if parent == "EmployerHistory" => self.prose.add_employer(&text(node)),
-                "Name" if parent == "Employer" => self.prose.add_employer(&text(node)),
+                "OrganizationName" if parent == "EmployerHistory" => self.prose.add_employer(&text(node), ""),
+                "Name" if parent == "Employer" => self.prose.add_employer(&text(node), ""),
                 "DegreeName" => self.prose.degrees.push(text(node)),
                 "Title" if parent == "Education" => self.prose.degrees.push(text(node)),
                 _ if is_about_work(node) => self.prose.add_work(&text(node), own),
@@ -119,7 +119,7 @@ impl Review {
         self.offers.keywords.truncate(KEYWORD_OFFERS_MAX);
         self.unread.append(&mut printed.unread);
         // Only the page has the dates beside the titles.
-        if !self.employment.employers.is_empty() {
+        if !self.employment.employers.latest.is_empty() {
             printed.employment.employers = self.employment.employers;
         }
         (self.employment, self.education) = (printed.employment, printed.education.or(self.education));

@@ -13,7 +13,7 @@ impl Reading<'_> {
         let mut parts = text.trim_start_matches('\u{feff}').split('\u{c}');
         let [skills, positions, profile, certificates, languages, _, employers, education] =
             std::array::from_fn(|_| parts.next().unwrap_or_default());
-        employers.lines().for_each(|name| self.prose.add_employer(name));
+        employers.lines().for_each(|name| self.prose.add_employer(name, ""));
         self.prose.degrees.extend(education.lines().map(str::to_owned));
         self.prose.add_work(profile, "Profile.csv");
         self.prose.add_work(positions, "Positions.csv");

@@ -53,8 +53,8 @@ const PARTICULARS: [(&str, &str); 8] = [
 pub(super) struct Prose {
     pub text: String,
     pub origins: Vec<Origin>,
-    /// The employers, the latest first, and the entries of the education. Neither is in the text.
-    pub employers: Vec<String>,
+    /// The employers with their periods, and the entries of the education. Neither is in the text.
+    pub employers: Vec<(String, Option<Period>)>,
     pub degrees: Vec<String>,
     heading: &'static str,
 }
@@ -106,7 +106,7 @@ impl Prose {
                 self.add_work(&format!("{title} | {}", dates(job)), &format!("{path}.{key}"));
             }
             self.add_texts(job, &DESCRIPTIONS, &format!("{path}."));
-            texts(job, &EMPLOYERS).take(1).for_each(|(name, _)| self.add_employer(name));
+            texts(job, &EMPLOYERS).take(1).for_each(|(name, _)| self.add_employer(name, &dates(job)));
         }
         self.add_texts(document, &PROJECTS, "");
         for entry in EDUCATION.iter().flat_map(|path| values(document, path)) {
@@ -124,10 +124,10 @@ impl Prose {
         }
     }
 
-    pub fn add_employer(&mut self, name: &str) {
+    pub fn add_employer(&mut self, name: &str, dates: &str) {
         let name = shown(name.trim());
-        if !name.is_empty() && self.employers.len() < CV_TITLES_MAX && !self.employers.contains(&name) {
-            self.employers.push(name);
+        if !name.is_empty() && self.employers.len() < CV_TITLES_MAX {
+            self.employers.push((name, Period::of(dates)));
         }
     }
 
