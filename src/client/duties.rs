@@ -104,6 +104,7 @@ pub(crate) const DUTIES: &[Duty] = &[
     duty!("member roll" [Workspace] seconds(2), [Store] => |pass, state| pass.client.roll_pass(pass, state)),
     duty!("lifetimes" [Node, Workspace] seconds(3600), [] => |pass, state| pass.client.lifetimes().pass(pass, state)),
     duty!("hiring totals" [Workspace] seconds(2), [Store] => |pass, state| pass.client.hiring_totals_pass(state)),
+    duty!("held profiles" [Node, Workspace] seconds(5), [Store, Summaries] => |pass, state| pass.client.hub().held_pass(pass, state)),
     duty!("saved jobs" [Node, Workspace] seconds(2), [Store, Peers, Summaries] => |pass, state| pass.client.hiring().search_pass(pass, state)),
 ];
 

@@ -10,6 +10,7 @@ pub(crate) mod errand;
 pub(crate) mod exchange;
 pub(crate) mod gateway;
 pub(crate) mod health;
+mod held;
 #[doc(hidden)]
 pub mod hiring_contact;
 pub(crate) mod location;

@@ -284,6 +284,19 @@ impl Inquiries {
         self.0.numbered("inquiries", sql, [sent])
     }
 
+    /// Those that were sent in the last `ms`, the latest first. It decodes no earlier one but the last.
+    #[doc(hidden)]
+    pub fn sent_within(&self, ms: u64, now: Timestamp) -> Result<Vec<(u64, Thread)>, StoreError> {
+        let (sql, mut threads) = ("select number from inquiries where sent order by number desc", Vec::new());
+        for number in self.0.rows(sql, [], |row| row.get(0).map(super::natural))? {
+            let Some(thread) = self.get(number)?.filter(|thread| now.since_ms(thread.at) <= ms) else {
+                break;
+            };
+            threads.push((number, thread));
+        }
+        Ok(threads)
+    }
+
     /// The numbers of the inquiries for which a presentation is kept.
     #[doc(hidden)]
     pub fn presented_numbers(&self) -> Result<Vec<u64>, StoreError> {

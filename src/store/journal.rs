@@ -43,6 +43,9 @@ pub struct Journal {
     /// How many e-mails went to the address in the application.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub mails: Option<u32>,
+    /// Whether the candidate's hub has ceased to deliver the profile that the request was sent to.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_unpublished: bool,
 }
 
 impl Inquiries {

@@ -313,6 +313,18 @@ impl SavedJobs<'_> {
         self.0.column("select distinct view from job_matches", [])
     }
 
+    /// For each of those, the summary that expires first.
+    pub fn oldest_matches(&self) -> Result<Vec<Signed<Summary>>, StoreError> {
+        #[derive(Deserialize)]
+        struct Matched {
+            summary: Signed<Summary>,
+        }
+        let sql = "select value from job_matches where rowid in
+            (select id from (select rowid as id, min(expires) from job_matches group by view))";
+        let values: Vec<Vec<u8>> = self.0.rows(sql, [], |row| row.get(0))?;
+        values.iter().map(|value| Ok(decode::<Matched>(value, "job_matches")?.summary)).collect()
+    }
+
     /// When the next match expires.
     pub fn next_expiry(&self) -> Result<Option<Timestamp>, StoreError> {
         let sql = "select min(at) from

@@ -35,9 +35,12 @@ pub struct Listed {
     /// The credentials behind that, encoded, unless a conversation keeps them.
     #[serde(default, with = "wire::bytes", skip_serializing_if = "Vec::is_empty")]
     pub grounds: Vec<u8>,
-    /// The hub that keeps their profile, if that is for employers only.
+    /// The hub that keeps their profile, if they are a member.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub hub: Option<knackmesh_protocol::id::NodeId>,
+    /// Whether that profile is for employers only, so that no tombstone ends it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_restricted: bool,
 }
 
 impl Shortlist {

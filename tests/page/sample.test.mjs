@@ -178,8 +178,6 @@ test("a visitor contacts sample people, gets replies, and switches to the nurse,
   await until(page, page.getByRole("link", { name: "Interested 5" }));
   await menu(page, "Jobs");
   await page.getByRole("link", { name: "Hospice Nurse" }).click();
-  // A member's profile comes from her hub when it is asked, and not by gossip.
-  await Promise.all([page.waitForEvent("load"), page.getByRole("button", { name: "Search now" }).click()]);
   await until(page, page.locator("tbody .verifiers", { hasText: "palliative care" }));
 
   await banner(page).getByRole("link", { name: "Association’s site" }).click();

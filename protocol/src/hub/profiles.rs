@@ -12,6 +12,7 @@ use super::{
     storage::{Storage, StorageError},
 };
 use crate::{
+    id::Id,
     key::PublicKey,
     query::Query,
     ranking::{self, Ranker},
@@ -36,8 +37,13 @@ pub trait ProfileIndex {
         unseen: &BTreeSet<PublicKey>,
     ) -> Result<Best, StorageError>;
 
+    /// The id of the lease that it holds of a view.
+    fn lease(&self, view: &PublicKey) -> Option<Id>;
+
     /// Whether it holds a view's profile.
-    fn has(&self, view: &PublicKey) -> bool;
+    fn has(&self, view: &PublicKey) -> bool {
+        self.lease(view).is_some()
+    }
 
     /// How many profiles it holds.
     fn count(&self) -> usize;
@@ -98,8 +104,8 @@ impl ProfileIndex for Scan<'_> {
         Ok(Best { views, matched })
     }
 
-    fn has(&self, view: &PublicKey) -> bool {
-        self.leases.contains_key(view)
+    fn lease(&self, view: &PublicKey) -> Option<Id> {
+        self.leases.get(view).map(Signed::id)
     }
 
     fn count(&self) -> usize {

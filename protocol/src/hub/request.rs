@@ -230,6 +230,8 @@ pub enum Response {
     Found(Found),
     /// To [`Action::Scores`].
     Scores(Scores),
+    /// To [`Action::Outdated`]: the views of those leases.
+    Outdated(Vec<PublicKey>),
     /// How the signer's mailbox stands.
     Mailbox(Mailbox),
     /// Messages, oldest first.

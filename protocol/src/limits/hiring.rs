@@ -11,6 +11,8 @@ limits! {
     SAVED_JOB_PROFILES: usize = 100;
     /// How often a saved job asks the partners of the employer's hubs by itself.
     SAVED_JOB_PARTNERS_EVERY_MS: u64 = 3_600_000;
+    /// How often an employer's running home asks hubs whether the profiles in its lists still stand.
+    HELD_PROFILES_EVERY_MS: u64 = 60_000;
     /// Cards of one hub that a search lists.
     SEARCH_CARDS_PER_HUB_MAX: usize = 50;
     /// Hubs that one search asks for profiles at the same time.

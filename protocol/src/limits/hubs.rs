@@ -69,6 +69,8 @@ limits! {
     SENDER_TTL_MS: u64 = 2 * 24 * 3600 * 1000;
     /// Views whose summaries one order asks for.
     HUB_SUMMARIES_MAX: usize = 16;
+    /// Leases that one `outdated` order asks about.
+    HUB_OUTDATED_MAX: usize = 2000;
     /// Sealed requests that wait at a hub for one node.
     NODE_QUEUE_REQUESTS_MAX: usize = 2000;
     /// Their bytes.

@@ -13,6 +13,7 @@ use knackmesh_protocol::{
         signing::{Plan, Series},
         succession::Succession,
     },
+    id::Id,
     key::PublicKey,
     limits::{STANDBY_PROBE_MS, STANDBY_SILENCE_MS},
     query,
@@ -140,11 +141,19 @@ fn an_employer_with_a_new_key_gets_the_answers_of_a_hub_where_she_never_publishe
             .unwrap();
         assert_eq!(bench.read(&key(CLINIC), profiles(0, 1)), denied(Denial::NotMember));
         assert_eq!(scores(&mut bench, OTHER).held, 2 + u32::from(publishes));
-        [Action::Scores(search()), profiles(0, 1), profiles(1, 5), Action::Summaries(vec![view(1), view(5)])]
+        let tag = |view: PublicKey| {
+            let lease = bench.hub.profile(&bench.storage, bench.now, &view).unwrap();
+            (view, Tag::of(&lease.map_or(Id([0; 32]), |lease| lease.id())))
+        };
+        // The second is not her lease.
+        let outdated = Action::Outdated(vec![tag(view(1)), (view(2), tag(view(1)).1), tag(view(5))]);
+        let summaries = Action::Summaries(vec![view(1), view(5)]);
+        [Action::Scores(search()), profiles(0, 1), profiles(1, 5), summaries, outdated]
             .map(|action| bench.read(&key(NEW_KEY), action))
     };
     let hidden = answers(true);
     assert!(matches!(&hidden[1], Response::Found(found) if views(found) == [view(2)]), "{hidden:?}");
+    assert_eq!(hidden[4], Response::Outdated(vec![view(2), view(5)]));
     assert_eq!(hidden, answers(false));
 }
 

@@ -397,6 +397,7 @@ fn every_wire_type_is_as_the_schema_says() {
         status_lists(),
         Action::Fetch { member },
         Action::Summaries(vec![member]),
+        Action::Outdated(vec![(member, knackmesh_protocol::retrieval::Tag::of(&id))]),
         Action::Jobs(JobRequest::Board { after: Some(member) }),
         Action::Acknowledge { member, ids: vec![id] },
         Action::Deposit {
@@ -431,7 +432,7 @@ fn every_wire_type_is_as_the_schema_says() {
         best: vec![9, 8],
         limit_until: Some(start()),
     };
-    responses.push(Response::Scores(scores));
+    responses.extend([Response::Scores(scores), Response::Outdated(vec![member])]);
     bench
         .hub
         .choose_partner(&mut bench.storage, bench.now, address.clone(), "", Default::default())

@@ -21,7 +21,7 @@ use crate::{
     api::{
         ClaimRow, Error, QueryOrder,
         hiring::CountLeads,
-        hub::search::{Held, Subject},
+        hub::search::{Held, Holding, Subject},
         jobs::Advert,
         search::{
             ExplainResults, ListLeads, ListResults, RefreshResults, RememberAdvert,
@@ -176,8 +176,8 @@ impl Hiring<'_> {
         let filters = Find { advert: Advert::default(), ..find.clone() }.text(vocabulary);
         let first = holders.map(|holders| format!("{holders} {filters}"));
         let hubs = self.client.hub().search(Subject::Query { order: order.clone(), profiles, first }).await?;
-        let read = hubs.iter().flat_map(|answers| &answers.profiles).map(|profile| profile.0.body());
-        let read: Held = read.map(|profile| (profile.view(), profile.reach().node().clone())).collect();
+        let read = hubs.iter().flat_map(|answers| &answers.profiles).map(|profile| &profile.0);
+        let read: Held = read.map(|profile| (profile.body().view(), Holding::of(profile))).collect();
         let asked = ListResults { order, hubs, advert: find.job().cloned() };
         let listing = self.client.call(asked.clone()).await?;
         let mut held = self.presence(&listing).await?;
@@ -220,8 +220,9 @@ impl Hiring<'_> {
                 .parse::<PublicKey>()
                 .ok()
                 .and_then(|view| Some((view, findings.read.get(&view)?.clone())));
-            if let Some((view, hub)) = kept.filter(|_| presence != Presence::Erased) {
-                read.extend((is_due || self.client.hub().is_host(&hub)).then_some((view, hub)));
+            if let Some((view, one)) = kept.filter(|_| presence != Presence::Erased) {
+                let is_of_host = one.hub.as_ref().is_some_and(|hub| self.client.hub().is_host(hub));
+                read.extend((is_due || is_of_host).then_some((view, one)));
                 continue;
             }
             match presence {

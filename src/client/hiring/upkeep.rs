@@ -12,7 +12,10 @@ use crate::{
     api::{
         Error,
         hiring::{SavedJob, SearchJob, TendJobs, methods::Activity},
-        hub::{GetReadable, search::Subject},
+        hub::{
+            GetReadable,
+            search::{HubAnswers, Subject},
+        },
         search::RefreshProofs,
     },
     duties::Pass,
@@ -45,6 +48,7 @@ pub struct Schedule {
     /// The same at the last search, with its time.
     searched: Option<(u64, Instant)>,
     asked_network: Option<Instant>,
+    shown_again: u64,
     /// In a workspace, the count of its hub's news and the open jobs at that time, and whether they are still the same.
     covered: (u64, Vec<u64>),
     is_covered: bool,
@@ -65,6 +69,9 @@ impl Schedule {
     }
 
     pub fn due(&mut self, activity: &Activity, now: Instant) -> Option<Scope> {
+        if std::mem::replace(&mut self.shown_again, activity.shown_again) != activity.shown_again {
+            self.asked_network = None;
+        }
         let is_quiet = std::mem::replace(&mut self.admitted, activity.admitted) == activity.admitted;
         let has_news = self.searched.is_none_or(|(admitted, at)| {
             admitted != activity.admitted && (is_quiet || now.duration_since(at) >= DEBOUNCE_MAX)
@@ -142,15 +149,27 @@ impl Hiring<'_> {
         Ok(())
     }
 
+    /// Scores the later profiles of some of a job's matches.
+    pub(crate) async fn rescore(self, number: u64, answers: HubAnswers) -> Result<SavedJob, Error> {
+        let search = SearchJob { number, is_local: true, hubs: Some(answers), only_news: None };
+        match &self.client.tenancy {
+            Some(tenancy) => self.score_in_turn(search, tenancy).await,
+            None => self.update_matches(search).await,
+        }
+    }
+
     /// Only the scoring waits for a turn, so that a slow server holds up no other workspace.
     async fn search_in_turn(self, number: u64, tenancy: &Tenancy) -> Result<SavedJob, Error> {
         // First, so that a status list that is fetched unchanged changes no score.
-        let refresh = RefreshProofs { job: Some(number) };
-        self.client.call(refresh.clone()).await?;
+        self.client.call(RefreshProofs { job: Some(number) }).await?;
         let hubs = self.client.hub().search(Subject::SavedJob { number, at_once: false }).await?;
-        let search = SearchJob { number, is_local: false, hubs, only_news: None };
+        self.score_in_turn(SearchJob { number, is_local: false, hubs, only_news: None }, tenancy).await
+    }
+
+    async fn score_in_turn(self, search: SearchJob, tenancy: &Tenancy) -> Result<SavedJob, Error> {
+        let number = search.number;
         let job = tenancy.in_turn(self.client.call(search)).await?;
-        match self.client.call(refresh).await? {
+        match self.client.call(RefreshProofs { job: Some(number) }).await? {
             true => {
                 let local = SearchJob { number, is_local: true, hubs: None, only_news: None };
                 tenancy.in_turn(self.client.call(local)).await

@@ -16,7 +16,7 @@ use super::{Hubs, outbox::NodeRequest};
 use crate::api::{
     Error,
     carried::Cbor,
-    hub::moves::UnconfirmedMove,
+    hub::{moves::UnconfirmedMove, search::Holding},
     inquiry::{ConfirmMove, FollowSummaries, ListUnconfirmedMoves, ListViewsAtHub},
 };
 
@@ -68,7 +68,8 @@ impl Hubs<'_> {
             return Ok(());
         }
         if let Some(reader) = self.as_reader().await? {
-            let held = views.iter().map(|view| (*view, silent.clone())).collect();
+            let held =
+                views.iter().map(|view| (*view, Holding { hub: Some(silent.clone()), tag: None })).collect();
             let moved = self.look_elsewhere(&reader, &held).await;
             for some in moved.chunks(HUB_SUMMARIES_MAX) {
                 let summaries = some.iter().map(|one| Envelope(one.encode())).collect();

@@ -1,9 +1,6 @@
 //! Reading the profiles that hubs keep for employers: at the employer's hubs, and at all hubs that these follow.
 
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    time::Duration,
-};
+use std::{collections::BTreeSet, time::Duration};
 
 use futures::future::join_all;
 use knackmesh_protocol::{
@@ -12,8 +9,8 @@ use knackmesh_protocol::{
         request::{Action, Found, Response, Scores, Search},
     },
     id::NodeId,
-    key::{PublicKey, SecretKey},
-    limits::{HUB_SILENT_WAIT_MS, HUB_SUMMARIES_MAX, HUBS_ASKED_AT_ONCE},
+    key::SecretKey,
+    limits::{HUB_SILENT_WAIT_MS, HUBS_ASKED_AT_ONCE},
     peer::{Rounds, delivered_by, points_of},
     signed::Signed,
     summary::Summary,
@@ -22,7 +19,7 @@ use knackmesh_protocol::{
 };
 use tokio::{
     sync::Semaphore,
-    time::{Instant, timeout, timeout_at},
+    time::{Instant, timeout},
 };
 use tracing::debug;
 
@@ -31,16 +28,13 @@ use crate::{
     api::{
         Error,
         hub::{
-            ForgetUnreadable, GetReadable, HubNote,
-            search::{Held, HubOutcome, Readable},
+            GetReadable, HubNote,
+            search::{HubOutcome, Readable},
         },
     },
     clock::now,
     taxonomies,
 };
-
-/// How long a hub has to say whether some profiles still stand.
-const LOOK_UP_WAIT: Duration = Duration::from_secs(3);
 
 /// A hub that may have profiles for this employer.
 pub(super) struct Source {
@@ -78,16 +72,6 @@ pub(super) struct Reading {
     pub has_more: bool,
 }
 
-/// What hubs say of profiles that lists hold.
-#[derive(Default)]
-pub(crate) struct Checked {
-    /// As they stand now.
-    pub profiles: Vec<Signed<Summary>>,
-    pub gone: Vec<PublicKey>,
-    /// Their hubs did not say.
-    pub unchecked: Vec<PublicKey>,
-}
-
 impl Source {
     pub fn patience(&self, usual: Duration) -> Duration {
         if self.was_silent { usual.min(Duration::from_millis(HUB_SILENT_WAIT_MS)) } else { usual }
@@ -118,7 +102,7 @@ impl Hubs<'_> {
         })
     }
 
-    async fn ask_source(
+    pub(super) async fn ask_source(
         &self,
         reader: &Reader,
         source: &Source,
@@ -258,78 +242,8 @@ impl Hubs<'_> {
         reading.has_more |= rounds.has_more();
     }
 
-    fn delivered(&self, hub: &NodeId, found: &Found) -> Vec<Signed<Summary>> {
+    pub(super) fn delivered(&self, hub: &NodeId, found: &Found) -> Vec<Signed<Summary>> {
         delivered_by(hub, found, self.is_host(hub), now())
-    }
-
-    /// What one hub has of some views, and those of them that it has said nothing certain about.
-    async fn look_up_at(
-        &self,
-        reader: &Reader,
-        source: &Source,
-        views: Vec<PublicKey>,
-    ) -> (Vec<Signed<Summary>>, Vec<PublicKey>) {
-        let (mut profiles, mut unchecked, mut has_failed) = (Vec::new(), Vec::new(), false);
-        for some in views.chunks(HUB_SUMMARIES_MAX) {
-            let mut is_certain = false;
-            if !has_failed {
-                let action = Action::Summaries(some.to_vec());
-                match self.ask_source(reader, source, action, source.patience(LOOK_UP_WAIT)).await {
-                    Ok(Response::Found(found)) => {
-                        is_certain = found.complete && found.limit_until.is_none();
-                        let delivered = self.delivered(&source.hub.node, &found);
-                        profiles
-                            .extend(delivered.into_iter().filter(|one| some.contains(&one.body().view())));
-                    }
-                    _ => has_failed = true,
-                }
-            }
-            unchecked.extend(some.iter().copied().filter(|_| !is_certain));
-        }
-        (profiles, unchecked)
-    }
-
-    /// Asks all hubs but their own for people who may have moved.
-    pub(super) async fn look_elsewhere(&self, reader: &Reader, held: &Held) -> Vec<Signed<Summary>> {
-        let mut asked = Vec::new();
-        for source in &reader.sources {
-            let views =
-                held.iter().filter(|(_, hub)| **hub != source.hub.node).map(|(view, _)| *view).collect();
-            asked.push(self.look_up_at(reader, source, views));
-        }
-        join_all(asked).await.into_iter().flat_map(|(profiles, _)| profiles).collect()
-    }
-
-    /// Asks their hubs for some profiles, and takes those who are gone out of all lists.
-    pub(super) async fn check_with(&self, reader: &Reader, mut held: Held) -> Result<Checked, Error> {
-        let (mut checked, mut asked, mut by_hub) = (Checked::default(), Vec::new(), BTreeMap::new());
-        for (view, hub) in &held {
-            by_hub.entry(hub.clone()).or_insert_with(Vec::new).push(*view);
-        }
-        for source in &reader.sources {
-            asked.push(self.look_up_at(reader, source, by_hub.remove(&source.hub.node).unwrap_or_default()));
-        }
-        checked.unchecked.extend(by_hub.into_values().flatten());
-        for (profiles, unchecked) in join_all(asked).await {
-            checked.profiles.extend(profiles);
-            checked.unchecked.extend(unchecked);
-        }
-        let standing = BTreeSet::from_iter(checked.profiles.iter().map(|one| one.body().view()));
-        checked.unchecked.retain(|view| !standing.contains(view));
-        let unchecked = BTreeSet::from_iter(checked.unchecked.iter().copied());
-        held.retain(|view, _| !standing.contains(view) && !unchecked.contains(view));
-        if !held.is_empty() {
-            // A move must not cost the recruiter her notes.
-            let moved =
-                timeout_at(Instant::now() + LOOK_UP_WAIT * 2, self.look_elsewhere(reader, &held)).await;
-            for profile in moved.unwrap_or_default() {
-                held.remove(&profile.body().view());
-                checked.profiles.push(profile);
-            }
-            checked.gone = held.into_keys().collect();
-            self.client.call(ForgetUnreadable(checked.gone.clone())).await?;
-        }
-        Ok(checked)
     }
 
     /// `None` for a home that is no employer at any hub.
@@ -337,15 +251,6 @@ impl Hubs<'_> {
         match self.client.call(GetReadable {}).await? {
             Some(readable) => self.reader(readable, self.connected().await).map(Some),
             None => Ok(None),
-        }
-    }
-
-    /// The same as [`Hubs::check_with`], outside a search.
-    pub(crate) async fn check_profiles(&self, held: Held) -> Result<Checked, Error> {
-        let reader = if held.is_empty() { None } else { self.as_reader().await? };
-        match reader {
-            Some(reader) => self.check_with(&reader, held).await,
-            None => Ok(Checked { unchecked: held.into_keys().collect(), ..Checked::default() }),
         }
     }
 }

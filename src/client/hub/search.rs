@@ -83,7 +83,7 @@ impl Hubs<'_> {
             answers.skipped = skipped;
             // A saved job's matches that are not among the best this time may be gone, or only overtaken.
             reader.sources.retain(|_| readers.next().unwrap_or(false));
-            answers.profiles.extend(errand.check_with(&reader, held).await?.profiles.into_iter().map(Cbor));
+            errand.check_with(&reader, held).await?;
         }
         errand.save_notes(errand.take_notes()).await;
         Ok(Some(answers))

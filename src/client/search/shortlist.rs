@@ -14,7 +14,8 @@ impl Search<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn shortlist(&self) -> Result<Vec<ListedRow>, Error> {
-        self.client.hub().check_profiles(self.client.call(ListHeldProfiles {}).await?).await?;
+        let held = self.client.call(ListHeldProfiles { only_shortlist: true }).await?;
+        self.client.hub().check_profiles(held).await?;
         self.client.call(RefreshShortlist {}).await?;
         self.client.call(ListShortlist {}).await
     }

@@ -13,7 +13,7 @@ use tracing::debug;
 use super::{Tenancy, Workspace};
 use crate::api::{
     Error,
-    hub::{FindUnreadable, FindWithdrawn, ListHeldAmong},
+    hub::{FindWithdrawn, ListHeldProfiles},
     inquiry::{EraseMember, ForgetWithdrawn, ListFoundViews},
     issuer::FindInRegister,
     workspace::{SettleErasedMembers, SettleLookups},
@@ -66,19 +66,13 @@ impl Workspace<'_> {
 
     async fn forget_withdrawn(&self, tenancy: &Tenancy) -> Result<(), Error> {
         let found = self.client.call(ListFoundViews {}).await?;
-        if found.is_empty() {
-            return Ok(());
+        if !found.is_empty() {
+            let withdrawn = tenancy.hub().call(FindWithdrawn(found)).await?;
+            self.client.call(ForgetWithdrawn(withdrawn)).await?;
         }
-        let withdrawn = tenancy.hub().call(FindWithdrawn(found.clone())).await?;
-        self.client.call(ForgetWithdrawn(withdrawn)).await?;
         // Whoever hides from this employer goes in the same moment as whoever withdraws.
-        let root = self.client.home()?.keys()?.root.public();
-        let unreadable = tenancy.hub().call(FindUnreadable { root, views: found }).await?;
-        if unreadable.is_empty() {
-            return Ok(());
-        }
-        let mut held = self.client.call(ListHeldAmong(unreadable)).await?;
-        held.retain(|_, hub| tenancy.is_host(hub));
+        let mut held = self.client.call(ListHeldProfiles { only_shortlist: false }).await?;
+        held.retain(|_, one| one.hub.as_ref().is_some_and(|hub| tenancy.is_host(hub)));
         self.client.hub().check_profiles(held).await.map(drop)
     }
 }

@@ -8,6 +8,7 @@ use std::{
 use knackmesh_protocol::{
     growth::Holding,
     key::PublicKey,
+    signed::Signed,
     skill::{Level, SkillId, Tier},
     summary::Summary,
     vocabulary::licence,
@@ -161,20 +162,25 @@ impl<'a> Comparison<'a> {
         } else {
             None
         };
-        let summary = match (&kept, retained(one)) {
-            (Some(kept), _) => Some(kept.summary.body().clone()),
-            (None, Some(inquiry)) => self.home.thread(inquiry)?.summary.map(|summary| summary.body().clone()),
-            (None, None) => None,
+        let (summary, is_unpublished) = match (&kept, retained(one)) {
+            (Some(kept), _) => (Some(kept.summary.clone()), false),
+            (None, Some(inquiry)) => (
+                self.home.thread(inquiry)?.summary.map(|summary| *summary),
+                self.home.store.inquiries.journal(inquiry)?.is_unpublished,
+            ),
+            (None, None) => (None, false),
         };
         // A tombstone is of what she published for everybody before.
-        let is_restricted = kept.as_ref().is_some_and(|kept| kept.summary.is_restricted());
+        let has_withdrawn = |summary: &Signed<Summary>| {
+            is_unpublished || (!summary.is_restricted() && (self.has_withdrawn)(&summary.body().view()))
+        };
         // With a yes or an application, the profile may be kept for the retention period.
-        let may_show = |summary: &Summary| {
+        let may_show = |summary: &Signed<Summary>| {
             entry.was_accepted
                 || one.state == CandidateState::Applied
-                || (summary.is_current(now()) && (is_restricted || !(self.has_withdrawn)(&summary.view())))
+                || (summary.body().is_current(now()) && !has_withdrawn(summary))
         };
-        Ok(summary.filter(may_show).map(|summary| (summary, kept)))
+        Ok(summary.filter(may_show).map(|summary| (summary.body().clone(), kept)))
     }
 
     fn claims(

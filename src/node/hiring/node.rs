@@ -85,6 +85,13 @@ impl Node {
         self.update_matches(number, None, None, index).map(drop)
     }
 
+    /// Has the job's next search ask all hubs, and soon: somebody whom it has dropped may be a match again.
+    pub(crate) fn ask_hubs_again(&mut self, number: u64) -> Result<(), Error> {
+        self.job_news.shown_again += 1;
+        self.post.exchange.note_summary();
+        self.own.make_partners_due(number)
+    }
+
     pub(crate) fn job_specification(&self, number: u64) -> Result<Specification, Error> {
         let JobQueries { anywhere, nearby, .. } = self.job_queries(number)?;
         Ok(Specification::leads_only(nearby.unwrap_or(anywhere), LEADS, DEADLINE_MS))
@@ -178,6 +185,10 @@ impl Node {
         let mut answers = hubs.map_or_else(|| self.own.no_answers(number), Ok)?;
         let profiles = answers.profiles.drain(..).map(|Cbor(profile)| profile).collect();
         let profiles = self.peer.believed_profiles(now(), profiles);
+        // The store's changes are muted below, and these must be checked at their hubs from now on.
+        if !profiles.is_empty() {
+            self.post.exchange.note_summary();
+        }
         // The matches depend on what hubs have delivered, too.
         if let Some(version) = index.as_mut().and_then(|index| index.version.as_mut()) {
             let mut ids = Vec::from_iter(profiles.iter().map(Signed::id));
@@ -266,7 +277,13 @@ impl Node {
         self.job_news.keep_only(&open_jobs);
         let next_expiry =
             store.saved_jobs().next_expiry()?.filter(|_| !store.is_read_only()).map(|at| time.on_clock(at));
-        Ok(Activity { open_jobs, admitted, is_connected, next_expiry })
+        Ok(Activity {
+            open_jobs,
+            admitted,
+            shown_again: self.job_news.shown_again,
+            is_connected,
+            next_expiry,
+        })
     }
 
     /// Counts an arriving summary, and deletes a withdrawn one from all jobs and the last query. If the disk refuses, the next search does.

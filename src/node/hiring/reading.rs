@@ -46,8 +46,14 @@ impl OpenHome {
         Ok(!self.open_record(number)?.reading.partners_asked.is_some_and(is_recent))
     }
 
+    pub(super) fn make_partners_due(&self, number: u64) -> Result<(), Error> {
+        let mut record = self.open_record(number)?;
+        record.reading.partners_asked = None;
+        self.put_record(number, &record)
+    }
+
     /// For a search that asks nobody: it has skipped the hubs of the last one.
-    pub(super) fn no_answers(&self, number: u64) -> Result<HubAnswers, Error> {
+    pub(crate) fn no_answers(&self, number: u64) -> Result<HubAnswers, Error> {
         let skipped = self.open_record(number)?.reading.hubs.into_iter().map(|hub| hub.node).collect();
         Ok(HubAnswers { skipped, ..HubAnswers::default() })
     }

@@ -11,6 +11,7 @@ mod errands;
 pub(crate) mod exchange;
 pub(crate) mod feeds;
 pub(crate) mod forwarding;
+pub(crate) mod held;
 pub(crate) mod hidden;
 pub(crate) mod inbox;
 pub(crate) mod indexing;

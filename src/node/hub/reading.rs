@@ -1,10 +1,9 @@
-//! What an employer's home knows about reading profiles at hubs: which hubs to ask, and whose profiles its lists hold.
+//! What an employer's home knows about reading profiles at hubs: which hubs to ask, and which have failed.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh_protocol::{
     id::NodeId,
-    key::PublicKey,
     limits::{HUB_SILENCE_MS, SEARCH_CARDS_PER_HUB_MAX},
     signed::Signed,
     summary::Summary,
@@ -17,27 +16,14 @@ use crate::{
         hub::{
             OwnHubs,
             membership::label_of,
-            search::{Held, HubOutcome, HubSearch, Readable},
+            search::{HubOutcome, HubSearch, Readable},
         },
         search::cards::{CardRow, HubCards},
     },
     clock::now,
     open_home::OpenHome,
-    store::{Listed, StoreError, records},
+    store::{StoreError, records},
 };
-
-/// Above every sequence, and still no erasure.
-const ANY_SEQUENCE: u64 = u64::MAX - 1;
-
-/// The hub that alone knows whether a profile still stands. No tombstone tells of a restricted one.
-pub(crate) fn keeper_of(summary: &Signed<Summary>) -> Option<NodeId> {
-    summary.is_restricted().then(|| summary.body().reach().node().clone())
-}
-
-pub(crate) fn held_among<'a>(summaries: impl IntoIterator<Item = &'a Signed<Summary>>) -> Held {
-    let current = summaries.into_iter().filter(|one| one.body().is_current(now()));
-    current.filter_map(|one| Some((one.body().view(), keeper_of(one)?))).collect()
-}
 
 #[knackmesh_macros::operations]
 impl OpenHome {
@@ -112,44 +98,6 @@ impl OpenHome {
             tracing::debug!(%error, "the next search tells again who sees it");
         }
         true
-    }
-
-    /// The profiles for employers in the last query and on the shortlist.
-    #[operation(name = ListHeldProfiles, Computer, role = Recruiter)]
-    pub(crate) fn held_profiles(&self) -> Result<Held, Error> {
-        let mut held = held_among(&self.queried_summaries()?);
-        let listed = self.store.shortlist.all(now())?.into_iter().map(|(_, listed)| listed);
-        let standing = listed.filter(|listed| listed.published_until > now());
-        held.extend(standing.filter_map(|listed| Some((listed.view, listed.hub?))));
-        Ok(held)
-    }
-
-    /// Those of `views` that a list holds as profiles for employers.
-    #[operation(name = ListHeldAmong, tuple, Computer, Internal)]
-    pub(crate) fn held_profiles_among(&self, views: &[PublicKey]) -> Result<Held, Error> {
-        let (jobs, mut held) = (self.store.saved_jobs(), self.held_profiles()?);
-        let views = BTreeSet::from_iter(views.iter().copied());
-        held.retain(|view, _| views.contains(view));
-        for job in jobs.numbers(false)? {
-            for head in jobs.match_heads(job, now())? {
-                if head.view.parse::<PublicKey>().is_ok_and(|view| views.contains(&view)) {
-                    let matched = jobs.matched(job, &head.view)?;
-                    held.extend(held_among(matched.as_ref().map(|one| &one.summary)));
-                }
-            }
-        }
-        Ok(held)
-    }
-
-    /// Takes people whom no hub delivers any more out of all lists. Whether they withdrew or hide, nobody here can tell.
-    #[operation(tuple, Computer, role = Recruiter)]
-    pub(crate) fn forget_unreadable(&mut self, views: &[PublicKey]) -> Result<(), Error> {
-        for (_, listed) in self.store.shortlist.all(now())? {
-            if listed.hub.is_some() && listed.published_until > now() && views.contains(&listed.view) {
-                self.store.shortlist.put(&Listed { published_until: now(), ..listed })?;
-            }
-        }
-        Ok(self.forget_withdrawn(&Vec::from_iter(views.iter().map(|view| (*view, ANY_SEQUENCE))))?)
     }
 
     /// The cards of a search by their hubs, without those of hubs whose profiles it has read.

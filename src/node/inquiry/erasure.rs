@@ -161,7 +161,7 @@ impl OpenHome {
         // A shortlist entry has no sequence. Whether a profile for employers stands is asked separately.
         if !withdrawn.is_empty() {
             let listed = self.store.shortlist.all(now())?.into_iter();
-            later.extend(listed.filter_map(|(_, listed)| listed.hub.map(|_| listed.view)));
+            later.extend(listed.filter_map(|(_, listed)| listed.is_restricted.then_some(listed.view)));
         }
         withdrawn.retain(|(view, _)| !later.contains(view));
         self.forget_withdrawn(&withdrawn)

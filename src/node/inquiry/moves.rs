@@ -126,10 +126,15 @@ impl OpenHome {
     pub(crate) fn follow_summaries(&mut self, found: &Cbor<Found>) -> Result<(), Error> {
         for envelope in found.0.summaries.iter().take(HUB_SUMMARIES_MAX) {
             let Ok(summary) = Signed::<Summary>::decode(&envelope.0) else { continue };
-            for route in self.store.inquiries.routes_to_view(&summary.body().view())? {
-                if let Some((number, thread)) = self.store.inquiries.of_inquiry(route.inquiry)? {
-                    self.update_route(number, &thread, Some(summary.body()))?;
-                }
+            self.follow_summary(summary.body())?;
+        }
+        Ok(())
+    }
+
+    pub(crate) fn follow_summary(&mut self, summary: &Summary) -> Result<(), Error> {
+        for route in self.store.inquiries.routes_to_view(&summary.view())? {
+            if let Some((number, thread)) = self.store.inquiries.of_inquiry(route.inquiry)? {
+                self.update_route(number, &thread, Some(summary))?;
             }
         }
         Ok(())

@@ -114,6 +114,7 @@ pub struct Node {
     pub(crate) remember_at: Option<Instant>,
     pub(crate) searches: u64,
     pub(crate) job_news: crate::hiring::node::job_news::JobNews,
+    pub(crate) held: crate::hub::node::held::HeldProfiles,
     pub(crate) workers: nominations::Workers,
     /// What the holder did and is not durable yet: nothing that follows it may leave before.
     pub(crate) unkept: Vec<Change>,
@@ -199,6 +200,7 @@ impl Node {
             remember_at: Some(Instant::now() + joining::REMEMBER_SOON),
             searches: 0,
             job_news: Default::default(),
+            held: Default::default(),
             workers: Default::default(),
             unkept: Vec::new(),
             unsaved_series: None,

@@ -52,7 +52,7 @@ impl Node {
         let row = |(number, listed): (u64, Listed)| {
             let asked = threads.iter().filter(|(_, thread)| thread.inquiry.body().view() == listed.view);
             let found = self.own.reverified(&listed, asked, self.shelf.summary(&listed.view).as_ref())?;
-            let has_withdrawn = listed.hub.is_none() && self.peer.has_withdrawn(&listed.view);
+            let has_withdrawn = !listed.is_restricted && self.peer.has_withdrawn(&listed.view);
             let stands = listed.published_until > now() && !has_withdrawn;
             Ok(row_of(number, listed, found, stands))
         };

@@ -1,6 +1,8 @@
 //! The shortlist: people who were verified or accepted an inquiry, until the end of what was undertaken towards them.
 
-use knackmesh_protocol::{signed::Signed, skill::Tier, summary::Summary, time::Timestamp, wire};
+use knackmesh_protocol::{
+    hub::series::hub_of, signed::Signed, skill::Tier, summary::Summary, time::Timestamp, wire,
+};
 
 use super::verdicts::Grounds;
 use crate::{
@@ -188,8 +190,9 @@ impl OpenHome {
         let (view, published_until) =
             (summary.body().view(), if is_application { until } else { summary.body().expires() });
         let (keeps_note, note) = (note.is_none(), note.unwrap_or_default());
-        let hub = crate::hub::reading::keeper_of(summary).filter(|_| !is_application);
+        let hub = hub_of(summary.body()).filter(|_| !is_application).cloned();
         let mut listed = Listed {
+            is_restricted: hub.is_some() && summary.is_restricted(),
             hub,
             holder,
             view,
@@ -215,6 +218,34 @@ impl OpenHome {
         }
         self.store.shortlist.put(&listed)?;
         Ok(listed)
+    }
+
+    /// Lets the entries of members follow what these publish now.
+    pub(crate) fn follow_on_shortlist(&self, profiles: &[Signed<Summary>]) -> Result<(), StoreError> {
+        let of_conversations = self.store.shortlist.followed()?;
+        for (number, listed) in self.store.shortlist.all(now())? {
+            let Some(profile) = profiles.iter().find(|one| one.body().view() == listed.view) else {
+                continue;
+            };
+            let is_of_search = !of_conversations.contains_key(&number);
+            // An applicant's entry does not depend on what she publishes.
+            if listed.hub.is_none() && !is_of_search {
+                continue;
+            }
+            let mut later = Listed {
+                hub: hub_of(profile.body()).cloned(),
+                is_restricted: profile.is_restricted(),
+                published_until: profile.body().expires(),
+                ..listed.clone()
+            };
+            if is_of_search && Grounds::of(&listed).is_none_or(|grounds| grounds.is_substitute) {
+                later.grounds = wire::encode(&Grounds::substitute(profile.body()));
+            }
+            if later != listed {
+                self.store.shortlist.put(&later)?;
+            }
+        }
+        Ok(())
     }
 
     /// All that the score of a result was made from.

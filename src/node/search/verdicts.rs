@@ -46,6 +46,9 @@ pub(super) struct Grounds {
     /// Published proofs, each with its claims.
     published: Vec<(String, Vec<SkillId>)>,
     presented: Option<Presented>,
+    /// An earlier release kept none, so these are the proofs that its holder has published last.
+    #[serde(default)]
+    pub is_substitute: bool,
 }
 
 impl Presented {
@@ -61,16 +64,28 @@ impl Grounds {
             let claims = content.claims().iter().filter(|claim| claim.proof() == Some(at));
             (text.clone(), claims.map(|claim| claim.skill().clone()).collect())
         };
-        Grounds { published: content.proofs().iter().enumerate().map(with_claims).collect(), presented }
+        Grounds {
+            published: content.proofs().iter().enumerate().map(with_claims).collect(),
+            presented,
+            is_substitute: false,
+        }
     }
 
     pub fn of(listed: &Listed) -> Option<Grounds> {
         wire::decode_kept(&listed.grounds).ok()
     }
 
-    /// For an entry that keeps none: the proofs that its holder publishes now.
-    fn published_in(current: Option<&Signed<Summary>>) -> Grounds {
-        current.map(|summary| Grounds::new(summary.body(), None)).unwrap_or_default()
+    pub fn substitute(summary: &Summary) -> Grounds {
+        Grounds { is_substitute: true, ..Grounds::new(summary, None) }
+    }
+
+    /// What an entry is judged by. `current` is its holder's summary, if the index has it.
+    fn for_entry(listed: &Listed, current: Option<&Signed<Summary>>) -> Grounds {
+        match (Grounds::of(listed), current) {
+            (Some(kept), _) if !kept.is_substitute => kept,
+            (_, Some(summary)) => Grounds::substitute(summary.body()),
+            (kept, None) => kept.unwrap_or(Grounds { is_substitute: true, ..Grounds::default() }),
+        }
     }
 
     fn credentials(&self) -> impl Iterator<Item = Credential> {
@@ -221,10 +236,11 @@ impl OpenHome {
         found: FoundRow,
         current: Option<&Signed<Summary>>,
     ) -> Result<FoundRow, Error> {
-        if let Some(grounds) = Grounds::of(listed) {
+        let grounds = Grounds::for_entry(listed, current);
+        if !grounds.is_substitute {
             return self.by_grounds(listed, found, grounds);
         }
-        let (mut found, grounds) = (self.without_grounds(listed, found)?, Grounds::published_in(current));
+        let mut found = self.without_grounds(listed, found)?;
         // Only a presentation has left checks.
         let is_published = |one: &SkillRow| {
             found.checks.is_empty() || grounds.published.iter().any(|(_, skills)| skills.contains(&one.skill))
@@ -241,7 +257,7 @@ impl OpenHome {
         &self,
         listed: &Listed,
         mut found: FoundRow,
-        Grounds { published, presented }: Grounds,
+        Grounds { published, presented, .. }: Grounds,
     ) -> Result<FoundRow, Error> {
         let trust = &self.trust.for_candidates;
         // Each proven skill, and whether its issuer is recognised for it.
@@ -311,9 +327,7 @@ impl OpenHome {
         &self,
         current: impl Fn(&PublicKey) -> Option<Signed<Summary>>,
     ) -> Result<Vec<Credential>, Error> {
-        let of = |(_, listed): &(u64, Listed)| {
-            Grounds::of(listed).unwrap_or_else(|| Grounds::published_in(current(&listed.view).as_ref()))
-        };
+        let of = |(_, listed): &(u64, Listed)| Grounds::for_entry(listed, current(&listed.view).as_ref());
         let grounds = Vec::from_iter(self.store.shortlist.all(now())?.iter().map(of));
         Ok(with_distinct_lists(grounds.iter().flat_map(Grounds::credentials)))
     }

@@ -115,9 +115,7 @@ fn a_profile_is_hidden_and_reports_cross_without_their_reporter() {
     sam.follow("Reports").sees("Passed on by Sample Guild").follow("Review").sees("A copied profile.");
     sam.sees("Remove the member").tick("No action").press("Decide");
     olga.press("Undo");
-    // A saved job has her again from its next search of the partner.
-    assert!(finds_her()[1]);
-    desk.go(&matches).press("Search now").sees(&number);
+    assert_eq!(finds_her(), [true; 2]);
     olga.follow("Reports").follow("Review").tick("No action").press("Decide");
 
     desk.go(&matches).press("Contact").press("Send to 1 person");

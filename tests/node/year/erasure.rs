@@ -344,10 +344,6 @@ impl Scene {
     /// `unlinked` are further markers that stay in a workspace's files, and on no page.
     fn assert_only_what_was_named_stays(&mut self, unlinked: &[(&str, &str)]) {
         settle();
-        assert!(self.employers_with_her_claim().iter().all(|place| place == CLINIC));
-        // A partner's employer learns of it when its saved job next asks her hub.
-        world::sleep(Duration::from_millis(knackmesh_protocol::limits::SAVED_JOB_PARTNERS_EVERY_MS));
-        settle();
         let own_address = address(HER);
         let registered =
             [(LISTED, GUILD), (own_address.as_str(), GUILD), (GRADUATE[0], COLLEGE), (GRADUATE[1], COLLEGE)];

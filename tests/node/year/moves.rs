@@ -78,6 +78,9 @@ fn members_go_on_with_their_phones_after_their_hub_has_ended() {
     desk.follow("Messages").follow(&name(ELECTRICIAN)).fill("Your message", "Tuesday?").press("Send");
     // The job keeps the matches of a hub that is silent.
     desk.go(&format!("{WORK}/hire/2")).press("Contact").press("Send to 1 person");
+    // Only that hub had their profiles, so a new job says whom it lacks.
+    save_job(&mut desk, "School Cook", "use cooking techniques");
+    desk.sees("Matches 0").sees("Sample South did not answer");
     world::sleep(world::DAY / 3);
 
     // She stays hidden, so only her change of address can tell the recruiter where she is.

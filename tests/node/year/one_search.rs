@@ -339,8 +339,33 @@ fn a_workspace_reads_at_a_partner_and_a_joined_hub_and_keeps_a_silent_hubs_match
 
     union.up_with(&[]);
     at_partner.json(&["withdraw", "--yes"]);
-    world::sleep(Duration::from_secs(2 * 3600));
-    // Partners are asked hourly.
+    settle();
     desk.go(&job).sees("Matches 1");
-    assert!(!desk.text().contains("did not answer"));
+    world::sleep(Duration::from_secs(2 * 3600));
+    // Partners are searched hourly.
+    assert!(!desk.go(&job).text().contains("did not answer"));
+}
+
+#[test]
+#[virtual_time]
+fn an_own_node_follows_its_matches_and_ceases_to_show_those_it_has_contacted() {
+    let hub = hubs::plain(0, "Sample Guild");
+    let [changes, withdraws, hides] = [(); 3].map(|()| member(&hub, &[&LEEDS[..], &SENIOR].concat()));
+    let mut works = employer(&hub, "Sample Works");
+    works.up_with(&[]);
+    save_job(&works);
+    works.json(&["inquiry", "organisation", "--name", "Sample Works", "--contact", "jobs@example.org"]);
+    works.json(&["job", "contact", "1", &withdraws.view(), &hides.view()]);
+    let stage = |stage: &str| works.json(&["job", "candidates", "1", "--stage", stage])["candidates"].clone();
+    let shown = || Vec::from_iter(column(&stage("contacted"), "profile").iter().map(Value::is_object));
+    settle();
+    assert_eq!(shown(), [true; 2]);
+
+    changes.json(&["profile", "--claim", "kubernetes"]);
+    changes.json(&["publish"]);
+    withdraws.json(&["withdraw", "--yes"]);
+    hides.json(&["publish", "--hide-from", "Sample Works"]);
+    settle();
+    assert!(stage("matches").to_string().contains("Kubernetes"), "{}", stage("matches"));
+    assert_eq!(shown(), [false; 2]);
 }

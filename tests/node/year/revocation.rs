@@ -183,13 +183,11 @@ fn an_employers_own_node_shows_the_verdict_of_now_or_its_time() {
 #[test]
 #[virtual_time]
 fn a_shortlist_entry_without_its_credentials_is_judged_by_the_profile_of_now() {
-    let (guild, mut console) = Association::found();
+    let (mut guild, mut console) = Association::found();
     guild.open_workspace(&mut console, SCHOOL, TEACHER, true);
     let mut employer = guild.computer("employer", &["--name", "Sample Agency"]);
     let [ada, bea] = ["ada", "bea"].map(|name| guild.electrician(name));
     for member in [&ada, &bea] {
-        // A node holds only public profiles.
-        member.publish_openly(&[]);
         guild.certify(SCHOOL, member, &COURSE);
     }
     employer.up(&[]);
@@ -198,14 +196,14 @@ fn a_shortlist_entry_without_its_credentials_is_judged_by_the_profile_of_now() {
     employer.json(&["shortlist", "add", "1", "2"]);
     employer.stop();
     let other: PublicKey = employer.view().parse().expect("a pseudonym");
-    // As format 10 stored them. The second profile is one that the node does not hold.
+    // As format 10 stored them. The second profile is one that nobody holds.
     let store = crate::harness::records::database(employer.home());
     for number in [1, 2] {
         let sql = "select unseal(value) from shortlist where number = ?1";
         let stored: Vec<u8> = store.query_row(sql, [number], |row| row.get(0)).expect("an entry");
         let Ok(Cbor::Map(mut fields)) = cbor4ii::serde::from_slice(&stored) else { panic!("no map") };
         let is = |name: &Cbor, text: &str| matches!(name, Cbor::Text(name) if name == text);
-        fields.retain(|(name, _)| !is(name, "grounds"));
+        fields.retain(|(name, _)| !["grounds", "hub", "is_restricted"].iter().any(|new| is(name, new)));
         for (_, view) in fields.iter_mut().filter(|(name, _)| number == 2 && is(name, "view")) {
             *view = cbor4ii::serde::from_slice(&wire::encode(&other)).expect("a key");
         }
@@ -221,6 +219,9 @@ fn a_shortlist_entry_without_its_credentials_is_judged_by_the_profile_of_now() {
         [0, 1].map(|at| (rows[at]["skills"].to_string().contains(SKILL), rows[at]["recognised"] == true))
     };
     assert_eq!(verdicts(), [(true, true), (false, false)]);
+    guild.hub.stop();
+    assert_eq!(verdicts(), [(true, true), (false, false)], "the entry keeps what her hub has delivered");
+    guild.resume();
     for name in ["ada", "bea"] {
         guild.school_does("revoke", name);
     }

@@ -24,6 +24,7 @@ use crate::{
     id::{Id, NodeId},
     key::PublicKey,
     recovery::{Escrow, Recovery},
+    retrieval::Tag,
     share::{FolderKey, Upload},
     signed::Signed,
     summary::Tombstone,
@@ -392,6 +393,9 @@ pub enum Action {
     /// Signed by a member or by any node: asks for the summaries of these views. Answered by [`Response::Found`], which has
     /// restricted ones only for the root key of an employer that may read them.
     Summaries(Vec<PublicKey>),
+    /// Signed by an employer's root key: asks which of these leases, each named by its view and its tag, the hub would not
+    /// deliver now. Answered by [`Response::Outdated`].
+    Outdated(Vec<(PublicKey, Tag)>),
     /// Replaces the signer's hide list. One that is earlier than the hub's is refused.
     Hide(Signed<crate::hub::audience::HideList>),
     /// Asks who has received the signer's profile. Answered by [`Response::SeenBy`].
@@ -434,6 +438,7 @@ impl Action {
                 | Advert(_)
                 | Action::Issuers
                 | Action::Summaries(_)
+                | Action::Outdated(_)
                 | Action::Scores(_)
                 | Action::Profiles { .. }
                 | Action::Jobs(_)

@@ -62,7 +62,7 @@ impl Hub {
             }
             Introduce(introduction) => (true, vec![introduction.body().root.did()]),
             Upload { .. } | Put { .. } | Search(_) | Send { notifies: true, .. } => (true, Vec::new()),
-            Action::Scores(_) | Action::Profiles { .. } | Action::Summaries(_) => {
+            Action::Scores(_) | Action::Profiles { .. } | Action::Summaries(_) | Action::Outdated(_) => {
                 (true, vec![order.signer.did()])
             }
             Receive { .. } | Respond { .. } => (false, vec![order.signer.did()]),

@@ -168,7 +168,7 @@ impl Hub {
             Request::Order(order) => {
                 matches!(
                     order.body().action,
-                    Action::Scores(_) | Action::Profiles { .. } | Action::Summaries(_)
+                    Action::Scores(_) | Action::Profiles { .. } | Action::Summaries(_) | Action::Outdated(_)
                 )
             }
             _ => true,

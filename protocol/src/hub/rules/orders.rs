@@ -132,6 +132,7 @@ impl Hub {
             Action::Scores(search) => {
                 self.order_reading(storage, now, signer, Wanted::Scores(Box::new(search)))?
             }
+            Action::Outdated(leases) => self.order_reading(storage, now, signer, Wanted::Outdated(leases))?,
             Action::Profiles { search, skip, take } => {
                 let wanted =
                     Wanted::Profiles { search: Box::new(search), skip: skip.into(), take: take.into() };

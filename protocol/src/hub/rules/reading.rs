@@ -15,7 +15,7 @@ use crate::{
     },
     id::NodeId,
     key::{Did, PublicKey},
-    limits::{HUB_SUMMARIES_MAX, LEADS_MAX},
+    limits::{HUB_OUTDATED_MAX, HUB_SUMMARIES_MAX, LEADS_MAX},
     peer::{count, envelopes},
     retrieval::Tag,
     signed::Signed,
@@ -35,6 +35,7 @@ pub(super) enum Wanted {
     Scores(Box<Search>),
     Profiles { search: Box<Search>, skip: usize, take: usize },
     Summaries(Vec<PublicKey>),
+    Outdated(Vec<(PublicKey, Tag)>),
 }
 
 impl Wanted {
@@ -43,6 +44,7 @@ impl Wanted {
             Wanted::Scores(search) => search.is_legal(),
             Wanted::Profiles { search, skip, take } => search.is_legal() && skip + take <= LEADS_MAX,
             Wanted::Summaries(views) => views.len() <= HUB_SUMMARIES_MAX,
+            Wanted::Outdated(leases) => leases.len() <= HUB_OUTDATED_MAX,
         }
     }
 }
@@ -52,7 +54,15 @@ impl Reading {
     pub fn views(&self) -> &[PublicKey] {
         match &self.wanted {
             Wanted::Summaries(views) => views,
-            Wanted::Scores(_) | Wanted::Profiles { .. } => &[],
+            Wanted::Scores(_) | Wanted::Profiles { .. } | Wanted::Outdated(_) => &[],
+        }
+    }
+
+    /// The leases that it asks about. The node takes those out of the answer that it holds as public summaries.
+    pub fn leases(&self) -> &[(PublicKey, Tag)] {
+        match &self.wanted {
+            Wanted::Outdated(leases) => leases,
+            Wanted::Scores(_) | Wanted::Profiles { .. } | Wanted::Summaries(_) => &[],
         }
     }
 }
@@ -111,7 +121,7 @@ impl Hub {
         index: &dyn ProfileIndex,
     ) -> Result<Response, Failure> {
         let reader = self.reader(storage, now, root)?;
-        if !matches!(wanted, Wanted::Summaries(_)) {
+        if matches!(wanted, Wanted::Scores(_) | Wanted::Profiles { .. }) {
             self.charge_reading(storage, now, &reader)?;
         }
         let unseen = self.unseen(storage, now, &reader)?;
@@ -129,6 +139,13 @@ impl Hub {
                 let views = best.views.into_iter().skip(*skip).map(|(view, _)| view).collect();
                 let found = self.send_profiles(storage, now, &reader, views, &search.known)?;
                 Response::Found(Found { matched: count(best.matched), held, ..found })
+            }
+            // Only somebody who has a lease knows its tag, so this needs no record.
+            Wanted::Outdated(leases) => {
+                let stands = |(view, tag): &(PublicKey, Tag)| {
+                    !unseen.contains(view) && index.lease(view).is_some_and(|id| Tag::of(&id) == *tag)
+                };
+                Response::Outdated(leases.iter().filter(|one| !stands(one)).map(|(view, _)| *view).collect())
             }
             Wanted::Summaries(views) => {
                 let views = BTreeSet::from_iter(views.iter().copied());

@@ -18,6 +18,8 @@ pub(crate) struct JobNews {
     /// How many summaries were admitted, and the views of the latest.
     pub admitted: u64,
     arrivals: VecDeque<PublicKey>,
+    /// Changes when an operator has ceased to hide somebody.
+    pub shown_again: u64,
     jobs: BTreeMap<u64, Searched>,
 }
 

@@ -143,8 +143,23 @@ pub enum Subject {
     SavedJob { number: u64, at_once: bool },
 }
 
-/// Profiles for employers that a home holds: the hub of each view.
-pub type Held = BTreeMap<PublicKey, NodeId>;
+/// Members' profiles that a home holds, and of whose end only their hubs can tell it.
+pub type Held = BTreeMap<PublicKey, Holding>;
+
+/// What a home knows of one of those.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Holding {
+    /// `None` for a shortlist entry of an earlier release.
+    pub hub: Option<NodeId>,
+    /// That of the lease; `None` if it must be fetched.
+    pub tag: Option<Tag>,
+}
+
+impl Holding {
+    pub fn of(lease: &Signed<Summary>) -> Holding {
+        Holding { hub: Some(lease.body().reach().node().clone()), tag: Some(Tag::of(&lease.id())) }
+    }
+}
 
 /// A hub that one of the employer's hubs follows.
 #[derive(Clone, Serialize, Deserialize)]

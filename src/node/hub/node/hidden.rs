@@ -59,6 +59,9 @@ impl Node {
             if has_hidden || !earlier.is_subset(&removed) {
                 self.match_again(number).await?;
             }
+            if !earlier.is_subset(&removed) {
+                self.ask_hubs_again(number)?;
+            }
         }
         Ok(())
     }

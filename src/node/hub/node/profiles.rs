@@ -21,6 +21,7 @@ use knackmesh_protocol::{
     peer::Index,
     published,
     query::Query,
+    retrieval::Tag,
     signed::Signed,
     summary::Summary,
     time::Timestamp,
@@ -140,8 +141,8 @@ impl ProfileIndex for Profiles {
         Ok(Best { views: best, matched })
     }
 
-    fn has(&self, view: &PublicKey) -> bool {
-        self.leases.contains_key(view)
+    fn lease(&self, view: &PublicKey) -> Option<Id> {
+        self.leases.get(view).copied()
     }
 
     fn count(&self) -> usize {
@@ -149,7 +150,6 @@ impl ProfileIndex for Profiles {
     }
 }
 
-#[knackmesh_macros::operations]
 impl Node {
     /// Brings the index up to date for at most `limit` views.
     pub(super) fn refresh_profiles(&mut self, limit: usize) -> Result<(), StorageError> {
@@ -227,6 +227,14 @@ impl Node {
             found.summaries.extend(self.public_summaries(reading.views()));
             found.complete &= self.shelf.refused().is_none();
         }
+        if let Response::Outdated(views) = &mut response
+            && self.shelf.refused().is_none()
+        {
+            let (items, tags) =
+                (self.shelf.items.reader(), BTreeMap::from_iter(reading.leases().iter().copied()));
+            let public = |view: &PublicKey| items.summary_id(view).ok().flatten().map(|id| Tag::of(&id));
+            views.retain(|view| public(view) != tags.get(view).copied());
+        }
         Ok(response)
     }
 
@@ -247,18 +255,6 @@ impl Node {
         Ok(unseen
             .zip(self.hub_server.as_ref())
             .map(|(unseen, server)| server.profiles.digest_without(&unseen)))
-    }
-
-    /// Those of `views` whose profiles for employers an organisation would not get. None if it may read no profile.
-    #[operation(Computer, Internal)]
-    pub(crate) fn find_unreadable(
-        &mut self,
-        root: PublicKey,
-        views: Vec<PublicKey>,
-    ) -> Result<Vec<PublicKey>, Error> {
-        let unseen = self.withheld_from(&root.did())?;
-        let Some((unseen, server)) = unseen.zip(self.hub_server.as_ref()) else { return Ok(Vec::new()) };
-        Ok(views.into_iter().filter(|view| unseen.contains(view) || !server.profiles.has(view)).collect())
     }
 
     /// Ends a restricted series at once, even if the disk refuses. Returns whether that is stored.

@@ -14,10 +14,11 @@ use crate::{
         carried::Cbor,
         hub::{
             membership::Membership,
-            search::{Held, HubAnswers, HubOutcome, HubSearch, PreparedReading, PreparedSearch, Subject},
+            search::{
+                Held, Holding, HubAnswers, HubOutcome, HubSearch, PreparedReading, PreparedSearch, Subject,
+            },
         },
     },
-    hub::reading::held_among,
     runtime::{
         Node, read_query,
         requests::{Searcher, Wait},
@@ -72,7 +73,9 @@ impl Node {
                     if !at_once && !self.own.are_partners_due(*number)? {
                         skipped.extend(readable.partners.drain(..).map(|partner| partner.node.to_string()));
                     }
-                    held = held_among(&self.own.matched_summaries(*number)?);
+                    let matches = self.own.matched_summaries(*number)?;
+                    let restricted = matches.iter().filter(|one| one.is_restricted());
+                    held.extend(restricted.map(|one| (one.body().view(), Holding::of(one))));
                     (SAVED_JOB_PROFILES, self.reading_queries(*number)?)
                 }
             };

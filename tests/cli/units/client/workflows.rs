@@ -207,7 +207,8 @@ mod hiring_upkeep {
     fn arrivals_are_debounced_and_the_network_is_asked_rarely() {
         let (mut schedule, start) = (Schedule::default(), Instant::now());
         let mut due = |second, admitted, is_connected| {
-            let activity = Activity { open_jobs: Vec::new(), admitted, is_connected, next_expiry: None };
+            let activity =
+                Activity { open_jobs: Vec::new(), admitted, shown_again: 0, is_connected, next_expiry: None };
             schedule.due(&activity, start + Duration::from_secs(second))
         };
         assert_eq!(

@@ -92,6 +92,7 @@ fn actions(door: &Door<'_>, signer: &SecretKey, hers: &Series) -> Vec<Action> {
         Action::Scores(search()),
         Action::Profiles { search: search(), skip: 0, take: 20 },
         Action::Summaries(vec![view]),
+        Action::Outdated(vec![(view, knackmesh_protocol::retrieval::Tag::of(&id))]),
         Action::Proxy { hub: hub.clone(), request: wire::encode(&Request::Info) },
         Action::Put { member: view, message: message(), until: None },
         Action::Receipt { member: view, message: message(), until: None },
