@@ -69,7 +69,7 @@ fn a_gap_says_what_is_there_what_is_lacking_and_why() {
     assert_eq!(report["ready"], points("points"), "the lines sum to the whole");
     assert_eq!(report["percent"], 100 * points("points") / points("share"));
     let shown = ada.run(&["job", "gap", &ada.file("job.txt")]).ok().stdout;
-    assert!(shown.contains("go further in it: you have it, but level") && !shown.contains('%'), "{shown}");
+    assert!(shown.contains("go further in it: you have 3, but level") && !shown.contains('%'), "{shown}");
     assert!(shown.starts_with("Ward manager: 1 requirement met, 2 to answer\n"), "{shown}");
 }
 

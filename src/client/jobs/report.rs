@@ -234,13 +234,13 @@ fn because(line: &Line, credit: Option<Credit<'_>>, vocabulary: &Vocabulary) -> 
         };
         return format!("partial credit for {label}: {reason}{advice}");
     }
-    // A holding's level is the one that it counts with, which nobody need have stated.
-    let have = if held.skill.is_occupation() {
-        format!("experience as {label}")
-    } else if held.skill == *line.need.skill() && !licence::is_exact(&held.skill) {
-        "it".to_owned()
-    } else {
-        label.to_owned()
+    let have = match (held.stated_level(), held.skill == *line.need.skill()) {
+        _ if held.skill.is_occupation() => format!("experience as {label}"),
+        _ if licence::is_exact(&held.skill) => label.to_owned(),
+        (Some(level), true) => level.to_string(),
+        (Some(level), false) => format!("{label} {level}"),
+        (None, true) => "it".to_owned(),
+        (None, false) => label.to_owned(),
     };
     match (line.state, credit.basis) {
         (State::Met, Basis::Exact) => format!("you have {have} ({tier})"),

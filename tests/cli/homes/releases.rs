@@ -237,6 +237,10 @@ fn with_former_levels(now: &mut Value, then: &Value) -> bool {
     if has_lost {
         now["level"] = json!(3);
     }
+    // So is that level in the reason of a gap's row.
+    if then["because"] == "you have 3 (claimed)" && now["because"] == "you have it (claimed)" {
+        now["because"] = then["because"].clone();
+    }
     // An earlier release printed the weight of an earlier occupation as its level.
     if now["level"].is_null() && now["weight"].is_u64() && now["weight"] == then["level"] {
         now["level"] = then["level"].clone();
