@@ -67,6 +67,45 @@ pub fn preload(home: &Knack, source: &str) -> String {
     library
 }
 
+/// Kills a process in place of one of its syncs. Those of a backup's scratch files count as one.
+pub struct Killer {
+    library: String,
+    files: &'static str,
+    _tools: Knack,
+}
+
+impl Killer {
+    const SOURCE: &str = r#"
+        #include <signal.h>
+        #include <stdio.h>
+        #include <stdlib.h>
+        #include <string.h>
+        #include <unistd.h>
+        int fsync(int fd) {
+            static int count, scratch;
+            char link[64], path[4096] = "";
+            snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
+            if (readlink(link, path, sizeof path - 1) > 0 && strstr(path, "/parts") && scratch++) return 0;
+            if (!strstr(path, getenv("KILL_IN"))) return 0;
+            if (__sync_add_and_fetch(&count, 1) == atoi(getenv("KILL_AT"))) raise(SIGKILL);
+            return 0;
+        }
+    "#;
+
+    /// It counts the syncs of the files whose paths contain `files`.
+    pub fn of_files(files: &'static str) -> Killer {
+        let tools = Knack::new("tools");
+        Killer { library: preload(&tools, Killer::SOURCE), files, _tools: tools }
+    }
+
+    /// The command will be killed at this sync, counted from 1. What it preloads stays.
+    pub fn arm(&self, command: &mut Command, sync: usize) {
+        let others = command.get_envs().find(|(name, _)| *name == "LD_PRELOAD").and_then(|(_, value)| value);
+        let libraries = format!("{} {}", others.unwrap_or_default().to_string_lossy(), self.library);
+        command.env("LD_PRELOAD", libraries).env("KILL_IN", self.files).env("KILL_AT", sync.to_string());
+    }
+}
+
 /// The processor time that a process has used, in clock ticks of 10 ms. Unlike the wall clock, it measures progress.
 pub fn cpu_ticks(process: u32) -> u64 {
     let stat = fs::read_to_string(format!("/proc/{process}/stat")).expect("the process exists");

@@ -9,27 +9,11 @@ use knackmesh::home::Home;
 
 use super::{FIRST_WITH_WORKSPACES, LATEST, RELEASES, hosted::assert_barred};
 use crate::{
-    harness::{Knack, finish, machine::preload, text},
+    harness::{Knack, finish, machine::Killer, text},
     homes::{json, trouble::on_a_small_disk},
 };
 
 const FORMAT: u8 = 11;
-/// Kills the process in place of its nth sync. Those of the backup's scratch files count as one.
-const KILLER: &str = r#"
-    #include <signal.h>
-    #include <stdio.h>
-    #include <stdlib.h>
-    #include <string.h>
-    #include <unistd.h>
-    int fsync(int fd) {
-        static int count, scratch;
-        char link[64], path[4096] = "";
-        snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
-        if (readlink(link, path, sizeof path - 1) > 0 && strstr(path, "/parts") && scratch++) return 0;
-        if (++count == atoi(getenv("KILL_AT"))) raise(SIGKILL);
-        return 0;
-    }
-"#;
 
 /// The formats of a home, its further profiles and its workspaces.
 fn formats(home: &Knack) -> Vec<u8> {
@@ -112,8 +96,7 @@ fn the_backup_is_deleted_after_fourteen_days() {
 
 #[test]
 fn a_hub_and_its_backup_are_whole_wherever_the_upgrade_was_killed() {
-    let tools = Knack::new("tools");
-    let killer = preload(&tools, KILLER);
+    let killer = Killer::of_files("");
     for sync in 1.. {
         let hub = FIRST_WITH_WORKSPACES.home("association");
         // Stretching the release's passphrase would take seconds in each round.
@@ -121,9 +104,8 @@ fn a_hub_and_its_backup_are_whole_wherever_the_upgrade_was_killed() {
         let settings =
             settings.replace("square guide office paper frown canvas wagon", "insecure passphrase for tests");
         fs::write(hub.home().join("hub.toml"), settings).expect("written");
-        let clock = &hub.environment.iter().find(|(name, _)| *name == "LD_PRELOAD").expect("a clock").1;
         let mut first = hub.command(&["hub", "organisation"]);
-        first.env("LD_PRELOAD", format!("{clock} {killer}")).env("KILL_AT", sync.to_string());
+        killer.arm(&mut first, sync);
         assert_eq!(finish(&mut first).code, None, "it is killed at sync {sync}");
         assert_barred(&hub);
         assert_eq!(backed_up_formats(&hub), [9; 5], "killed at sync {sync}");
@@ -156,13 +138,11 @@ fn an_upgrade_leaves_no_applicant_in_plain_text_wherever_it_was_killed() {
     hub.json(&["hub", "status"]);
     assert_eq!(shown(&workspace, "Eva Sample"), [false; 2], "although it was not opened");
 
-    let tools = Knack::new("tools");
-    let killer = preload(&tools, KILLER);
+    let killer = Killer::of_files("");
     for sync in 1.. {
         let firm = LATEST.home("firm");
-        let clock = &firm.environment.iter().find(|(name, _)| *name == "LD_PRELOAD").expect("a clock").1;
         let mut first = firm.command(&["trust", "list"]);
-        first.env("LD_PRELOAD", format!("{clock} {killer}")).env("KILL_AT", sync.to_string());
+        killer.arm(&mut first, sync);
         let has_finished = finish(&mut first).code.is_some();
         firm.json(&["inquiry", "cv", "1", "--out", &firm.file("saved")]);
         assert!(fs::read_to_string(firm.file("saved")).expect("saved").contains(CV), "killed at sync {sync}");
