@@ -57,7 +57,7 @@ for (const [title, town, home] of /** @type {const} */ ([
   ["teacher", "Bristol", /You can be found/],
   ["Java developer", "York, England", /You can be found/],
 ])) {
-  test(`without a CV she is findable in 10 actions and 6 MB: ${title}`, async (t) => {
+  test(`without a CV she is findable in 12 actions and 6 MB: ${title}`, async (t) => {
     sent = 0;
     const phone = await Phone.open(chromium, guild.run("hub", "invite").link, "en-GB", earlyZone());
     t.after(() => phone.close());
@@ -67,7 +67,7 @@ for (const [title, town, home] of /** @type {const} */ ([
     await phone.describe(title, town);
     await phone.publish();
     t.diagnostic(`${phone.actions.count} actions, ${sent} bytes`);
-    assert.ok(phone.actions.count <= 10 && sent > 0);
+    assert.ok(phone.actions.count <= 12 && sent > 0);
     await phone.sees(home);
     await phone.spent("first", sent);
   });

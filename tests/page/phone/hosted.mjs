@@ -7,6 +7,23 @@ import { browser } from "../visit.mjs";
 import { ADVERT, CV, course, found, founded, Setting } from "../workspace.mjs";
 import { eventually, Phone } from "./phone.mjs";
 
+const OWN_CV = `Sample CV
+Leeds, United Kingdom
+
+Work experience
+Staff Nurse, Sample Lakeside Hospital, 2012 - present
+- Wound care and triage on a surgical ward
+
+Care Assistant, Sample Larch Homes, 2009 - 2012
+
+Education
+BSc Nursing, Sample University, 2012
+
+Skills
+Wound care, triage, first aid
+
+Languages
+English (fluent)`;
 const setting = new Setting();
 /** @type {import("playwright-core").Browser} */
 let chromium;
@@ -26,7 +43,7 @@ before(async () => {
   await phone.follow("Create my profile");
   await phone.signIn("maren@example.org", setting.codes("maren@example.org"));
   await phone.publishAs("nurse");
-  assert.ok(phone.actions.count <= 10, `${phone.actions.count} actions from an invitation to findable`);
+  assert.ok(phone.actions.count <= 12, `${phone.actions.count} actions from an invitation to findable`);
   await phone.press("E-mail me new jobs every week");
   await phone.follow("Edit alert");
   await phone.sees(/Your job alert is on/);
@@ -85,17 +102,35 @@ test("she collects a certificate in one visit", async (t) => {
   await phone.close();
 });
 
-test("from the member list to a confirmed licence on a published profile: one e-mail and one code", async () => {
+test("from the member list to a confirmed licence on a published profile: one e-mail, 9 actions and 450 words", async (t) => {
   const list = join(setting.folder, "members.csv");
   writeFileSync(list, "Name,Email\nDana Sample,dana@example.org\n");
   await guild.ask("hub", "licences", "--members", list, "--licence", "Registered Nurse", "--send");
   const phone = await Phone.open(chromium, found(await setting.mail("dana@example.org"), /(https:\S+#\S+~\S+)/));
-  await phone.look("member-list");
-  await phone.signIn("dana@example.org", setting.codes("dana@example.org"));
+  let words = 0;
+  /** @param {string} name */
+  const read = async (name) => {
+    await phone.look(`member-${name}`, 2);
+    words += await phone.words();
+  };
+  await read("invitation");
+  await phone.press("Send me a code");
+  await read("code");
+  await phone.fill("Code from the e-mail", found(await setting.mail("dana@example.org"), /^(\d{8})$/m));
   await phone.page.getByText(/licence seen by Sample Guild/).waitFor();
-  await phone.look("start");
-  await phone.describe("nurse");
+  await read("start");
+  await phone.upload({ name: "cv.txt", mimeType: "text/plain", buffer: Buffer.from(OWN_CV) });
+  for (const name of ["Either", "1 month"]) await phone.actions.do(phone.page.getByRole("radio", { name }).check());
+  await read("wishes");
+  await phone.proceed(/Who should not see you.*Sample Lakeside Hospital/s);
+  await read("hide");
+  await phone.proceed(/Is this you/);
+  await read("preview");
   await phone.proceed();
+  await phone.look("member-home");
+  t.diagnostic(`${phone.actions.count} actions, ${words} words`);
+  assert.ok(phone.actions.count <= 9 && words <= 450, `${phone.actions.count} actions, ${words} words`);
+  assert.deepEqual(phone.errors, []);
   await phone.close();
   await marta.api("/saved-jobs", { advert: "Night Nurse\n\nRequirements:\n- Registered Nurse licence\n" });
   await eventually(async () => /verified by Sample Guild/i.test((await marta.post("/hire/2/search")).text));

@@ -140,6 +140,14 @@ export class Phone {
     return `${await this.page.locator("#app-alert").allTextContents()}\n${await this.page.locator("main").innerText()}`;
   }
 
+  /** How many words the screen shows, with its header and what its fields hold. @returns {Promise<number>} */
+  words() {
+    return this.page.evaluate(`[...document.querySelectorAll("header *, main *")]
+      .filter((one) => one.checkVisibility() && !one.closest(".quiet, option"))
+      .flatMap((one) => [...one.childNodes].map((part) => part.nodeValue).concat(one.selectedOptions?.[0]?.text, /text|email/.test(one.type) ? one.value : ""))
+      .join(" ").split(/\\s+/).filter((word) => /[\\p{L}\\p{N}]/u.test(word)).length`);
+  }
+
   /** All that the status line has said. @returns {Promise<string[]>} */
   progress() {
     return this.page.evaluate("[...progress]");

@@ -54,7 +54,6 @@ test("a browser that stores nothing says so, and one that refuses downloads keep
   await phone.proceed(/Try your sign-in link/);
   await phone.look("key-enter");
   assert.equal(await published(), 0);
-  await phone.unfold("Other ways");
   await phone.fill("Sign-in key", link);
   await phone.proceed();
   await phone.go("/settings#sign-in");
@@ -65,6 +64,7 @@ test("a browser that stores nothing says so, and one that refuses downloads keep
   await phone.unfold("Other ways");
   await phone.fill("Sign-in key", link);
   await phone.press(/^Sign in$/);
+  await phone.unfold("How you get back in");
   await phone.sees(/Only with my sign-in link/);
   await phone.close();
 });
