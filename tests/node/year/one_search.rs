@@ -42,9 +42,7 @@ fn link(hub: &Knack, options: &[&str]) -> String {
 }
 
 fn joining(link: &str) -> Knack {
-    let home = Knack::new("home");
-    home.json(&["node", "config", "set", "network.upnp", "false"]);
-    home.json(&["node", "config", "set", "fetch.allow_loopback", "true"]);
+    let home = Knack::local("home");
     home.json(&["join", link]);
     home
 }

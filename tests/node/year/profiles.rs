@@ -94,16 +94,9 @@ fn cards_in(report: &Value) -> Vec<String> {
     keys
 }
 
-fn home(name: &str) -> Knack {
-    let home = Knack::new(name);
-    home.json(&["node", "config", "set", "network.upnp", "false"]);
-    home.json(&["node", "config", "set", "fetch.allow_loopback", "true"]);
-    home
-}
-
 /// A home that has joined with an invitation in its name, and is thus confirmed.
 fn employer(hub: &Knack, name: &str) -> Knack {
-    let employer = home("employer");
+    let employer = Knack::local("employer");
     employer.json(&["inquiry", "organisation", "--name", name, "--contact", "0113 496 0000"]);
     employer.json(&["join", &text(&hub.json(&["hub", "invite", "--name", name])["link"])]);
     employer
@@ -193,7 +186,7 @@ fn deposit(view: &SecretKey, series: &Series, hidden: Option<HideList>) -> Actio
 }
 
 fn member(link: &str, profile: &[&str]) -> Knack {
-    let member = home("member");
+    let member = Knack::local("member");
     member.json(&["join", link]);
     member.json(&[&["profile", "--town", "Leeds, GB"], profile].concat());
     member.json(&["publish"]);
@@ -209,7 +202,7 @@ fn a_stranger_with_the_hubs_domain_gets_cards_only() {
     let _members = [(); 6].map(|()| member(&link, &profile));
     assert_eq!(employer(&hub, "Sample Clinic").finds("nurse").len(), 6);
 
-    let [asker, mut listener] = ["asker", "listener"].map(home);
+    let [asker, mut listener] = ["asker", "listener"].map(Knack::local);
     for stranger in [&asker, &listener] {
         stranger.json(&["join", &hubs::domain(0)]);
     }
@@ -232,7 +225,7 @@ fn the_members_link_lets_nobody_read_a_profile() {
     hub.up_with(&[]);
     let link = text(&hub.json(&["hub", "invite"])["link"]);
     let _members = [(); 3].map(|()| member(&link, &["--claim", "midwife"]));
-    let manager = home("manager");
+    let manager = Knack::local("manager");
     manager.json(&["join", &link]);
     let report = manager.query("midwife");
     assert_eq!((&report["results"], cards_in(&report).len()), (&serde_json::json!([]), 0));
@@ -275,7 +268,7 @@ fn the_index_follows_a_restart_a_later_lease_a_withdrawal_a_closing_and_the_end(
 #[virtual_time]
 fn a_standby_learns_of_a_removal_that_the_network_does_not_carry() {
     let [first, standby] = [0, 1].map(|number| hubs::plain(number, "Sample Guild"));
-    let ada = home("ada");
+    let ada = Knack::local("ada");
     ada.json(&["profile", "--claim", "midwife"]);
     for hub in [&first, &standby] {
         ada.json(&["hub", "use", &text(&hub.json(&["hub", "invite"])["link"])]);

@@ -184,7 +184,7 @@ fn no_order_request_route_or_disk_gives_a_profile_to_anybody_but_a_reader() {
     let mut partner = hubs::plain(1, "Sample Union");
     partner.json(&["hub", "partner", &guild.domain()]);
     guild.hub.json(&["hub", "partner", &hubs::domain(1)]);
-    let mut index = home("index");
+    let mut index = Knack::local("index");
     index.json(&["node", "config", "set", "hub.index.serve", "true"]);
     index.json(&["node", "config", "set", "hub.without", "['backup', 'mail']"]);
     index.up(guild.hub.listen());

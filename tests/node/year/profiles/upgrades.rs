@@ -46,7 +46,7 @@ fn read() -> Action {
 fn a_public_hub_shows_its_members_to_confirmed_employers_and_tells_each_once() {
     let mut guild = released::start(released::unpacked("homes.tar.gz", "association"));
     guild.restart();
-    let mut stranger = home("stranger");
+    let mut stranger = Knack::local("stranger");
     stranger.up(guild.hub.listen());
     let partner = hubs::plain(1, "Sample Union");
     partner.json(&["hub", "partner", &guild.domain()]);
@@ -73,7 +73,7 @@ fn a_public_hub_shows_its_members_to_confirmed_employers_and_tells_each_once() {
 fn a_members_only_hub_shows_them_only_to_employers_that_it_has_invited_and_confirmed() {
     let [mut hub, mut ada, mut clinic] = ["union", "ada", "clinic"].map(unpacked);
     start(&mut hub);
-    let mut stranger = home("stranger");
+    let mut stranger = Knack::local("stranger");
     stranger.up(hub.listen());
     clinic.up_with(&[]);
     ada.up_with(&[]);
@@ -171,7 +171,7 @@ fn at_each_kill(released: &Knack, mut check: impl FnMut(Knack, usize)) {
 /// must get nothing about `views`.
 fn readers_of(door: &Door<'_>, query: &str, views: &[&str]) -> [Vec<String>; 3] {
     let search = Search::new(query::parse(query, &ESCO, now()).expect("a query").query, 20, 2000);
-    let mut stranger = home("stranger");
+    let mut stranger = Knack::local("stranger");
     stranger.up(door.hub.listen());
     settle();
     stranger.stop();
