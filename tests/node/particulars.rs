@@ -27,7 +27,7 @@ fn a_cv_without_levels_publishes_none() {
 fn her_wishes_are_published_and_decide_who_finds_her_near() {
     let [mut employer, mut nurse] = Knack::cast(["employer", "nurse"]);
     employer.up(&[]);
-    let options = "--claim=nurse|--town=Leeds, GB|--travel=60|--experience=7|--education=vocational|--latest-role=Staff Nurse|\
+    let options = "--claim=nurse|--claim=cook=earlier|--town=Leeds, GB|--travel=60|--experience=7|--education=vocational|--latest-role=Staff Nurse|\
         --pay=38000 GBP a year|--open-to=Ward Manager|--contract=locum,permanent|--start=1-month|--needs-sponsor=no|\
         --fluency=French=working";
     nurse.run(&Vec::from_iter(["profile"].into_iter().chain(options.split('|')))).ok();
@@ -68,6 +68,9 @@ fn her_wishes_are_published_and_decide_who_finds_her_near() {
     nurse.run(&["publish"]).ok();
     let view = crate::harness::until("her move", || matches()[0].get("view").map(text));
     assert_eq!(view, nurse.view());
+    let claims = matches()[0]["profile"]["claims"].clone();
+    let weights = claims.as_array().expect("claims").iter().filter_map(|claim| claim["weight"].as_u64());
+    assert_eq!(Vec::from_iter(weights), [2], "the employer can tell her earlier work: {claims}");
 
     nurse.run(&["profile", "--discreet", "yes"]).ok();
     let discreet = json!({ "would_move": true, "contracts": ["permanent", "locum"], "start": "1-month" });

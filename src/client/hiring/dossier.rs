@@ -98,9 +98,10 @@ impl Dossier {
         let proven = proven.filter(|row| !origin::is_of_any(&row.skill, claims.iter().map(|one| &one.skill)));
         let all = claims.iter().map(|claim| (&claim.skill, &claim.label, claim.level, claim.support));
         let all = all.chain(proven.map(|row| (&row.skill, &row.label, row.level, Support::Certificate)));
+        let main = crate::api::hiring::CandidateClaim::main_occupation(&claims).map(|claim| &claim.skill);
         let occupation = all
             .clone()
-            .find(|(skill, ..)| skill.is_occupation())
+            .find(|(skill, ..)| main.map_or(skill.is_occupation(), |main| main == *skill))
             .map(|(skill, label, ..)| name(skill, label));
         let own_title = content.as_ref().and_then(|content| content.own_words().titles().first().cloned());
         let certificate = |row: &ChecksRow| {

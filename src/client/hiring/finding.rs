@@ -339,6 +339,7 @@ fn claim(row: &ClaimRow, of: &Candidate) -> CandidateClaim {
         skill: row.skill.clone(),
         label: row.label.clone(),
         level: row.level,
+        weight: row.weight,
         support,
         proof,
         quote: None,

@@ -600,6 +600,10 @@ pub struct CandidateClaim {
     /// Its level; null unless the candidate or an issuer stated one.
     #[schemars(with = "Option<schemas::Level>")]
     pub level: Option<Level>,
+    /// 1 or 2 for an occupation that is earlier or lesser work.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<schemas::Level>")]
+    pub weight: Option<Level>,
     /// What stands behind it.
     pub support: Support,
     /// The credential behind it, if this home has seen one.
@@ -608,6 +612,15 @@ pub struct CandidateClaim {
     /// The words of the CV from which it was read, if it is not from a profile.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub quote: Option<String>,
+}
+
+impl CandidateClaim {
+    /// The main occupation among a candidate's claims. An earlier one comes first in them if a certificate backs it.
+    #[doc(hidden)]
+    pub fn main_occupation<'c>(claims: impl IntoIterator<Item = &'c Self>) -> Option<&'c Self> {
+        let occupations = claims.into_iter().filter(|claim| claim.skill.is_occupation());
+        occupations.min_by_key(|claim| std::cmp::Reverse(Level::counted(claim.level.or(claim.weight))))
+    }
 }
 
 /// What stands behind a claim.

@@ -203,6 +203,7 @@ impl<'a> Comparison<'a> {
             label: summary.content().label(&skill, &self.home.vocabulary),
             skill,
             level: None,
+            weight: None,
             support: Support::SelfDeclared,
             proof: None,
             quote: Some(words),
@@ -407,6 +408,7 @@ impl OpenHome {
                     |row| row.label.clone(),
                 ),
                 level: shown.and_then(|row| row.level).or(standing.level),
+                weight: standing.weight,
                 support: match standing.named {
                     _ if shown.is_some() || standing.award.is_some() => Support::Certificate,
                     true => Support::OnRequest,

@@ -42,8 +42,9 @@ pub(super) struct Compared<'a> {
 
 impl Cards<'_> {
     pub fn card(&self, label: &str, profile: &CandidateProfile) -> Card {
-        let claim =
-            |one: &CandidateClaim| (one.skill.clone(), one.label.clone(), one.level, Backing::of(one));
+        let claim = |one: &CandidateClaim| {
+            (one.skill.clone(), one.label.clone(), one.level.or(one.weight), Backing::of(one))
+        };
         Card::new(
             self.site,
             self.language,
@@ -60,10 +61,7 @@ impl Cards<'_> {
 
     /// What they call their work, or else their occupation.
     pub fn title(&self, profile: &CandidateProfile) -> Option<String> {
-        let occupations =
-            profile.claims.iter().chain(&profile.read_from_cv).filter(|claim| claim.skill.is_occupation());
-        let main = occupations
-            .min_by_key(|claim| std::cmp::Reverse(knackmesh_protocol::skill::Level::counted(claim.level)));
+        let main = CandidateClaim::main_occupation(profile.claims.iter().chain(&profile.read_from_cv));
         let main =
             || main.map(|claim| card::name(self.site, self.language, &claim.skill, claim.label.clone()));
         profile.own_words.titles().first().cloned().or_else(main).map(|title| sentence(&title))
