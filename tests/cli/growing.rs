@@ -71,6 +71,14 @@ fn a_gap_says_what_is_there_what_is_lacking_and_why() {
     let shown = ada.run(&["job", "gap", &ada.file("job.txt")]).ok().stdout;
     assert!(shown.contains("go further in it: you have 3, but level") && !shown.contains('%'), "{shown}");
     assert!(shown.starts_with("Ward manager: 1 requirement met, 2 to answer\n"), "{shown}");
+
+    let held_level = |report: &Value| {
+        let mut rows = report["must"].as_array().expect("rows").iter();
+        rows.find(|row| row["label"] == "infection control").expect("a row")["held"].get("level").cloned()
+    };
+    assert_eq!(held_level(&report), Some(Value::from(3)));
+    ada.run(&["profile", "--claim", "infection control"]).ok();
+    assert_eq!(held_level(&ada.json(&["job", "gap", &ada.file("job.txt")])), Some(Value::Null));
 }
 
 #[test]
