@@ -85,16 +85,21 @@ class Browser:
     """Cookies, forms and redirects, without scripts. It reuses its connection between requests that follow closely."""
 
     def __init__(self, origin: str, authority: Path) -> None:
-        self.origin, self.used = origin, 0.0
+        self.origin, self.used, self.source = origin, 0.0, "127.0.0.1"
         self.cookies: dict[str, str] = {}
         self.link = http.client.HTTPConnection(urllib.parse.urlsplit(origin).netloc)
         self.tls = ssl.create_default_context(cafile=authority)
         self.tls.verify_flags &= ~ssl.VERIFY_X509_STRICT
 
+    def move(self, network: int) -> None:
+        """Comes from another /24 of the loopback range from now on."""
+        self.source = f"127.0.{network % 256}.1"
+        self.link.close()
+
     def send(self, path: str, body: bytes | None = None, kind: str = FORM) -> tuple[int, bytes]:
         if self.link.sock is None or time.monotonic() > self.used + 2:
             self.link.close()
-            plain = socket.create_connection(("127.0.0.1", self.link.port), PATIENCE_S)
+            plain = socket.create_connection(("127.0.0.1", self.link.port), PATIENCE_S, (self.source, 0))
             plain.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
             self.link.sock = self.tls.wrap_socket(plain, server_hostname=self.link.host)
         headers = {"Cookie": "; ".join(self.cookies.values()), "Accept": "text/html"}

@@ -103,6 +103,8 @@ def join(site: Browser, code: str, numbers: range, trades: list[Record], hidden:
     draw, joined = random.Random(7 + numbers.start), []
     for number in numbers:
         if (number - numbers.start) % 500 == 0:
+            # A hub limits the newcomers of one network, and real members come from many.
+            site.move(number // 500)
             info = ask(site, "info")["info"]
         joined.append(member := Member(draw.randbytes(32)))
         for action in (member.opening(info, code), member.deposit(info, content(draw, trades), hidden(number))):
