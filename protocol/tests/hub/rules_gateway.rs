@@ -4,7 +4,7 @@ use knackmesh_protocol::{
     hub::{
         directory::{Introduction, Kind},
         moderation::Named,
-        request::{Action, Denial, Order, Request, Response, Search},
+        request::{Action, Denial, Order, Request, Search},
         rules::{Invited, Next},
     },
     limits::{HUB_GATEWAY_BURST, HUB_GATEWAY_EVERY_MS, HUB_PROXIED_MESSAGES_PER_DAY},
