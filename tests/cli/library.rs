@@ -79,7 +79,7 @@ async fn a_profile_is_edited_and_trends_are_read() {
     let folder = TempDir::new().unwrap();
     let (holder, _) = home(&folder, "holder").await;
     let mut edit = ProfileEdit::default();
-    edit.claim.push(("welding".to_owned(), Some(3.try_into().unwrap())));
+    edit.claim.push(("welding".to_owned(), knackmesh::protocol::skill::Level::try_from(3).unwrap().into()));
     assert_eq!(holder.wallet().edit_profile(edit, &|_| {}).await.unwrap().claims.len(), 1);
 
     let trends = holder.jobs().trends("26w", None, None, 10).await.unwrap();
