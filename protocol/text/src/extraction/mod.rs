@@ -261,7 +261,7 @@ pub fn is_about_work(text: &str) -> bool {
 /// Whether a requirement or a question has a known word for age, health, family, religion, origin or present pay. Other
 /// wordings pass, so only [`is_about_work`] can clear a line.
 pub fn is_about_person(text: &str) -> bool {
-    personal::is_asked_of_person(&words::split(prefix(text, crate::limits::EXTRACTION_SENTENCE_BYTES_MAX)))
+    personal::is_asked_of_person(prefix(text, crate::limits::EXTRACTION_SENTENCE_BYTES_MAX))
 }
 
 /// Whether an entry of a list of skills can be offered as a keyword.

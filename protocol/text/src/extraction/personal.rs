@@ -148,14 +148,16 @@ pub(super) fn is_protected(words: &[Word<'_>]) -> bool {
         })
 }
 
-/// Whether these words, said to or of an applicant, touch a protected characteristic or her present pay.
-pub(super) fn is_asked_of_person(words: &[Word<'_>]) -> bool {
+/// Whether this text, said to or of an applicant, touches a protected characteristic or her present pay.
+pub(super) fn is_asked_of_person(text: &str) -> bool {
+    let words = &words::split(text);
     let has = |list: &str| words.iter().any(|word| word.is_form_of(list));
     let follows = |first: &str, second: &str| {
         words.windows(2).any(|pair| pair[0].is_in(first) && pair[1].is_form_of(second))
     };
     let is_age = |(at, word): (usize, &Word<'_>)| {
         word.key.trim_end_matches('+').parse().is_ok_and(|years: u32| (16..=70).contains(&years))
+            && !text[word.at.end..].trim_start().starts_with('%')
             && words
                 .get(at + 1)
                 .is_none_or(|next| next.follows_break || next.is_in("or and to year years jahre jahren"))
