@@ -167,9 +167,9 @@ fn a_removed_member_is_told_that_nobody_finds_her() {
     let (guild, _console) = Association::found();
     let (ada, mut phone) = (nurse(&guild, "ada"), guild.join(0));
     ada.json(&["publish"]);
-    for view in [ada.view(), text(&guild.hub.json(&["hub", "member", &address(0)])["pseudonym"])] {
-        guild.hub.json(&["hub", "remove", &view]);
-    }
+    guild.hub.json(&["hub", "remove", &ada.view()]);
+    // Unlike that command, this one leaves her account in the phone app.
+    guild.hub.json(&["hub", "member", &address(0), "--remove", "--reason", "A sample reason."]);
     ada.json(&["inquiry", "inbox"]);
     let said = ada.run(&["status"]).ok().stdout;
     assert!(said.contains("not published") && said.contains("has removed you"), "{said}");

@@ -32,7 +32,10 @@ fn at_home(employer: &Knack) -> String {
 fn by_orders(door: &Door<'_>, root: &SecretKey) -> String {
     let counts = |response: Response| {
         let Response::Found(found) = &response else { panic!("{response:?}") };
-        format!("{:?} {} {} {}", views_in(&response), found.matched, found.held, found.complete)
+        let cards = found.cards.iter().map(|one| Signed::<Summary>::decode(&one.0).expect("a card"));
+        let mut cards = Vec::from_iter(cards.map(|card| card.body().view()));
+        cards.sort();
+        format!("{:?} {cards:?} {} {} {}", views_in(&response), found.matched, found.held, found.complete)
     };
     let scores = door.order(root, Action::Scores(search()));
     assert!(matches!(&scores, Response::Scores(scores) if scores.held == 5), "{scores:?}");
@@ -43,7 +46,7 @@ fn by_orders(door: &Door<'_>, root: &SecretKey) -> String {
         Action::Search(search()),
     ];
     let found = found.map(|action| door.order(root, action));
-    assert_eq!(views_in(&found[2]).len(), 5);
+    assert!(matches!(&found[2], Response::Found(found) if found.cards.len() == 5), "{:?}", found[2]);
     format!("{scores:?} {:?}", found.map(counts))
 }
 
