@@ -114,16 +114,16 @@ fn named(line: &str, plain: &str) -> Option<Education> {
     let long = long.or_else(|| diploma().filter(|_| !has(plain, "graduate|postgraduate|pg")));
     // A form's field may hold the one word.
     let alone = line
-        .split(',')
+        .split([',', ':'])
         .next()
-        .filter(|first| ["master", "masters"].contains(&first.to_lowercase().as_str()))
+        .filter(|first| ["master", "masters"].contains(&first.trim().to_lowercase().as_str()))
         .map(|_| Education::Master);
     let words: Vec<&str> =
         line.split([' ', '(', ')', ':', '|', '/']).filter(|word| !word.is_empty()).collect();
     let short = |(at, word): (usize, &&str)| {
         let (bare, next) = (word.replace(['.', ','], ""), words.get(at + 1).copied().unwrap_or_default());
         let follows_town = at > 0 && words[at - 1].ends_with(',') && next != "in" && bare.starts_with('M');
-        let is_product = ["Office", "Excel", "Word", "Project", "SQL", "Access"].contains(&next);
+        let is_product = ["Office", "Excel", "Word", "Project", "SQL", "Access"].contains(&next.trim_end_matches([',', '.']));
         let is_meant = word.trim_end_matches(['.', ',']).contains('.') || !follows_town && !is_product;
         let known = SHORT.iter().find(|(_, names)| is_meant && names.split(' ').any(|name| name == bare));
         known.map(|(education, _)| *education)
@@ -145,6 +145,8 @@ mod tests {
             ("MS in Statistics, Sample University", Some(Master)),
             ("BS Biology, Sample College, Boston, MA", Some(Bachelor)),
             ("High School Diploma\nMS Office course", Some(School)),
+            ("High School Diploma\nMS Office, Tally", Some(School)),
+            ("Masters : Administration\nB.S. Business", Some(Master)),
             ("NVQ Level 3 Electrical Installation\n8 GCSEs", Some(Vocational)),
             ("Ausbildung zur Pflegefachfrau, 2015 - 2018", Some(Vocational)),
             ("Physics\nSample University\n2010\nLeeds\nHigh School Diploma", None),

@@ -11,6 +11,8 @@ use crate::{limits::CV_TITLES_MAX, place, stems::normalised, text::shown};
 const NAME_WORDS: usize = 8;
 /// Lines between a job and its employer. A name that is not sure must be nearer.
 const REACH: usize = 3;
+/// The longest word before a dot that is taken for an abbreviation.
+const ABBREVIATION_BYTES: usize = 4;
 /// Names that are offered as the latest employer.
 const LATEST: usize = 4;
 /// What stands beside a job title and names nobody, normalised.
@@ -100,8 +102,9 @@ impl Employers {
         for one in present.take(CV_TITLES_MAX).filter_map(sure).filter(|one| one.distance < REACH) {
             employers.add(one.name, true);
         }
-        // Most CVs begin with the latest job.
-        let first = history.iter().find_map(|at| sure_names(lines[*at]).into_iter().next());
+        // Most CVs begin with the latest job. The heading of the work history may be an unknown one.
+        let anywhere = (0..lines.len()).filter(|_| employers.latest.is_empty());
+        let first = history.iter().copied().chain(anywhere).find_map(|at| sure_names(lines[at]).into_iter().next());
         if let Some(name) =
             first.filter(|name| employers.latest.is_empty() || !employers.earlier.contains(name))
         {
@@ -141,7 +144,7 @@ fn candidates(line: usize, title: &str, anchors: &[Anchor<'_>], lines: &[&str]) 
         let sure = sure_names(&text).into_iter();
         found.extend(sure.map(|name| Candidate { name, doubt: Doubt::Sure, distance }));
         if distance == 0 || distance < REACH && !is_duty(&text) {
-            for name in parts(&text).into_iter().filter(|part| is_name(part) && !super::is_title(part)) {
+            for name in parts(&text).into_iter().filter(|part| is_name(part) && !ends_sentence(part) && !super::is_title(part)) {
                 found.push(Candidate { doubt: doubt(&name), name: shown(&name), distance });
             }
         }
@@ -217,6 +220,12 @@ fn speaks_of_present(line: &str) -> bool {
 /// Whether a line describes work: `Managed the stock`.
 fn is_duty(line: &str) -> bool {
     line.split(' ').filter(|word| word.len() > 3 && word.chars().all(char::is_lowercase)).count() > 1
+}
+
+/// `Supervise Cast Members.`, but not `Sample Engg.`
+fn ends_sentence(text: &str) -> bool {
+    let last = text.rsplit(' ').next().and_then(|word| word.strip_suffix('.'));
+    last.is_some_and(|word| word.len() > ABBREVIATION_BYTES && !word.contains('.'))
 }
 
 /// Whether it is written as a name, and is neither a label nor a place.

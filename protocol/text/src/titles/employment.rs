@@ -79,8 +79,10 @@ impl Employment {
         employment.latest =
             jobs.first().filter(is_latest).and_then(|job| Some((job.own.clone()?, shown(lines[job.line]))));
         let titled = jobs.iter().map(|job| Anchor { line: job.line, title: job.written, period: job.period });
+        // One date alone may be that of a paper or a passport.
         let dated = untitled
             .iter()
+            .filter(|(at, _)| tenure(lines, *at).is_some())
             .filter_map(|(at, _)| Some(Anchor { line: *at, title: "", period: Period::of(lines[*at])? }));
         let mut anchors = Vec::from_iter(titled.chain(dated));
         anchors.sort_by_key(|anchor| Reverse(anchor.period));
