@@ -123,7 +123,8 @@ fn named(line: &str, plain: &str) -> Option<Education> {
     let short = |(at, word): (usize, &&str)| {
         let (bare, next) = (word.replace(['.', ','], ""), words.get(at + 1).copied().unwrap_or_default());
         let follows_town = at > 0 && words[at - 1].ends_with(',') && next != "in" && bare.starts_with('M');
-        let is_product = ["Office", "Excel", "Word", "Project", "SQL", "Access"].contains(&next.trim_end_matches([',', '.']));
+        let is_product = ["Office", "Excel", "Word", "Project", "SQL", "Access"]
+            .contains(&next.trim_end_matches([',', '.']));
         let is_meant = word.trim_end_matches(['.', ',']).contains('.') || !follows_town && !is_product;
         let known = SHORT.iter().find(|(_, names)| is_meant && names.split(' ').any(|name| name == bare));
         known.map(|(education, _)| *education)

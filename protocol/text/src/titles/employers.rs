@@ -104,7 +104,8 @@ impl Employers {
         }
         // Most CVs begin with the latest job. The heading of the work history may be an unknown one.
         let anywhere = (0..lines.len()).filter(|_| employers.latest.is_empty());
-        let first = history.iter().copied().chain(anywhere).find_map(|at| sure_names(lines[at]).into_iter().next());
+        let first =
+            history.iter().copied().chain(anywhere).find_map(|at| sure_names(lines[at]).into_iter().next());
         if let Some(name) =
             first.filter(|name| employers.latest.is_empty() || !employers.earlier.contains(name))
         {
@@ -144,7 +145,10 @@ fn candidates(line: usize, title: &str, anchors: &[Anchor<'_>], lines: &[&str]) 
         let sure = sure_names(&text).into_iter();
         found.extend(sure.map(|name| Candidate { name, doubt: Doubt::Sure, distance }));
         if distance == 0 || distance < REACH && !is_duty(&text) {
-            for name in parts(&text).into_iter().filter(|part| is_name(part) && !ends_sentence(part) && !super::is_title(part)) {
+            for name in parts(&text)
+                .into_iter()
+                .filter(|part| is_name(part) && !ends_sentence(part) && !super::is_title(part))
+            {
                 found.push(Candidate { doubt: doubt(&name), name: shown(&name), distance });
             }
         }

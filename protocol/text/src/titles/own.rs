@@ -103,7 +103,8 @@ fn certain<'t>(all: &'t [&'t str], title: &Title, lines: &[&str]) -> Option<&'t 
             .all(|part| is_noise(part) || is_among(LEADING_NOISE, part) || is_among(LEARNERS, part))
     };
     // `Electrician's Mate`
-    let is_trade = |word: &str| is_person(word) && !super::history::is_surname(word) && super::is_preferred(word);
+    let is_trade =
+        |word: &str| is_person(word) && !super::history::is_surname(word) && super::is_preferred(word);
     let is_lower_case = |word: &str| {
         let (word, used) = (word.to_lowercase(), lines.iter().flat_map(|line| line.split([' ', '/'])));
         let mut used = used.map(|used| used.trim_matches(|c: char| !c.is_alphanumeric()));

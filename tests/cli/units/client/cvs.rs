@@ -111,7 +111,10 @@ fn the_latest_employer_is_among_those_to_hide_from() {
             "Currently working with Velmont Foods as a chef.\nCook, Tarnbeck Inn Ltd, 2010 - 2015",
             &["Tarnbeck Inn Ltd", "Velmont Foods"],
         ),
-        ("Chef, Velmont Foods, 2015 - 2020\n- Cooked\n- Baked\n- Served\nDate of Expiry: 2026", &["Velmont Foods"]),
+        (
+            "Chef, Velmont Foods, 2015 - 2020\n- Cooked\n- Baked\n- Served\nDate of Expiry: 2026",
+            &["Velmont Foods"],
+        ),
         ("Company: Velmont Foods\nDesignation: Chef\nDuration: 3 years", &["Velmont Foods"]),
         (
             "Velmont Engineers Ltd\nChef, Fine Dining\n2015 - present",
