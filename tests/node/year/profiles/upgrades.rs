@@ -168,14 +168,15 @@ fn at_each_kill(released: &Knack, mut check: impl FnMut(Knack, usize)) {
 }
 
 /// The profiles that a stranger gets, an employer that is only confirmed, and one that is invited too. A stranger's node
-/// must get nothing about `views`.
-fn readers_of(door: &Door<'_>, query: &str, views: &[&str]) -> [Vec<String>; 3] {
+/// must get no summary, and not even a tombstone of the views that were `never_public`.
+fn readers_of(door: &Door<'_>, query: &str, never_public: &[&str]) -> [Vec<String>; 3] {
     let search = Search::new(query::parse(query, &ESCO, now()).expect("a query").query, 20, 2000);
     let mut stranger = Knack::local("stranger");
     stranger.up(door.hub.listen());
     settle();
+    assert_eq!(stranger.status()["index"]["summaries"], 0);
     stranger.stop();
-    for view in views {
+    for view in never_public {
         let key: PublicKey = view.parse().expect("a key");
         assert!(!has_on_disk(stranger.home(), key.as_bytes()), "{view}");
     }
@@ -192,7 +193,7 @@ fn a_public_hub_gains_no_reader_and_writes_once_wherever_its_upgrade_was_killed(
     at_each_kill(&released::unpacked("homes.tar.gz", "association"), |hub, sync| {
         let guild = released::start(hub);
         let door = Door { hub: &guild.hub, number: guild.number };
-        let [stranger, confirmed, invited] = readers_of(&door, "wound care", &[released::ADA]);
+        let [stranger, confirmed, invited] = readers_of(&door, "wound care", &[]);
         assert!(stranger.is_empty() && confirmed == invited, "killed at sync {sync}");
         assert!(invited.iter().any(|view| view == released::ADA), "killed at sync {sync}");
         assert_eq!(guild.days_of(released::FAY, "protects your data").len(), 1, "killed at sync {sync}");
