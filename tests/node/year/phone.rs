@@ -106,7 +106,9 @@ impl Phone {
     pub fn serve(&self, request: Request<Vec<u8>>) -> Response<Vec<u8>> {
         let (sender, response) = oneshot::channel();
         self.requests.send((request, sender)).expect("the app runs");
-        world::block_on(response).expect("the app answers")
+        let response = world::block_on(response).expect("the app answers");
+        world::simulation().note_outside_change();
+        response
     }
 }
 
