@@ -40,7 +40,7 @@ impl Code {
     pub const SCREENING_ABOUT_PERSON: Code = Code::new("screening_about_person");
     /// The job has as many questions for applicants as it can have.
     pub const SCREENING_FULL: Code = Code::new("screening_full");
-    /// A question for applicants is empty, too long or repeated, or has invisible characters.
+    /// A question for applicants is missing, empty, too long or repeated, or has invisible characters.
     pub const SCREENING_INVALID: Code = Code::new("screening_invalid");
     /// The home has as many saved jobs as it can keep.
     pub const SAVED_JOBS_FULL: Code = Code::new("saved_jobs_full");
