@@ -5,6 +5,10 @@ limits! {
     HIDDEN_MAX: usize = 50;
     /// A signed hide list.
     HIDE_LIST_BYTES_MAX: usize = 64 * 1024;
+    /// How far ahead of its own clock a hub lets a hide list be dated.
+    HIDE_LIST_AHEAD_MAX_MS: u64 = 86_400_000;
+    /// Changed profiles that a hub indexes before it answers a request. With more waiting, it is busy.
+    PROFILES_CATCH_UP_MAX: usize = 2048;
     /// Former names of an organisation by which hide lists still cover it.
     FORMER_NAMES_MAX: usize = 4;
     /// Domains of one entry of a directory.

@@ -6,7 +6,7 @@ use knackmesh_protocol::{
     consent::Readers,
     hub::audience::{Hidden, HideList},
     id::NodeId,
-    limits::HIDDEN_MAX,
+    limits::{HIDDEN_MAX, HIDE_LIST_AHEAD_MAX_MS},
     peer::Publication,
     signed::Signed,
     time::Timestamp,
@@ -27,9 +27,6 @@ use crate::{
 };
 
 const VISIBILITY: Key<Kept> = records::VISIBILITY.of();
-
-/// How far ahead of its own clock a hub lets a hide list be dated.
-const AHEAD_MAX_MS: u64 = 24 * 3600 * 1000;
 
 /// What is stored from the owner's first choice on.
 #[derive(Serialize, Deserialize)]
@@ -211,7 +208,7 @@ impl OpenHome {
     pub(crate) fn note_hide_list(&self, hub: &NodeId, held: Option<Timestamp>) -> Result<(), StoreError> {
         let Some(mut kept) = self.store.get(VISIBILITY)? else { return Ok(()) };
         let mut list = kept.list.clone();
-        let latest = now().plus_ms(AHEAD_MAX_MS);
+        let latest = now().plus_ms(HIDE_LIST_AHEAD_MAX_MS);
         // It was dated by a wrong clock, and no hub takes it.
         if list.issued > latest.plus_ms(AHEAD_MAX_MS) {
             list = ListState { issued: now().minus_ms(self.clock_ahead_ms), confirmed: Vec::new() };

@@ -27,7 +27,7 @@ use crate::{
     },
     id::{Id, NodeId},
     key::{Did, PublicKey},
-    limits::READERS_CACHED_MAX,
+    limits::{HIDE_LIST_AHEAD_MAX_MS, READERS_CACHED_MAX},
     signed::Signed,
     time::Timestamp,
     wire,
@@ -153,8 +153,9 @@ impl Hub {
         partners: Option<bool>,
         new: Option<&HideList>,
     ) -> Result<(), Failure> {
-        let is_legal =
-            |list: &HideList| list.view == *view && list.is_legal() && list.issued <= now.plus_ms(DAY_MS);
+        let is_legal = |list: &HideList| {
+            list.view == *view && list.is_legal() && list.issued <= now.plus_ms(HIDE_LIST_AHEAD_MAX_MS)
+        };
         require(new.is_none_or(is_legal), Denial::Illegal)?;
         // Only a former members-only hub has to tell her leases from those of 0.6.0.
         let usual = Choice { partners: (!was_members_only(storage)?).then_some(true), list: None };

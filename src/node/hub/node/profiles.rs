@@ -18,6 +18,7 @@ use knackmesh_protocol::{
     },
     id::{Id, NodeId},
     key::{Did, PublicKey},
+    limits::PROFILES_CATCH_UP_MAX,
     peer::Index,
     published,
     query::Query,
@@ -35,9 +36,6 @@ use crate::{
     index::{IndexError, Scored, SummaryIndex},
     runtime::Node,
 };
-
-/// Views that are looked at before a request is answered. With more waiting, the hub is busy.
-const CATCH_UP_MAX: usize = 2048;
 
 /// The profiles that a hub has for employers.
 #[derive(Default)]
@@ -109,7 +107,7 @@ impl Profiles {
             None => index.remove(&view)?,
         }
         self.uncommitted += 1;
-        if self.uncommitted >= CATCH_UP_MAX { self.commit() } else { Ok(()) }
+        if self.uncommitted >= PROFILES_CATCH_UP_MAX { self.commit() } else { Ok(()) }
     }
 
     fn commit(&mut self) -> Result<(), IndexError> {
@@ -195,7 +193,7 @@ impl Node {
 
     /// Makes every change visible to searches. It fails while a large hub is loading its profiles.
     fn catch_up_profiles(&mut self) -> Result<(), Error> {
-        self.refresh_profiles(CATCH_UP_MAX)?;
+        self.refresh_profiles(PROFILES_CATCH_UP_MAX)?;
         let server = self.hub_server.as_mut().filter(|server| server.profiles.is_current());
         let profiles = &mut server.ok_or(Denial::Busy)?.profiles;
         let committed = profiles.commit();
