@@ -32,7 +32,7 @@ crate::api::method::operations! {
     hub::node::operation, hub::node::partners, hub::node::passes, hub::node::postings, hub::node::readers, hub::node::reports,
     hub::node::requests, hub::node::searching, hub::node::series, hub::node::server, hub::node::statistics,
     hub::node::syndication, hub::node::trends, hub::node::trial, hub::node::validity, hub::node::workspaces,
-    hub::node::held, hub::nodes, hub::observed, hub::reading,
+    hub::held, hub::node::held, hub::nodes, hub::observed, hub::reading,
 }
 
 pub use crate::hub::contacts::{HubNote, OwnHubs};

@@ -7,6 +7,7 @@ pub(crate) mod contacts;
 pub(crate) mod directory;
 pub(crate) mod employer;
 pub(crate) mod following;
+pub(crate) mod held;
 pub mod membership;
 pub(crate) mod node;
 pub(crate) mod nodes;
