@@ -223,7 +223,7 @@ fn without_its_log_a_restored_hub_announces_only_members_who_confirm_again() {
     assert_eq!(hub.json(&["hub", "status"])["series"], 1);
     let reader = hub.reader();
     assert_eq!(until("one is found", || reader.finds("rust").pop()), members[0].view());
-    assert!(members[2].run(&["status"]).stdout.contains("visible    no: "));
+    assert!(members[2].run(&["status"]).stdout.contains("not published"), "her removal has withdrawn it");
     assert_eq!(members[3].status()["obstacle"]["reason"], "hub_restored");
     assert!(members[3].run(&["status"]).stdout.contains("visible    no: "));
     fixture::start_member(&mut members[3]);
