@@ -95,3 +95,18 @@ fn no_message_names_a_command_or_a_flag() {
         lines.filter(|line| ["`", " --", "knack ", "^^^"].iter().any(|mark| line.contains(mark))).collect();
     assert!(found.is_empty() && files.len() > 20, "{found:#?}");
 }
+
+/// Of the public pages' messages, the phone app has only those of the check page. It has no console.
+#[test]
+fn the_phone_app_has_every_message_of_its_screens() {
+    let without = |folder: &str, left_out: &str, ending: &str| {
+        let left_out = texts(&format!("{folder}/{left_out}"), ending);
+        Vec::from_iter(texts(folder, ending).into_iter().filter(|text| !left_out.contains(text)))
+    };
+    let messages = without("src/http/public/words/en", "check.ftl", "ftl").concat();
+    let screens = without("src/http/page", "console", "rs").concat();
+    let quoted: std::collections::BTreeSet<&str> = screens.split('"').collect();
+    let ids = messages.lines().filter_map(|line| Some(line.split_once(" =")?.0));
+    let missing = Vec::from_iter(ids.filter(|id| quoted.contains(id)));
+    assert!(missing.is_empty() && quoted.contains("hide-whom"), "{missing:?}");
+}

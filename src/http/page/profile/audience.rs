@@ -154,7 +154,7 @@ impl Audience {
                         }
                     }
                 }
-                p { a href=(super::hiding::PLACE) { (language.say("hide-title")) } }
+                p { a href=(super::hiding::PLACE) { (language.say("hide-whom")) } }
             }
         }
     }

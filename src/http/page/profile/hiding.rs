@@ -94,7 +94,7 @@ fn draw(form: &Form, held: &Visibility, offers: &[HideOffer], matches: &[HiddenM
             listed.push(entry);
         }
     }
-    let (title, is_step) = (language.say("hide-title"), sent.get("back").is_empty());
+    let (title, is_step) = (language.say("hide-whom"), sent.get("back").is_empty());
     let body = html! {
         @if is_step { (steps::progress(language, 2, true)) }
         div.head { h1 { (title) } p { (language.say("hide-what")) } }

@@ -49,6 +49,7 @@ wish-education = Bildungsabschluss
 wish-fluency = Ihr { $language }
 wish-from-cv = In Ihrem Lebenslauf:
 wish-titles-full = Das sind zu viele oder zusammen zu lange Berufsbezeichnungen. Lassen Sie eine weg.
+hide-whom = Wer soll Sie nicht sehen?
 hide-what = Sie können Ihr Profil weder finden noch öffnen und erfahren nichts davon.
 hide-list = Verborgen vor
 hide-latest = Ihr letzter Arbeitgeber

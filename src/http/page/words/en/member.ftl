@@ -49,6 +49,7 @@ wish-education = Education
 wish-fluency = Your { $language }
 wish-from-cv = In your CV:
 wish-titles-full = These are too many job titles, or they are too long together. Leave one out.
+hide-whom = Who should not see you?
 hide-what = They cannot find or open your profile, and they are not told.
 hide-list = Hidden from
 hide-latest = Your latest employer

@@ -1,6 +1,6 @@
 # A hub's site.
 
-hide-title = Wer soll Sie nicht sehen?
+hide-title = Profil verbergen
 hide-why = Arbeitgeber finden Sie dann nicht mehr. Ihre Gespräche bleiben, aber noch nicht abgerufene Anfragen können verworfen werden.
 hide-done = Ihr Profil ist verborgen
 hide-done-why = Um wieder gefunden zu werden, öffnen Sie die App und veröffentlichen Sie Ihr Profil.

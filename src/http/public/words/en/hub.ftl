@@ -1,6 +1,6 @@
 # A hub's site.
 
-hide-title = Who should not see you?
+hide-title = Hide your profile
 hide-why = Employers will stop finding you. Your conversations stay, but requests that you have not fetched may be discarded.
 hide-done = Your profile is hidden
 hide-done-why = To be found again, open the app and publish your profile.
