@@ -248,7 +248,8 @@ step("a night passes, in which the hub backs itself up", async () => {
 });
 
 step("an impostor is reported and barred", async () => {
-  const impostor = await enter(chromium, await setting.home().up());
+  const home = await setting.home().up();
+  const impostor = await enter(chromium, home);
   pages.Impostor = impostor;
   await press(impostor, /^Hire people/);
   await impostor.goto(new URL("/settings#join", impostor.url()).href);
@@ -258,6 +259,11 @@ step("an impostor is reported and barred", async () => {
   await impostor.getByLabel(/name/i).first().fill(HOSPITAL);
   await impostor.getByLabel(/contact|e-mail/i).first().fill("impostor@example.org");
   await impostor.locator("main button.main-action").click();
+  assert.deepEqual((await home.ask("query", "nurse")).results, []);
+  // Only a profile for everybody is within its reach.
+  await maren.go("/others-see");
+  await maren.chooseEverybody();
+  await maren.proceed();
   await impostor.goto(new URL("/hire/new", impostor.url()).href);
   await saveJob(impostor, ADVERT.replace("Ward Nurse", "Private Nurse"));
   await findMatch(impostor);
@@ -327,8 +333,7 @@ step("the hub loses its disk and is restored, and everybody goes on", async () =
   const ben = await Phone.open(chromium, bensLink);
   pages.Ben = ben.page;
   await ben.signIn("ben@example.org", setting.codes("ben@example.org"));
-  await ben.press("Collect my certificate");
-  await ben.awaits("/profile", /licence seen by Sample Guild/);
+  await ben.page.getByText(/licence seen by Sample Guild/).waitFor();
 
   await menu(olga, "Organisations");
   await olga.getByText("Barred").first().waitFor();

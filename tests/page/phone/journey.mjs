@@ -259,8 +259,8 @@ test("in German, a first profile and an answer from the link of an e-mail stay w
   const own = await visit(async (phone) => {
     await phone.follow("Mein Profil anlegen");
     await phone.upload(cv);
-    await phone.page.locator("#level").getByRole("radio").nth(3).check();
-    await phone.proceed(/Elektr/);
+    await phone.confirm();
+    await phone.sees(/Elektr/);
     const own = await phone.publish();
     t.diagnostic(`${guild.sent} bytes`);
     await phone.spent("profile", guild.sent);
@@ -272,6 +272,7 @@ test("in German, a first profile and an answer from the link of an e-mail stay w
     await clinic.ask("job", "contact", "2", "--first", "1");
   });
   await visit(async (phone) => {
+    await phone.unfold("Andere Wege");
     await phone.fill("Anmeldeschlüssel", own);
     await phone.press(/^Anmelden$/);
     await phone.follow(/Elektriker/);

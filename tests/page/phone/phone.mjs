@@ -207,11 +207,16 @@ export class Phone {
     await this.proceed(/Is this you|Sind Sie das/);
   }
 
-  /** On the preview, turns on the discreet switch, which only a profile for everybody has. */
-  async turnDiscreet() {
+  /** From the preview for employers to that for everybody. */
+  async chooseEverybody() {
     await this.unfold("Who sees it, and for how long");
     await this.page.getByRole("radio", { name: /^Everybody/ }).check();
     await this.proceed(/What everybody sees/);
+  }
+
+  /** On the preview, turns on the discreet switch, which only a profile for everybody has. */
+  async turnDiscreet() {
+    await this.chooseEverybody();
     await this.unfold("Hide it from my employer");
     await this.page.getByRole("switch", { name: "My employer must not recognise me" }).click();
     await this.idle();
