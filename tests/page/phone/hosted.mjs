@@ -11,7 +11,7 @@ const OWN_CV = `Sample CV
 Leeds, United Kingdom
 
 Work experience
-Staff Nurse, Sample Lakeside Hospital, 2012 - present
+Staff Nurse, Sample Lakeside Clinic, 2012 - present
 - Wound care and triage on a surgical ward
 
 Care Assistant, Sample Larch Homes, 2009 - 2012
@@ -122,7 +122,7 @@ test("from the member list to a confirmed licence on a published profile: one e-
   await phone.upload({ name: "cv.txt", mimeType: "text/plain", buffer: Buffer.from(OWN_CV) });
   for (const name of ["Either", "1 month"]) await phone.actions.do(phone.page.getByRole("radio", { name }).check());
   await read("wishes");
-  await phone.proceed(/Who should not see you.*Sample Lakeside Hospital/s);
+  await phone.proceed(/Who should not see you.*Sample Lakeside Clinic/s);
   await read("hide");
   await phone.proceed(/Is this you/);
   await read("preview");
