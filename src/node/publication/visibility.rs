@@ -210,7 +210,7 @@ impl OpenHome {
         let mut list = kept.list.clone();
         let latest = now().plus_ms(HIDE_LIST_AHEAD_MAX_MS);
         // It was dated by a wrong clock, and no hub takes it.
-        if list.issued > latest.plus_ms(AHEAD_MAX_MS) {
+        if list.issued > latest.plus_ms(HIDE_LIST_AHEAD_MAX_MS) {
             list = ListState { issued: now().minus_ms(self.clock_ahead_ms), confirmed: Vec::new() };
         }
         let was_confirmed = list.confirmed.contains(hub);
