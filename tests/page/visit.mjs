@@ -107,6 +107,8 @@ export async function enter(chromium, home, options) {
  * @param {Page} page
  */
 export async function accessible(page) {
+  // A click returns when the next page begins, which may still lack its end and its styles.
+  await page.waitForLoadState();
   // Through the browser's own tools: the page's policy lets no other script in.
   if (!(await page.evaluate("'axe' in globalThis"))) await page.evaluate(AXE);
   // Describing and transferring the checks that passed takes longer than making them.
