@@ -222,7 +222,7 @@ fn speaks_of_present(line: &str) -> bool {
 }
 
 /// Whether a line describes work: `Managed the stock`.
-fn is_duty(line: &str) -> bool {
+pub(super) fn is_duty(line: &str) -> bool {
     line.split(' ').filter(|word| word.len() > 3 && word.chars().all(char::is_lowercase)).count() > 1
 }
 

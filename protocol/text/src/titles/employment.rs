@@ -6,14 +6,16 @@ use serde::{Deserialize, Serialize};
 
 use super::{
     Period,
-    employers::{Anchor, Employers},
+    employers::{Anchor, Employers, is_duty},
     language::words,
     tenure::Tenure,
 };
-use crate::{career::Experience, text::shown};
+use crate::{career::Experience, text::shown, vocabulary::namesakes::has_words};
 
 /// Words of a line that holds only a part of a job's dates.
 const DATE_WORDS: usize = 3;
+/// Lines from a job's dates to its title, with both. The dates may take three.
+const TITLE_LINES: usize = 4;
 
 /// Whether a job is the same work as the main one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -46,12 +48,13 @@ pub struct Employment {
 
 impl Employment {
     /// `jobs` are in order, the latest first. `history` are the lines of the work history, and `untitled` those of them whose
-    /// dates belong to no job.
+    /// dates belong to no job. `titles` are the owner's own.
     pub(super) fn of(
         jobs: &[Job<'_>],
         lines: &[&str],
         history: &[usize],
         untitled: &[(usize, Kinship)],
+        titles: &[String],
     ) -> Employment {
         let mut employment = Employment::default();
         for job in jobs {
@@ -70,14 +73,6 @@ impl Employment {
         for (at, kinship) in untitled {
             employment.tenures.extend(tenure(lines, *at).map(|tenure| (tenure, *kinship, shown(lines[*at]))));
         }
-        let is_latest = |job: &&Job<'_>| {
-            !untitled
-                .iter()
-                .filter_map(|(at, _)| Period::of(lines[*at]))
-                .any(|period| period.ends_after(job.period))
-        };
-        employment.latest =
-            jobs.first().filter(is_latest).and_then(|job| Some((job.own.clone()?, shown(lines[job.line]))));
         let titled = jobs.iter().map(|job| Anchor { line: job.line, title: job.written, period: job.period });
         // One date alone may be that of a paper or a passport.
         let dated = untitled
@@ -86,6 +81,7 @@ impl Employment {
             .filter_map(|(at, _)| Some(Anchor { line: *at, title: "", period: Period::of(lines[*at])? }));
         let mut anchors = Vec::from_iter(titled.chain(dated));
         anchors.sort_by_key(|anchor| Reverse(anchor.period));
+        employment.latest = latest(jobs, &anchors, lines, titles);
         employment.employers = Employers::of(&anchors, lines, history);
         employment
     }
@@ -101,6 +97,26 @@ impl Employment {
         let least = band(|kinship| kinship == Kinship::Same);
         (least == band(|_| true)).then_some((least, line))
     }
+}
+
+/// The title of a job that ends last, with its line. Where that line runs on into the employer, the headline or another job
+/// may tell which of its words are the title.
+fn latest(
+    jobs: &[Job<'_>],
+    anchors: &[Anchor<'_>],
+    lines: &[&str],
+    titles: &[String],
+) -> Option<(String, String)> {
+    let is_last = |period: Period| !anchors.iter().any(|other| other.period.ends_after(period));
+    let read =
+        jobs.iter().filter(|job| is_last(job.period)).find_map(|job| Some((job.own.clone()?, job.line)));
+    let repeated = || {
+        let dates = anchors.iter().filter(|one| one.title.is_empty() && is_last(one.period));
+        let near = dates.flat_map(|one| (one.line..lines.len()).take(TITLE_LINES));
+        near.filter(|at| !is_duty(lines[*at]))
+            .find_map(|at| Some((titles.iter().find(|title| has_words(lines[at], title))?.clone(), at)))
+    };
+    read.or_else(repeated).map(|(title, at)| (title, shown(lines[at])))
 }
 
 /// That of a line, whose end may have lines of its own.

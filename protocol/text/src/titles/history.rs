@@ -212,7 +212,7 @@ impl History {
         );
         let history = Vec::from_iter((0..lines.len()).filter(|at| is_history(*at)));
         let employment =
-            Employment::of(&jobs(&entries, main.as_ref(), language, lines), lines, &history, &dates);
+            Employment::of(&jobs(&entries, main.as_ref(), language, lines), lines, &history, &dates, &titles);
         History { held, titles, other_work, untitled, employment }
     }
 }

@@ -6,7 +6,7 @@ use crate::stems::normalised;
 /// The end of a job that goes on.
 const NOW: u16 = u16::MAX;
 /// Words for that, normalised.
-const ONGOING: &str = "present current currently now today date ongoing since heute seit laufend aktuell jetzt actual \
+const ONGOING: &str = "present current currently now today ongoing since heute seit laufend aktuell jetzt actual \
     actualidad actualmente presente hoy desde aujourd depuis actuel actuellement oggi attuale attualmente corso heden \
     sinds nu obecnie nadal teraz atual atualmente hoje prezent";
 
@@ -47,8 +47,12 @@ impl Period {
             numbers.filter_map(|number| number.parse::<u16>().ok()).filter(|year| (1900..2100).contains(year))
         };
         let (start, last) = (years().min()?, years().max()?);
+        let plain = normalised(line);
+        // `2019 to date`, but not `Date of birth: 1990`.
+        let after_year = plain.split_once(&last.to_string()).map_or("", |(_, rest)| rest);
         let is_open = line.trim_end_matches([' ', ')']).ends_with(['-', '–', '—'])
-            || words(&normalised(line)).any(|word| is_among(ONGOING, word));
+            || words(&plain).any(|word| is_among(ONGOING, word))
+            || words(after_year).take(2).any(|word| word == "date");
         Some(Period { end: if is_open && start == last { NOW } else { last }, start })
     }
 }

@@ -103,7 +103,8 @@ mod tests {
             assert_eq!(months(&[line]), 36, "{line}");
         }
         assert_eq!(months(&["Feb 2026 - present"]), 12);
-        assert_eq!(months(&["Cook, 2015"]), 0);
+        assert_eq!(months(&["Feb 2026 - till date"]), 12);
+        assert_eq!(months(&["Cook, 2015", "Date of issue: 2016"]), 0);
     }
 
     #[test]

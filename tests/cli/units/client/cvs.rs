@@ -97,6 +97,24 @@ fn a_title_is_suggested_only_as_far_as_it_is_surely_one() {
 }
 
 #[test]
+fn the_latest_role_stands_beside_the_last_dates_of_a_job() {
+    for (cv, role) in [
+        (
+            "Experience\nChef, Velmont Foods, 2015 - 2020\n- Cooked\n- Baked\n- Served\nDate of Expiry: 2026",
+            "Chef",
+        ),
+        (
+            "STAFF ACCOUNTANT\nExperience\n01/2011 to 02/2021\nSTAFF ACCOUNTANT Velmont Tarnbeck Zentrix Larchfield Leeds\n\
+             - Prepared financial reports",
+            "Staff Accountant",
+        ),
+    ] {
+        let found = draft(&format!("{cv}\nSkills\nExcel\n")).latest_role;
+        assert_eq!(found.map(|found| found.value).as_deref(), Some(role), "{cv}");
+    }
+}
+
+#[test]
 fn the_latest_employer_is_among_those_to_hide_from() {
     for (jobs, latest) in [
         (
