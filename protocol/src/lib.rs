@@ -21,7 +21,7 @@ pub use knackmesh_credentials::{
 pub use knackmesh_text::asset;
 use knackmesh_text::stems;
 #[doc(inline)]
-pub use knackmesh_text::{extraction, keywords, linking, place, titles, vocabulary};
+pub use knackmesh_text::{extraction, keywords, linking, place, titles, vocabulary, wording};
 
 mod encryption;
 pub mod limits;

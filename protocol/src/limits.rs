@@ -104,8 +104,6 @@ limits! {
     QUERY_DEPTH_MAX: usize = 8;
     /// Filters by distance in one query.
     QUERY_PLACES_MAX: usize = 10;
-    /// A free-text term or phrase of a query.
-    QUERY_TEXT_BYTES_MAX: usize = 128;
     /// Skills that one hierarchical term (`~skill`) may expand to.
     QUERY_EXPANSION_MAX: usize = 64;
     /// Leads in one answer.

@@ -31,7 +31,6 @@ mod parser;
 mod reach;
 mod shard_order;
 mod simplify;
-mod words;
 
 pub(crate) use self::job::NAMESAKE_SHARE;
 pub use condition::Condition;
@@ -43,7 +42,8 @@ pub(crate) use job_words::JobWords;
 pub use matching::{ClaimFacts, Profile};
 pub use parser::{Parsed, parse};
 pub(crate) use reach::Shards;
-pub use words::{NotWords, Words};
+
+pub use crate::wording::{NotWords, Words};
 
 /// Skills of an occupation whose cells are asked.
 const COLLECTION_CELLS: usize = 16;

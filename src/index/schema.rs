@@ -517,7 +517,7 @@ impl TokenStream for WordsOf<'_> {
                 Err(NotWords::TooLong) => {
                     self.token.position = self.token.position.wrapping_add(1);
                 }
-                Err(NotWords::Empty) => {}
+                Err(NotWords::Empty | NotWords::Star) => {}
             }
         }
         false

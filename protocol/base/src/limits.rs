@@ -295,6 +295,18 @@ limits! {
     KEYWORD_BYTES_MAX: usize = 32;
     /// Own titles and keywords together, written on one line.
     OWN_WORDS_BYTES_MAX: usize = 200;
+    /// The words of her CV by which a person can be found, with a line break after each term.
+    WORD_LIST_BYTES_MAX: usize = 4096;
+    /// Words of one of these terms.
+    WORD_LIST_TERM_WORDS_MAX: usize = 4;
+    /// One of these terms.
+    WORD_LIST_TERM_BYTES_MAX: usize = 96;
+    /// Other words of a CV that are offered to its owner as possible tools.
+    WORD_LIST_OFFERS_MAX: usize = 12;
+    /// A free-text term or phrase of a query.
+    QUERY_TEXT_BYTES_MAX: usize = 128;
+    /// Letters beside a star in a query.
+    QUERY_STAR_LETTERS_MIN: usize = 3;
     /// Keywords that one document offers.
     KEYWORD_OFFERS_MAX: usize = 48;
     /// Job titles that are read in one CV.

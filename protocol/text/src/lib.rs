@@ -10,6 +10,7 @@ mod lists;
 pub mod stems;
 
 pub mod vocabulary;
+pub mod wording;
 
 pub mod extraction;
 pub mod keywords;

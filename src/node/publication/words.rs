@@ -64,7 +64,7 @@ impl OpenHome {
     ) -> Result<Option<Introduction>, StoreError> {
         let whole = self.introduction()?;
         let mut names = hidden.iter().map(|id| self.short_label(id)).chain(unsaid.iter().cloned());
-        let reveals = names.any(|name| name.parse::<Words>().is_ok_and(|words| words.occur_in(whole.text())));
+        let reveals = names.any(|name| Words::plain(name).is_ok_and(|words| words.occur_in(whole.text())));
         Ok(reveals.then(|| Introduction::new("", whole.career()).unwrap_or_default()))
     }
 
@@ -80,7 +80,7 @@ impl OpenHome {
 
     /// Whether a title or keyword would give away a claim that is left out, as "Python Developer" does Python.
     pub(super) fn reveals(&self, text: &str, is_title: bool, hidden: &[SkillId]) -> bool {
-        let occurs = |part: &str, whole: &str| part.parse::<Words>().is_ok_and(|words| words.occur_in(whole));
+        let occurs = |part: &str, whole: &str| Words::plain(part).is_ok_and(|words| words.occur_in(whole));
         let meant =
             names::everyday(text, &self.vocabulary).or_else(|| names::concept(text, &self.vocabulary).ok());
         let is_named = |id: &SkillId| {
