@@ -19,6 +19,7 @@ use crate::{
     summary::Content,
     time::Timestamp,
     wire,
+    wording::WordList,
 };
 
 /// Who gets a presentation at once, without the holder being asked.
@@ -171,6 +172,7 @@ pub struct Consent {
     purpose: Purpose,
     audience: Scope,
     present: Present,
+    #[serde(serialize_with = "Content::serialize_signed")]
     content: Content,
     issued: Timestamp,
     expires: Timestamp,
@@ -295,6 +297,14 @@ impl Statement for Consent {
 
     fn signer(&self) -> PublicKey {
         self.view
+    }
+
+    fn attached(&self) -> &str {
+        self.content.word_list().as_str()
+    }
+
+    fn attach(&mut self, list: WordList) -> bool {
+        self.content.attach(list)
     }
 
     fn lift(bytes: &[u8]) -> Option<Self> {

@@ -8,27 +8,36 @@
 //! A *restricted* statement is signed under a domain that also names a hub. Its envelope says so, and without that mark the
 //! signature does not verify.
 //!
+//! A summary or a consent may name a word list by its hash. The envelope then has that list, or is illegal.
+//!
 //! Specification: `spec/signed.md`.
 
 mod cache;
 #[doc(hidden)]
 pub mod redaction;
+mod words;
 
 use std::sync::Arc;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de, de::DeserializeOwned};
 
+pub(crate) use self::words::{deserialize_sharing, serialize_sharing};
 use crate::{
     id::{Id, NodeId},
     key::{
         PublicKey, SecretKey, Signature,
         batch::{self, Unverified},
     },
+    limits::WORD_LIST_BYTES_MAX,
     wire::{self, WireError},
+    wording::WordList,
 };
 
 /// What every signing input begins with.
 const PREFIX: &[u8] = b"knackmesh/1 ";
+
+/// What an envelope has besides its body, at most.
+const ENVELOPE_BYTES: usize = 128 + WORD_LIST_BYTES_MAX;
 
 /// A kind of statement that can be signed.
 pub trait Statement: Serialize + DeserializeOwned {
@@ -43,6 +52,16 @@ pub trait Statement: Serialize + DeserializeOwned {
     /// The hub to whose members this statement can be restricted; `None` for kinds that are never restricted.
     fn audience_hub(&self) -> Option<&NodeId> {
         None
+    }
+
+    /// The text of the word list that the body names by its hash; empty without one.
+    fn attached(&self) -> &str {
+        ""
+    }
+
+    /// Takes the word list that came beside the body, and says whether the body names it.
+    fn attach(&mut self, list: WordList) -> bool {
+        list.is_empty()
     }
 
     /// Reads a body that this node verified before it kept it. One with signatures inside need not verify them again.
@@ -98,6 +117,8 @@ struct Envelope {
     signature: Signature,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     restricted: bool,
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    words: String,
 }
 
 impl Envelope {
@@ -114,6 +135,7 @@ impl Envelope {
     /// Only for an envelope that was verified before.
     fn into_kept<T: Statement>(self) -> Result<Signed<T>, WireError> {
         let body = T::decode_kept(&self.body).or_else(|error| T::lift(&self.body).ok_or(error))?;
+        let body = words::attach(body, WordList::from_kept(self.words))?;
         Ok(Signed::over(body, self.body, self.signature, self.restricted))
     }
 }
@@ -127,6 +149,8 @@ struct EnvelopeOf<'a> {
     signature: &'a Signature,
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     restricted: bool,
+    #[serde(skip_serializing_if = "str::is_empty")]
+    words: &'a str,
 }
 
 impl<T: Statement> Signed<T> {
@@ -160,13 +184,23 @@ impl<T: Statement> Signed<T> {
     /// # Errors
     /// [`SignedError`] when the bytes are illegal or the signature is not the signer's.
     pub fn decode(envelope: &[u8]) -> Result<Self, SignedError> {
-        let envelope: Envelope = wire::decode(envelope, T::BYTES_MAX + 128)?;
+        let envelope: Envelope = wire::decode(envelope, T::BYTES_MAX + ENVELOPE_BYTES)?;
         Stated::read(envelope)?.verify()
     }
 
     /// The envelope's canonical bytes.
     pub fn encode(&self) -> Vec<u8> {
         wire::encode(self)
+    }
+
+    /// The bytes of the body and of the words that travel with it.
+    pub fn size(&self) -> usize {
+        self.bytes().len() + self.body().attached().len()
+    }
+
+    fn envelope(&self) -> EnvelopeOf<'_> {
+        let Inner { body, bytes, signature, restricted, .. } = &*self.0;
+        EnvelopeOf { body: bytes, signature, restricted: *restricted, words: body.attached() }
     }
 }
 
@@ -202,7 +236,7 @@ impl<T> Signed<T> {
 /// # Errors
 /// As for [`Signed::decode`], each for itself.
 pub fn decode_all<T: Statement>(envelopes: &[&[u8]]) -> Vec<Result<Signed<T>, SignedError>> {
-    let read = |envelope: &&[u8]| Stated::read(wire::decode(envelope, T::BYTES_MAX + 128)?);
+    let read = |envelope: &&[u8]| Stated::read(wire::decode(envelope, T::BYTES_MAX + ENVELOPE_BYTES)?);
     verify_all(envelopes.iter().map(read).collect())
 }
 
@@ -236,8 +270,9 @@ pub(crate) struct Stated<T> {
 
 impl<T: Statement> Stated<T> {
     fn read(envelope: Envelope) -> Result<Self, SignedError> {
-        let Envelope { body: bytes, signature, restricted } = envelope;
+        let Envelope { body: bytes, signature, restricted, words } = envelope;
         let body: T = wire::decode(&bytes, T::BYTES_MAX).or_else(|error| T::lift(&bytes).ok_or(error))?;
+        let body = words::attach(body, words::parse(words)?)?;
         let hub = body.audience_hub().filter(|_| restricted);
         if restricted && hub.is_none() {
             let reason = format!("a {} cannot be restricted", T::DOMAIN);
@@ -267,7 +302,8 @@ impl<T: Statement> Stated<T> {
 impl<T: Statement> Serialize for Stated<T> {
     fn serialize<S: Serializer>(&self, s: S) -> Result<S::Ok, S::Error> {
         let body = self.input.get(self.prefix_len..).unwrap_or_default();
-        EnvelopeOf { body, signature: &self.signature, restricted: self.restricted }.serialize(s)
+        let words = self.body.attached();
+        EnvelopeOf { body, signature: &self.signature, restricted: self.restricted, words }.serialize(s)
     }
 }
 
@@ -288,8 +324,7 @@ impl<'de, T: Statement> Deserialize<'de> for Kept<T> {
 
 impl<T: Statement> Serialize for Signed<T> {
     fn serialize<S: Serializer>(&self, s: S) -> Result<S::Ok, S::Error> {
-        let Inner { bytes, signature, restricted, .. } = &*self.0;
-        EnvelopeOf { body: bytes, signature, restricted: *restricted }.serialize(s)
+        self.envelope().serialize(s)
     }
 }
 

@@ -28,6 +28,7 @@ use crate::{
     time::{Day, Timestamp},
     vocabulary::{Vocabulary, licence},
     wire::{self, WireError},
+    wording::WordList,
 };
 
 mod card;
@@ -37,21 +38,25 @@ mod introduction;
 mod level;
 mod month;
 mod particulars;
+mod reach;
 mod reduction;
 mod renewal;
 mod selection;
 mod tombstone;
 mod wishes;
+mod word_list;
 
 pub(crate) use self::{
     encoding::{CAREER_URI, INTRODUCTION_URI},
     level::proven_level,
+    word_list::HashedWords,
 };
 pub use self::{
     identifiers::Identifier,
     introduction::{CareerStage, Introduction, IntroductionError},
     month::{Month, NotAMonth},
     particulars::{Contract, NotAPayWish, Particulars, ParticularsError, PayWish, Start},
+    reach::{Applicant, Reach},
     selection::Selection,
     tombstone::Tombstone,
     wishes::Wishes,
@@ -208,6 +213,7 @@ pub(crate) struct Details {
     pub hours: Option<Hours>,
     pub introduction: Introduction,
     pub words: OwnWords,
+    pub word_list: HashedWords,
     pub particulars: Particulars,
 }
 
@@ -451,33 +457,6 @@ impl Content {
     }
 }
 
-/// How a holder is reached.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Reach {
-    /// The holder's own node. Its addresses are found through the network, so that a summary outlives a change of them.
-    Direct(NodeId),
-}
-
-impl Reach {
-    /// The node to ask.
-    pub fn node(&self) -> &NodeId {
-        match self {
-            Reach::Direct(node) => node,
-        }
-    }
-}
-
-/// Who applies with a summary, and thus how the employer answers.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Applicant {
-    /// Somebody whose own node is the summary's [`Reach`].
-    Node,
-    /// A member of the hub that is its [`Reach`]. The employer writes to her mailbox.
-    Member,
-}
-
 /// A summary: content, whose it is, how long it lives, and how its holder is reached.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "SummaryDraft", deny_unknown_fields)]
@@ -487,6 +466,7 @@ pub struct Summary {
     sequence: u64,
     issued: Timestamp,
     expires: Timestamp,
+    #[serde(serialize_with = "Content::serialize_signed")]
     content: Content,
     reach: Reach,
     present: Present,
@@ -679,6 +659,14 @@ impl Statement for Summary {
 
     fn audience_hub(&self) -> Option<&NodeId> {
         Some(self.reach.node())
+    }
+
+    fn attached(&self) -> &str {
+        self.content.word_list().as_str()
+    }
+
+    fn attach(&mut self, list: WordList) -> bool {
+        self.content.attach(list)
     }
 
     fn decode_kept(bytes: &[u8]) -> Result<Self, WireError> {

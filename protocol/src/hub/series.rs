@@ -3,13 +3,13 @@
 //! A lease takes its sequence from the time of signing, not of issue. One ceiling therefore covers a whole series, and anything signed
 //! later replaces it.
 
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
 use crate::{
     id::NodeId,
     key::{PublicKey, SecretKey},
     limits::{LEASE_MAX_MS, SERIES_LENGTH_MAX, SERIES_MAX_MS, SERIES_STEP_MS},
-    signed::Signed,
+    signed::{self, Signed},
     summary::{Summary, Tombstone},
     time::Timestamp,
 };
@@ -34,10 +34,22 @@ pub fn signed_at(summary: &Summary) -> Timestamp {
 #[error("a series has 1 to {SERIES_LENGTH_MAX} items of one view, in order")]
 pub struct NotASeries;
 
-/// The leases of one view at one hub, in order.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(try_from = "Vec<Signed<Summary>>")]
+/// The leases of one view at one hub, in order. They have one word list, which is encoded once.
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Leases(Vec<Signed<Summary>>);
+
+impl Serialize for Leases {
+    fn serialize<S: Serializer>(&self, s: S) -> Result<S::Ok, S::Error> {
+        signed::serialize_sharing(&self.0, s)
+    }
+}
+
+impl<'de> Deserialize<'de> for Leases {
+    fn deserialize<D: Deserializer<'de>>(d: D) -> Result<Self, D::Error> {
+        let leases: Vec<Signed<Summary>> = signed::deserialize_sharing(d, SERIES_LENGTH_MAX)?;
+        Leases::try_from(leases).map_err(de::Error::custom)
+    }
+}
 
 impl TryFrom<Vec<Signed<Summary>>> for Leases {
     type Error = NotASeries;
@@ -45,6 +57,7 @@ impl TryFrom<Vec<Signed<Summary>>> for Leases {
     fn try_from(leases: Vec<Signed<Summary>>) -> Result<Self, NotASeries> {
         let follows = |a: &Summary, b: &Summary| {
             (a.view(), a.reach()) == (b.view(), b.reach())
+                && a.content().word_list() == b.content().word_list()
                 && a.sequence() < b.sequence()
                 && a.issued().plus_ms(SERIES_STEP_MS) == b.issued()
         };

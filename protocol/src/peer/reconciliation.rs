@@ -540,7 +540,7 @@ impl Peer {
             if let Some(Holding::Summary(view)) = self.catalogue.holding(&id)
                 && let Some(summary) = lent.index.summary(&view).filter(|summary| summary.id() == id)
             {
-                let bytes = summary.bytes().len() + 128;
+                let bytes = summary.size() + 128;
                 if bytes > room {
                     session.give.insert(id);
                     break;

@@ -1,7 +1,8 @@
 //! The signature cache: digests of the envelopes that this process has decoded and verified.
 //!
 //! A digest covers the statement's type and every byte of its envelope. So the cache changes what decoding costs, and never
-//! its result: a forged or damaged envelope misses, and is checked in full.
+//! its result: a forged or damaged envelope misses, and is checked in full. The body covers the envelope's words, by a hash that
+//! is compared at every decoding.
 
 use std::{
     collections::BTreeSet,
@@ -18,7 +19,7 @@ pub(super) struct Cache {
     capacity: usize,
 }
 
-pub(super) fn digest<T: super::Statement>(Envelope { body, signature, restricted }: &Envelope) -> Id {
+pub(super) fn digest<T: super::Statement>(Envelope { body, signature, restricted, .. }: &Envelope) -> Id {
     let mut hasher = blake3::Hasher::new();
     for name in [T::DOMAIN, std::any::type_name::<T>()] {
         hasher.update(name.as_bytes()).update(&[0]);

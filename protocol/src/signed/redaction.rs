@@ -1,6 +1,6 @@
 //! A statement that its signer keeps under its id after erasing some of it. Use this module as `#[serde(with)]` in the own store.
 //!
-//! Its signature does not verify, so nobody would accept it if it were sent.
+//! Its signature does not verify, so nobody would accept it if it were sent. It is not for statements with a word list.
 
 use std::sync::Arc;
 
@@ -53,7 +53,9 @@ pub fn serialize<T: Statement, S: Serializer>(signed: &Signed<T>, s: S) -> Resul
 /// When the body is illegal, or a whole statement does not verify.
 pub fn deserialize<'de, T: Statement, D: Deserializer<'de>>(d: D) -> Result<Signed<T>, D::Error> {
     let Stored { body: bytes, signature, restricted, redacted } = Stored::deserialize(d)?;
-    let Some(id) = redacted else { return Envelope { body: bytes, signature, restricted }.into_verified() };
+    let Some(id) = redacted else {
+        return Envelope { body: bytes, signature, restricted, words: String::new() }.into_verified();
+    };
     let body =
         T::decode_kept(&bytes).or_else(|error| T::lift(&bytes).ok_or(error)).map_err(de::Error::custom)?;
     Ok(Signed(Arc::new(Inner { body, bytes, id, signature, restricted })))

@@ -2,18 +2,25 @@
 //!
 //! CBOR is what is signed and stored. JSON is for scripts, and repeats some fields where `--json` has always had them:
 //! the introduction, the area and the hours at the end of `claims`, and the own words at the end of `headline`.
+//!
+//! A content by itself has its word list. In a signed body it has the list's hash instead.
 
 use std::borrow::Cow;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 
-use super::{CareerStage, Claim, Content, ContentDraft, Details, Introduction, Particulars, Terms};
+use super::{
+    CareerStage, Claim, Content, ContentDraft, Details, HashedWords, Introduction, Particulars, Terms,
+};
 use crate::{
+    id::Id,
     keywords::OwnWords,
     limits::SKILL_ID_BYTES_MAX,
     percent,
     place::{Area, Hours},
     skill::{Level, SkillId},
+    wire,
+    wording::WordList,
 };
 
 /// How the URI of a career stage begins.
@@ -43,10 +50,25 @@ struct Fields<'a> {
     keywords: Cow<'a, [String]>,
     #[serde(default, skip_serializing_if = "Particulars::is_empty")]
     particulars: Cow<'a, Particulars>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    words: Vec<Cow<'a, str>>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    words_hash: Option<Id>,
 }
 
-impl Serialize for Content {
-    fn serialize<S: Serializer>(&self, s: S) -> Result<S::Ok, S::Error> {
+impl Content {
+    /// Writes it as a part of a consent or a summary.
+    pub(crate) fn serialize_signed<S: Serializer>(&self, s: S) -> Result<S::Ok, S::Error> {
+        Fields { words_hash: self.details.word_list.hash, ..self.fields(s.is_human_readable()) }.serialize(s)
+    }
+
+    /// The bytes that it takes of a summary. Its word list lies outside.
+    pub fn signed_size(&self) -> usize {
+        wire::encode(&Fields { words_hash: self.details.word_list.hash, ..self.fields(false) }).len()
+    }
+
+    /// All but the word list.
+    fn fields(&self, is_json: bool) -> Fields<'_> {
         let mut fields = Fields {
             claims: Cow::Borrowed(self.claims()),
             headline: Cow::Borrowed(self.headline()),
@@ -59,12 +81,21 @@ impl Serialize for Content {
             titles: Cow::Borrowed(self.own_words().titles()),
             keywords: Cow::Borrowed(self.own_words().keywords()),
             particulars: Cow::Borrowed(self.particulars()),
+            words: Vec::new(),
+            words_hash: None,
         };
-        if s.is_human_readable() {
+        if is_json {
             fields.claims.to_mut().extend(self.details.as_claims());
             fields.headline = Cow::Owned(self.headline_with_words());
         }
-        fields.serialize(s)
+        fields
+    }
+}
+
+impl Serialize for Content {
+    fn serialize<S: Serializer>(&self, s: S) -> Result<S::Ok, S::Error> {
+        let words = self.word_list().terms().map(Cow::Borrowed).collect();
+        Fields { words, ..self.fields(s.is_human_readable()) }.serialize(s)
     }
 }
 
@@ -72,7 +103,12 @@ impl<'de> Deserialize<'de> for Content {
     fn deserialize<D: Deserializer<'de>>(d: D) -> Result<Self, D::Error> {
         let is_json = d.is_human_readable();
         let fields = Fields::deserialize(d)?;
+        let word_list = match fields.words_hash {
+            Some(hash) => HashedWords { hash: Some(hash), list: WordList::default() },
+            None => HashedWords::from(WordList::new(&fields.words).map_err(de::Error::custom)?),
+        };
         let details = Details {
+            word_list,
             area: fields.area,
             hours: fields.hours,
             introduction: Introduction::new(&fields.introduction, fields.career)

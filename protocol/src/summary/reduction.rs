@@ -7,12 +7,11 @@ use crate::{
     limits::SUMMARY_BYTES_MAX,
     skill::{Rating, SkillId},
     vocabulary::{Vocabulary, licence},
-    wire,
 };
 
 impl Content {
-    /// The same with no other claims than those that `keep` names, and a headline of these. Own words, the introduction and the
-    /// particulars go.
+    /// The same with no other claims than those that `keep` names, and a headline of these. Own words, the word list, the
+    /// introduction and the particulars go.
     ///
     /// # Errors
     /// When nothing is left to publish.
@@ -29,7 +28,7 @@ impl Content {
 
     /// Whether a summary has room for it.
     pub(crate) fn fits(&self) -> bool {
-        wire::encode(self).len() + OVERHEAD_BYTES <= SUMMARY_BYTES_MAX
+        self.signed_size() + OVERHEAD_BYTES <= SUMMARY_BYTES_MAX
     }
 
     /// The same without its headline, whose labels only repeat the claims.

@@ -15,6 +15,7 @@ use crate::{
     skill::{Level, Rating, SkillId},
     vocabulary::{Vocabulary, licence},
     wire,
+    wording::WordList,
 };
 
 /// The longest terms, encoded.
@@ -122,6 +123,11 @@ impl Selection {
         self.details.words = words;
     }
 
+    /// States the words of her CV.
+    pub fn set_word_list(&mut self, list: WordList) {
+        self.details.word_list = list.into();
+    }
+
     /// States particulars, which must be [legal](Particulars::is_legal).
     pub fn set_particulars(&mut self, particulars: Particulars) {
         self.details.particulars = particulars;
@@ -200,7 +206,7 @@ impl Selection {
             proofs: Vec::new(),
             details: Box::new(self.details.clone()),
         };
-        (SUMMARY_BYTES_MAX - OVERHEAD_BYTES - TERMS_BYTES).saturating_sub(wire::encode(&rest).len())
+        (SUMMARY_BYTES_MAX - OVERHEAD_BYTES - TERMS_BYTES).saturating_sub(rest.signed_size())
     }
 
     /// The content of a summary with these claims.

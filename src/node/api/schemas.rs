@@ -146,6 +146,9 @@ pub struct Content {
     keywords: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     particulars: Option<Particulars>,
+    /// The words of the holder's CV that a strict search finds, in lower case and alphabetical order.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    words: Vec<String>,
 }
 
 /// Experience, education and wishes. Each is optional, and none earns points.

@@ -23,10 +23,11 @@ const RULES: [&str; 7] = [
     records::DISCREET.name(),
 ];
 /// Those that a fresh pseudonym takes over too.
-const CLAIMS: [&str; 9] = [
+const CLAIMS: [&str; 10] = [
     records::PROFILE.name(),
     records::PLACE.name(),
     records::OWN_WORDS.name(),
+    records::WORD_LIST.name(),
     records::PROFILE_DECLINED.name(),
     records::INTRODUCTION.name(),
     records::OWN_LEVELS.name(),

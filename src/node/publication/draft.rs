@@ -44,6 +44,7 @@ const DISCREETLY: &str = "issuers, months and titles of credentials, own job tit
                           stage, the area and the availability date: your profile is discreet";
 const DISCREET_PARTICULARS: &str = "experience, latest role, education, pay, other jobs, travel distance, work permit and \
                                     fluency: your profile is discreet";
+const DISCREET_WORDS: &str = "the words of your CV: your profile is discreet";
 
 /// What the holder says besides credentials, as it is kept.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -347,9 +348,14 @@ impl OpenHome {
         if is_discreet && publishable(profile.particulars.clone(), &place, true) != profile.particulars {
             left_out.push(DISCREET_PARTICULARS.to_owned());
         }
-        let (mut particulars, unticked) =
-            visibility.split(publishable(profile.particulars, &place, is_discreet));
+        let mut particulars = publishable(profile.particulars, &place, is_discreet);
+        let mut list = self.word_list()?;
+        if is_discreet && !std::mem::take(&mut list).is_empty() {
+            left_out.push(DISCREET_WORDS.to_owned());
+        }
+        let unticked = visibility.remove_unticked(&mut particulars, &mut list);
         selection.set_particulars(particulars.clone());
+        selection.set_word_list(list.clone());
         let mut all = selection.clone();
         all.truncate();
         let (all, _) = all.content(profile.terms.clone(), &self.vocabulary).map_err(|e| match e {

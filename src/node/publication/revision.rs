@@ -181,14 +181,16 @@ impl OpenHome {
     fn narrow(&self, approved: &mut Approved) -> Result<bool, Error> {
         let mut withheld = self.withheld_claims(&approved.content, &approved.openings)?;
         withheld.retain(|skill| !approved.lost.contains(skill));
-        let (particulars, unticked) = self.visibility()?.split(approved.content.particulars().clone());
+        let (mut particulars, mut list) =
+            (approved.content.particulars().clone(), approved.content.word_list().clone());
+        let unticked = self.visibility()?.remove_unticked(&mut particulars, &mut list);
         // A profile for employers has all fields, also after she has chosen everybody for the next one.
         let is_public =
             self.stored_series()?.series.is_none_or(|series| series.readers == Readers::Everybody);
         let has_unticked = is_public && !unticked.is_empty();
         if has_unticked {
-            approved.content =
-                approved.content.with_particulars(particulars).map_err(|_| StoreError::Entry("settings"))?;
+            let rest = approved.content.with_particulars(particulars);
+            approved.content = rest.map_err(|_| StoreError::Entry("settings"))?.with_word_list(list);
         }
         if withheld.is_empty() {
             return Ok(has_unticked);

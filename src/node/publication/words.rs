@@ -6,6 +6,7 @@ use knackmesh_protocol::{
     skill::SkillId,
     summary::Introduction,
     titles, wire,
+    wording::WordList,
 };
 
 use crate::{
@@ -49,6 +50,18 @@ impl OpenHome {
         self.store.put(records::OWN_WORDS, &words)?;
         self.store.flush()?;
         Ok(words)
+    }
+
+    /// The words of her CV that she has kept. A draft has those that its readers may get.
+    #[operation(name = GetWordList)]
+    pub(crate) fn word_list(&self) -> Result<WordList, StoreError> {
+        Ok(self.store.get(records::WORD_LIST)?.unwrap_or_default())
+    }
+
+    /// Replaces them. What is published changes with the next publication.
+    #[operation]
+    pub(crate) fn set_word_list(&self, list: &WordList) -> Result<(), StoreError> {
+        self.store.put(records::WORD_LIST, list)
     }
 
     #[operation(name = GetIntroduction)]

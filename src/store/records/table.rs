@@ -26,6 +26,7 @@ use knackmesh_protocol::{
     skill::SkillId,
     summary::Introduction,
     time::Timestamp,
+    wording::WordList,
 };
 
 use super::{
@@ -84,6 +85,7 @@ records! {
         PROFILE: Key = "profile", WithHome, Owner(Section::Profile), Keep;
         PLACE: Key = "place", WithHome, Owner(Section::Profile), Keep;
         OWN_WORDS: Key<OwnWords> = "own_words", WithHome, Owner(Section::Profile), Keep;
+        WORD_LIST: Key<WordList> = "word_list", WithHome, Owner(Section::Profile), Keep;
         INTRODUCTION: Key<Introduction> = "introduction", WithHome, Owner(Section::Profile), Keep;
         PAPER_CERTIFICATES: Key = "paper_certificates", WithHome, Owner(Section::Profile), Keep;
         DISCREET: Key<bool> = "discreet", WithHome, Owner(Section::Profile), Keep;

@@ -24,7 +24,7 @@ use crate::{
     key::PublicKey,
     limits::{CLOCK_SKEW_MAX_MS, MAILBOX_IDLE_MS, SERIES_STEP_MS, STANDBY_PROBE_MS, STANDBY_SILENCE_MS},
     message::Acknowledgement,
-    signed::{Kept, Signed},
+    signed::Signed,
     summary::Summary,
     time::Timestamp,
     wire,
@@ -35,6 +35,8 @@ const EARLY_MS: u64 = CLOCK_SKEW_MAX_MS / 2;
 
 /// The position under which the tombstones for "Hide me" are kept beside the leases.
 const TOMBSTONES: u8 = u8::MAX;
+/// The same for the word list, which all leases share.
+const WORDS: u8 = TOMBSTONES - 1;
 
 /// How far the hub is after its start.
 pub(super) enum Announcing {
@@ -59,6 +61,8 @@ pub(super) struct Deposit {
     pub expires: Timestamp,
     count: u8,
     bytes: usize,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    has_words: bool,
     pub is_restricted: bool,
     pub standby_for: Option<NodeId>,
     /// `None` until [`Hub::narrow`].
@@ -100,6 +104,12 @@ impl Deposit {
             }
             _ => (Some(self.count - 1), self.expires),
         }
+    }
+
+    fn lease(&self, storage: &dyn Storage, position: u8) -> Result<Signed<Summary>> {
+        let words = if self.has_words { read_lease(storage, &self.view, WORDS)? } else { Vec::new() };
+        let words = String::from_utf8(words).map_err(damaged)?;
+        Signed::decode_kept_with(&read_lease(storage, &self.view, position)?, words).map_err(damaged)
     }
 
     pub(super) fn is_active(&self, storage: &dyn Storage) -> Result<bool> {
@@ -155,9 +165,7 @@ pub(super) fn lease_at(
     view: &PublicKey,
 ) -> Result<Option<Signed<Summary>>> {
     let Some(deposit) = load(storage, view)? else { return Ok(None) };
-    let bytes = read_lease(storage, view, deposit.position(now).0.unwrap_or(0))?;
-    let Kept(lease) = wire::decode_kept::<Kept<Summary>>(&bytes).map_err(damaged)?;
-    Ok(Some(lease))
+    deposit.lease(storage, deposit.position(now).0.unwrap_or(0)).map(Some)
 }
 
 /// The ceiling of a member's last withdrawal; 0 without any.
@@ -170,7 +178,7 @@ pub(super) fn end(storage: &mut dyn Storage, view: &PublicKey) -> Result<()> {
     mail::series_ended(storage, view)?;
     super::cards::series_ended(storage, view)?;
     let Some(deposit) = load(storage, view)? else { return Ok(()) };
-    for position in (0..deposit.count).chain([TOMBSTONES]) {
+    for position in (0..deposit.count).chain([TOMBSTONES]).chain(deposit.has_words.then_some(WORDS)) {
         storage.delete(&lease_key(view, position))?;
     }
     if let Some(first) = &deposit.standby_for {
@@ -357,8 +365,7 @@ impl Hub {
         if !deposit.is_active(storage)? {
             return Ok(None);
         }
-        let bytes = read_lease(storage, &deposit.view, position)?;
-        let Kept(lease) = wire::decode_kept::<Kept<Summary>>(&bytes).map_err(damaged)?;
+        let lease = deposit.lease(storage, position)?;
         Ok((now < lease.body().expires()).then_some(lease))
     }
 
@@ -387,9 +394,12 @@ impl Hub {
         self.check_card(storage, &leases, card.as_ref())?;
 
         let mut rows: Vec<(u8, Vec<u8>)> =
-            (0..TOMBSTONES).zip(leases.all().iter().map(Signed::encode)).collect();
+            (0..WORDS).zip(leases.all().iter().map(Signed::encode_without_words)).collect();
         let count = u8::try_from(rows.len()).map_err(|_| Denial::Illegal)?;
         rows.push((TOMBSTONES, wire::encode(&tombstones)));
+        let words = first.content().word_list();
+        let has_words = !words.is_empty();
+        rows.extend(has_words.then(|| (WORDS, words.as_str().as_bytes().to_vec())));
         let bytes: usize = rows.iter().map(|(_, row)| row.len()).sum();
         let old = load(storage, &view)?;
         let growth = bytes.saturating_sub(old.as_ref().map_or(0, |old| old.bytes));
@@ -426,6 +436,7 @@ impl Hub {
             expires: last.expires(),
             count,
             bytes,
+            has_words,
             is_restricted,
             standby_for: standby_for.as_ref().map(|other| other.node.clone()),
             shown: Some(if is_public { Shown::Everybody } else { Shown::Employers }),

@@ -40,6 +40,12 @@ impl WordList {
         if text.len() > WORD_LIST_BYTES_MAX { Err(WordListError::TooLarge) } else { Ok(WordList(text)) }
     }
 
+    /// The list whose [`WordList::as_str`] this is. Only for a text that was checked before, as a hash can show.
+    #[doc(hidden)]
+    pub fn from_kept(text: String) -> WordList {
+        WordList(text)
+    }
+
     /// A term as a list has it.
     ///
     /// # Errors

@@ -189,6 +189,7 @@ const fn name(field: Field) -> &'static str {
         Field::Start => "audience-start",
         Field::Sponsor => "wish-sponsor",
         Field::Fluency => "audience-fluency",
+        Field::Words => "audience-words",
     }
 }
 
@@ -197,6 +198,7 @@ fn value(language: Language, field: Field, stated: &Particulars) -> Option<Strin
     let listed = |all: Vec<String>| (!all.is_empty()).then(|| all.join(", "));
     match field {
         Field::Experience => stated.experience.map(|one| language.say(&format!("experience-{one}"))),
+        Field::Words => None,
         Field::LatestRole => stated.latest_role.clone(),
         Field::Education => stated.education.map(|one| language.say(&format!("education-{one}"))),
         Field::Pay => stated.pay.as_ref().map(|pay| pay_text(&pay.as_pay(), language)),

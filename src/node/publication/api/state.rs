@@ -123,7 +123,7 @@ pub enum Change {
     Languages,
     Modes,
     Available,
-    /// Own job titles and keywords.
+    /// Own job titles, keywords, or the words of her CV.
     Words,
     /// The introduction or the career stage.
     Introduction,
@@ -164,7 +164,7 @@ impl PublicationState {
             (Change::Languages, was.languages != is.languages),
             (Change::Modes, was.modes != is.modes),
             (Change::Available, was.available != is.available),
-            (Change::Words, old.own_words() != new.own_words()),
+            (Change::Words, (old.own_words(), old.word_list()) != (new.own_words(), new.word_list())),
             (Change::Introduction, old.introduction() != new.introduction()),
             (Change::Particulars, old.particulars() != new.particulars()),
         ];

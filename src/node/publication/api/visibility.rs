@@ -12,6 +12,7 @@ use knackmesh_protocol::{
     summary::Particulars,
     text::shown,
     time::Timestamp,
+    wording::WordList,
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -117,18 +118,15 @@ impl Visibility {
         !gone.is_empty()
     }
 
-    /// Splits particulars into what the audience gets, and the stated fields that it does not.
-    pub(crate) fn split(&self, mut particulars: Particulars) -> (Particulars, Vec<Field>) {
+    /// Removes the stated fields that the audience does not get, and names them.
+    pub(crate) fn remove_unticked(&self, particulars: &mut Particulars, words: &mut WordList) -> Vec<Field> {
         let is_unticked =
             |field: &Field| self.readers == Readers::Everybody && !self.public_fields.contains(field);
-        let unticked =
-            Field::ALL.into_iter().filter(is_unticked).filter(|field| field.clear(&mut particulars));
-        let unticked = unticked.collect();
-        (particulars, unticked)
+        Field::ALL.into_iter().filter(is_unticked).filter(|field| field.clear(particulars, words)).collect()
     }
 }
 
-/// A part of a profile's particulars, which everybody reads only after a tick.
+/// A part of a profile which everybody reads only after a tick.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 #[schemars(rename = "ProfileField")]
@@ -149,11 +147,13 @@ pub enum Field {
     Sponsor,
     /// How well she speaks her languages.
     Fluency,
+    /// The words of her CV.
+    Words,
 }
 
 impl Field {
     /// Every field, in the order of a profile.
-    pub const ALL: [Field; 8] = [
+    pub const ALL: [Field; 9] = [
         Field::Experience,
         Field::LatestRole,
         Field::Education,
@@ -162,6 +162,7 @@ impl Field {
         Field::Start,
         Field::Sponsor,
         Field::Fluency,
+        Field::Words,
     ];
 
     /// Its name in JSON, in forms and on the command line.
@@ -175,12 +176,12 @@ impl Field {
             Field::Start => "start",
             Field::Sponsor => "sponsor",
             Field::Fluency => "fluency",
+            Field::Words => "words",
         }
     }
 
     /// Removes it, and says whether it was stated.
-    #[doc(hidden)]
-    pub fn clear(self, all: &mut Particulars) -> bool {
+    fn clear(self, all: &mut Particulars, words: &mut WordList) -> bool {
         let before = all.clone();
         match self {
             Field::Experience => all.experience = None,
@@ -194,6 +195,7 @@ impl Field {
             Field::Start => all.start = None,
             Field::Sponsor => all.needs_sponsor = None,
             Field::Fluency => all.fluency.clear(),
+            Field::Words => return !std::mem::take(words).is_empty(),
         }
         *all != before
     }

@@ -93,6 +93,7 @@ audience-wishes = Wünsche
 audience-travel = Wie weit Sie fahren
 audience-start = Beginn
 audience-fluency = Sprachniveau
+audience-words = Wörter aus Ihrem Lebenslauf
 audience-who = Wer kann Ihr Profil lesen?
 audience-employers = Bestätigte Arbeitgeber
 audience-employers-why = Die von { $hub } und dessen Partnern.

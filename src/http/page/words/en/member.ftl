@@ -93,6 +93,7 @@ audience-wishes = Wishes
 audience-travel = How far you travel
 audience-start = Start
 audience-fluency = Command of languages
+audience-words = Words from your CV
 audience-who = Who can read your profile?
 audience-employers = Confirmed employers
 audience-employers-why = Those of { $hub } and of its partners.
