@@ -30,6 +30,7 @@ mod snapshot;
 #[cfg(test)]
 mod tests;
 mod union;
+mod whole_texts;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -52,6 +53,7 @@ use tantivy::{
 pub use self::{
     best::Shuffle,
     snapshot::{Scored, Snapshot},
+    whole_texts::WholeTexts,
 };
 use self::{concepts::Concepts, forward::Forward, schema::Fields};
 
