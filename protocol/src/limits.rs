@@ -66,6 +66,8 @@ limits! {
 
     /// A summary, without its signature.
     SUMMARY_BYTES_MAX: usize = 8 * 1024;
+    /// A summary with its signature and its word list.
+    SUMMARY_ENVELOPE_BYTES_MAX: usize = SUMMARY_BYTES_MAX + WORD_LIST_BYTES_MAX + 128;
     /// A consent record, which holds a summary's content.
     CONSENT_BYTES_MAX: usize = 8 * 1024;
     /// Languages in one summary.
@@ -213,7 +215,7 @@ limits! {
     /// Records the node keeps for the distributed hash table.
     RECORDS_MAX: usize = 65_536;
     /// A record of the distributed hash table.
-    RECORD_BYTES_MAX: usize = 12 * 1024;
+    RECORD_BYTES_MAX: usize = 13 * 1024;
 
     /// A line on the control socket.
     CONTROL_BYTES_MAX: usize = 16 * 1024 * 1024;

@@ -79,7 +79,12 @@ impl Privacy<'_> {
                 content.claims().iter().any(|one| licence::is_named_credential(one.skill())),
             ),
             (Fact::Proofs, !content.proofs().is_empty()),
-            (Fact::OwnWords, !content.own_words().is_empty() || content.particulars().latest_role.is_some()),
+            (
+                Fact::OwnWords,
+                !content.own_words().is_empty()
+                    || !content.word_list().is_empty()
+                    || content.particulars().latest_role.is_some(),
+            ),
             (Fact::Introduction, !content.introduction().text().is_empty()),
             (Fact::CareerStage, content.introduction().career().is_some()),
             (Fact::Area, content.area().is_some()),

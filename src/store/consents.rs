@@ -81,6 +81,8 @@ pub enum Shared {
     NameAndWords,
     /// The card that everybody gets in place of a profile for employers.
     Card,
+    /// The word list of a profile.
+    Words,
 }
 
 impl fmt::Display for Shared {
@@ -90,6 +92,7 @@ impl fmt::Display for Shared {
             Shared::Name(name) => write!(f, "name: {name}"),
             Shared::Cv(file) => write!(f, "CV: {file}"),
             Shared::NoCredential => f.write_str("answer and contact, no credential"),
+            Shared::Words => f.write_str("the words of the CV"),
             Shared::Card => f.write_str("a card for everybody"),
             Shared::NameAndWords => f.write_str("name and own words"),
         }

@@ -20,6 +20,7 @@ use crate::{
     stems::normalised,
     text::shown,
     time::{Day, Timestamp},
+    wording::{self, WordList},
 };
 
 /// Domains whose addresses belong to many unrelated people.
@@ -113,6 +114,26 @@ impl Hidden {
             Hidden::Name(typed) => are_close(&distinctive(typed), &distinctive(name)),
             Hidden::Domain(_) => false,
         }
+    }
+
+    /// Removes the terms that name it: by all the words that tell it from others, or by one that is not ordinary.
+    pub fn remove_from(&self, list: &mut WordList, is_ordinary: &dyn Fn(&str) -> bool) {
+        let name = match self {
+            Hidden::Organisation { name, .. } | Hidden::Name(name) => name.as_str(),
+            Hidden::Domain(domain) => owner_of(domain),
+        };
+        let own = distinctive(name);
+        let wholes = [wording::key(&own.concat()), wording::key(&stem(name))];
+        let own = Vec::from_iter(own.iter().map(|word| wording::key(word)));
+        list.retain(|term| {
+            let all = Vec::from_iter(wording::words(term).map(|word| (word.text, words(word.text).concat())));
+            let spells = |row: &[(&str, String)]| {
+                let joined = wording::key(&String::from_iter(row.iter().map(|(_, word)| word.as_str())));
+                wholes.contains(&joined)
+                    || matches!(row, [(text, _)] if own.contains(&joined) && !is_ordinary(text))
+            };
+            !(1..=all.len()).any(|length| all.windows(length).any(spells))
+        });
     }
 
     /// Whether it is within its bounds.
@@ -253,6 +274,16 @@ fn has(list: &str, word: &str) -> bool {
     list.split(' ').any(|listed| listed == word)
 }
 
+/// The label of a domain that its owner chose: `sample` in `jobs.sample.co.uk`.
+fn owner_of(domain: &str) -> &str {
+    let labels = Vec::from_iter(domain.rsplit('.'));
+    match labels[..] {
+        [_, kind, owner, ..] if has("ac co com edu gov net nhs org", kind) => owner,
+        [_, owner, ..] => owner,
+        _ => domain,
+    }
+}
+
 fn is_mail_provider(domain: &str) -> bool {
     let is_ending = |ending: &str| ending.split('.').all(|label| label.len() <= 3);
     has(MAIL_PROVIDERS, domain)
@@ -322,4 +353,33 @@ pub(super) fn median_pay(all: &[Pay], least: usize) -> Option<Pay> {
         amounts[(amounts.len() - 1) / 2].midpoint(amounts[amounts.len() / 2])
     };
     Some(Pay { from: median(|pay| pay.from), to: median(|pay| pay.to), ..group[0].clone() })
+}
+
+#[cfg(test)]
+mod tests {
+    #![allow(clippy::unwrap_used)]
+
+    use super::*;
+
+    #[test]
+    fn a_word_list_loses_a_hidden_name_and_keeps_its_ordinary_words() {
+        let terms =
+            ["lakeside portal", "muller", "software", "software testing", "teaching hospital", "zorvex crm"];
+        let is_ordinary = |word: &str| has("crm hospital portal software teaching testing", word);
+        for (typed, removed) in [
+            ("Zorvex Software Ltd", &["zorvex crm"][..]),
+            ("Lake Side Group", &["lakeside portal"]),
+            ("Mueller GmbH", &["muller"]),
+            ("Zorvex Teaching Hospitals NHS Trust", &["zorvex crm"]),
+            ("Software Testing Inc.", &["software testing"]),
+            ("jobs.zorvex.co.uk", &["zorvex crm"]),
+            ("software.zorvex.example", &["zorvex crm"]),
+            ("Sample Works", &[]),
+        ] {
+            let mut list = WordList::new(terms).unwrap();
+            Hidden::parse(typed).unwrap().remove_from(&mut list, &is_ordinary);
+            let gone = terms.into_iter().filter(|term| list.terms().all(|kept| kept != *term));
+            assert_eq!(Vec::from_iter(gone), removed, "{typed}");
+        }
+    }
 }

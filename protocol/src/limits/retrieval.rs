@@ -7,8 +7,10 @@ limits! {
     RANK_QUERY_BYTES_MAX: usize = 32 * 1024;
     /// Jobs to which a replica adds their reach for one request.
     RANK_JOBS_MAX: usize = 4;
-    /// Summaries asked for by id in one request. So many of the largest fit into `LEADS_BYTES_MAX`.
+    /// Summaries asked for by id in one request. So many of the largest fit into a message.
     SUMMARY_IDS_MAX: usize = 60;
+    /// Summaries that fit into `LEADS_BYTES_MAX`, however large they are.
+    LEADS_FITTING_MIN: usize = super::LEADS_BYTES_MAX / super::SUMMARY_ENVELOPE_BYTES_MAX;
     /// Nodes that a lookup finds for a shard whose people are also in other shards of the search.
     NARROW_LOOKUP_NODES: usize = 3;
     /// How long one lookup answers for all keys of a k-bucket that is not full.

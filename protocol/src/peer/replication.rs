@@ -7,7 +7,7 @@
 
 use super::{Keeping, Output, Peer, cells::REVIEW_MS};
 use crate::{
-    limits::{CELL_TEND_MS, REPLICA_FRESH_MS, SUMMARY_BYTES_MAX},
+    limits::{CELL_TEND_MS, REPLICA_FRESH_MS, SUMMARY_ENVELOPE_BYTES_MAX},
     message::{Replica, Scope},
     time::Timestamp,
 };
@@ -17,9 +17,9 @@ const DAY_MS: u64 = 24 * 3600 * 1000;
 const LEEWAY: usize = 25;
 /// A summary of about twenty claims.
 const TYPICAL_BYTES: u64 = 2000;
-/// The largest summary, with its share of the store's and the index's overhead.
-const DISK_BYTES: u64 = 10_000;
-const _: () = assert!(SUMMARY_BYTES_MAX as u64 <= DISK_BYTES);
+/// The largest summary and its words, with their share of the store's and the index's overhead.
+const DISK_BYTES: u64 = 16_000;
+const _: () = assert!(SUMMARY_ENVELOPE_BYTES_MAX as u64 <= DISK_BYTES);
 /// A full replica receives a gossip message about seven times, and forwards it as often.
 const GOSSIP_TRANSFERS: u64 = 14;
 /// A shard's replica receives a renewal, and receives and sends it once more when the epoch changes.

@@ -34,7 +34,7 @@ fn gossip(machine: &mut Machine, number: u32) -> Replica {
 
 #[test]
 fn too_many_people_for_the_disk_or_the_traffic_end_full_replication() {
-    for budget in [SMALL, ReplicaBudget::new(40_000, u64::MAX)] {
+    for budget in [SMALL, ReplicaBudget::new(64_000, u64::MAX)] {
         let mut machine = laptop(None, budget);
         let modes: Vec<Replica> = (0..4).map(|number| gossip(&mut machine, number)).collect();
         assert_eq!(modes, [Replica::Full, Replica::Full, Replica::Full, Replica::Cells]);

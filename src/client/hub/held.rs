@@ -9,7 +9,10 @@ use futures::future::join_all;
 use knackmesh_protocol::{
     hub::request::{Action, Response},
     key::PublicKey,
-    limits::{HELD_PROFILES_EVERY_MS, HUB_OUTDATED_MAX, HUB_SUMMARIES_MAX},
+    limits::{
+        CONTROL_BYTES_MAX, HELD_PROFILES_EVERY_MS, HUB_OUTDATED_MAX, HUB_SUMMARIES_MAX,
+        SUMMARY_ENVELOPE_BYTES_MAX,
+    },
     signed::Signed,
     summary::Summary,
 };
@@ -119,9 +122,12 @@ impl Hubs<'_> {
     }
 
     async fn follow_profiles(&self, profiles: Vec<Signed<Summary>>) -> Result<(), Error> {
-        let profiles = profiles.into_iter().map(Cbor).collect();
-        for (number, answers) in self.client.call(FollowProfiles { profiles }).await? {
-            self.client.hiring().rescore(number, answers).await?;
+        // A line on the control socket has them in hexadecimal.
+        for some in profiles.chunks(CONTROL_BYTES_MAX / (3 * SUMMARY_ENVELOPE_BYTES_MAX)) {
+            let profiles = some.iter().cloned().map(Cbor).collect();
+            for (number, answers) in self.client.call(FollowProfiles { profiles }).await? {
+                self.client.hiring().rescore(number, answers).await?;
+            }
         }
         Ok(())
     }

@@ -17,7 +17,9 @@ use crate::{
         method::encode,
         place::{GetPlace, PlaceReport},
         privacy::{FindCandidate, GetPreferences, ListJoinedSurveys},
-        publication::{GetIntroduction, GetOwnWords, GetPublication, ListDeletions, visibility::SightingRow},
+        publication::{
+            GetIntroduction, GetOwnWords, GetPublication, GetWordList, ListDeletions, visibility::SightingRow,
+        },
         rfc3339,
         search::number::person,
         share::GetPortfolio,
@@ -353,6 +355,7 @@ async fn profile(client: &Client) -> Result<Value, Error> {
     let mut profile = encode(&wallet.profile(ProfileOrder::default()).await?)?;
     profile["place"] = encode(&PlaceReport::from(&client.call(GetPlace).await?))?;
     profile["own_words"] = encode(&client.call(GetOwnWords {}).await?)?;
+    profile["words"] = json!(Vec::from_iter(client.call(GetWordList {}).await?.terms()));
     profile["introduction"] = encode(&client.call(GetIntroduction {}).await?)?;
     profile["paper_certificates"] = encode(&client.call(DeclarePapers { certificates: Vec::new() }).await?)?;
     profile["discreet"] = json!(client.privacy().is_discreet().await?);

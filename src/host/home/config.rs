@@ -462,7 +462,7 @@ mod tests {
         let budget =
             |text: &str| toml::from_str::<ConfigFile>(text).map(|file| file.budget.budget(&file.keeping));
         let default = budget("").expect("legal").expect("a budget");
-        assert_eq!((default.full_summaries(), default.summaries()), (17_857, 50_000));
+        assert_eq!((default.full_summaries(), default.summaries()), (17_857, 31_250));
         assert_eq!(budget("keeping.replica = 'full'"), Ok(None));
         assert_eq!(budget("keeping.summaries = 100000"), Ok(None));
         assert_eq!(budget("budget.disk_mb = 1"), Ok(Some(ReplicaBudget::new(1_000_000, 500_000_000))));

@@ -312,6 +312,7 @@ pub enum SharedItem {
     NoCredential,
     NameAndWords,
     Card,
+    Words,
 }
 
 /// A candidate's own answer to a screening question.

@@ -90,7 +90,7 @@ pub enum Fact {
     CredentialTitles,
     /// Attached proofs.
     Proofs,
-    /// Own job titles and keywords.
+    /// Own job titles, keywords, or the words of a CV.
     OwnWords,
     /// The introduction.
     Introduction,

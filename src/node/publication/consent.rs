@@ -159,7 +159,8 @@ impl OpenHome {
                 let content = self.published_content(publication)?;
                 let claims = content.claims().iter();
                 let titles = claims.map(|claim| self.vocabulary.display_name(claim.skill()).into_owned());
-                let items = titles.map(Shared::Title).collect();
+                let words = (!content.word_list().is_empty()).then_some(Shared::Words);
+                let items = titles.map(Shared::Title).chain(words).collect();
                 self.store.consents.forget_published()?;
                 let mut given = of_network(Act::Published, items, Some(consent.body().expires()));
                 if !publication.is_series() {

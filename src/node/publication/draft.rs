@@ -45,6 +45,8 @@ const DISCREETLY: &str = "issuers, months and titles of credentials, own job tit
 const DISCREET_PARTICULARS: &str = "experience, latest role, education, pay, other jobs, travel distance, work permit and \
                                     fluency: your profile is discreet";
 const DISCREET_WORDS: &str = "the words of your CV: your profile is discreet";
+const REVEALING_WORDS: &str =
+    "some words of your CV: they name a claim that you leave out, or somebody whom you hide from";
 
 /// What the holder says besides credentials, as it is kept.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -354,6 +356,9 @@ impl OpenHome {
             left_out.push(DISCREET_WORDS.to_owned());
         }
         let unticked = visibility.remove_unticked(&mut particulars, &mut list);
+        let kept_terms = list.terms().count();
+        self.remove_hidden_names(&mut list, visibility);
+        self.remove_declined(&mut list, &selection)?;
         selection.set_particulars(particulars.clone());
         selection.set_word_list(list.clone());
         let mut all = selection.clone();
@@ -406,6 +411,11 @@ impl OpenHome {
                 revealing.join(", ")
             ));
         }
+        self.remove_revealing(&mut list, &hidden, &unsaid, &selection);
+        if list.terms().count() < kept_terms {
+            left_out.push(REVEALING_WORDS.to_owned());
+        }
+        selection.set_word_list(list);
         unsaid.extend(revealing);
         selection.set_words(own);
         excess.extend(selection.truncate());
@@ -583,10 +593,12 @@ impl OpenHome {
             profile.claims.insert(id, rating);
             changed = true;
         }
+        let mut dropped = Vec::new();
         for name in &order.drop {
             let id = self.own_claim(name, |id| profile.claims.contains_key(id))?;
             profile.claims.remove(&id);
             self.forget_paper(&id)?;
+            dropped.push(id);
             changed = true;
         }
         let occupations: Vec<SkillId> =
@@ -601,6 +613,7 @@ impl OpenHome {
         if changed {
             self.keep_crowded_out()?;
             self.store.put(PROFILE, &profile)?;
+            self.note_dropped(&dropped)?;
             if let Some(km) = order.particulars.as_ref().and_then(|new| new.travel_km) {
                 self.set_place(Place { travel_km: Some(km), ..self.place()? })?;
             }

@@ -16,4 +16,5 @@ pub(crate) mod state;
 mod unrecorded;
 pub(crate) mod validity;
 pub(crate) mod visibility;
+mod word_list;
 pub mod words;

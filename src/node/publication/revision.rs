@@ -176,14 +176,15 @@ impl OpenHome {
         Ok((revision, is_current.then_some(until)))
     }
 
-    /// Takes out what she has decided against since: issuers that she hides from, and fields that are not for everybody.
-    /// Says whether there was any. Neither returns without the preview.
+    /// Takes out what she has decided against since: issuers and names that she hides from, and fields that are not for
+    /// everybody. Says whether there was any. None returns without the preview.
     fn narrow(&self, approved: &mut Approved) -> Result<bool, Error> {
         let mut withheld = self.withheld_claims(&approved.content, &approved.openings)?;
         withheld.retain(|skill| !approved.lost.contains(skill));
         let (mut particulars, mut list) =
             (approved.content.particulars().clone(), approved.content.word_list().clone());
-        let unticked = self.visibility()?.remove_unticked(&mut particulars, &mut list);
+        let visibility = self.visibility()?;
+        let unticked = visibility.remove_unticked(&mut particulars, &mut list);
         // A profile for employers has all fields, also after she has chosen everybody for the next one.
         let is_public =
             self.stored_series()?.series.is_none_or(|series| series.readers == Readers::Everybody);
@@ -192,8 +193,14 @@ impl OpenHome {
             let rest = approved.content.with_particulars(particulars);
             approved.content = rest.map_err(|_| StoreError::Entry("settings"))?.with_word_list(list);
         }
+        let mut list = approved.content.word_list().clone();
+        self.remove_hidden_names(&mut list, &visibility);
+        let has_names = list != *approved.content.word_list();
+        if has_names {
+            approved.content = approved.content.clone().with_word_list(list);
+        }
         if withheld.is_empty() {
-            return Ok(has_unticked);
+            return Ok(has_unticked || has_names);
         }
         match approved.content.self_declaring(&withheld, &self.vocabulary) {
             Ok(content) => approved.content = content,

@@ -87,7 +87,7 @@ impl OpenHome {
     }
 
     /// A label without its remark in parentheses.
-    fn short_label(&self, id: &SkillId) -> String {
+    pub(super) fn short_label(&self, id: &SkillId) -> String {
         self.vocabulary.display_name(id).split(" (").next().unwrap_or_default().to_owned()
     }
 

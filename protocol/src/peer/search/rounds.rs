@@ -7,7 +7,7 @@ use std::{cmp::Reverse, collections::BTreeSet};
 use crate::{
     hub::request::Found,
     id::NodeId,
-    limits::{LEADS_MAX, SUMMARY_IDS_MAX},
+    limits::{LEADS_FITTING_MIN, LEADS_MAX},
     published,
     query::Query,
     ranking::{self, Ranker},
@@ -85,7 +85,7 @@ impl Rounds {
         }
         offer.delivered += points.len().min(take);
         // So many fit into any answer.
-        offer.is_closed = !goes_on || points.len() < take.min(SUMMARY_IDS_MAX);
+        offer.is_closed = !goes_on || points.len() < take.min(LEADS_FITTING_MIN);
     }
 
     /// Whether a hub that still delivers has profiles beyond those.

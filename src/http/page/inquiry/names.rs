@@ -192,6 +192,7 @@ pub(crate) fn shared(language: Language, item: &Shared) -> String {
     match item {
         Shared::Name(name) => language.with("names-shared-name", [("name", name.into())]),
         Shared::Cv(file) => language.with("names-shared-cv", [("file", file.into())]),
+        Shared::Words => language.say("audience-words"),
         Shared::Card => language.say("shared-card"),
         Shared::NoCredential => language.say("seen-no-certificate"),
         Shared::NameAndWords => language.say("names-shared-words"),

@@ -99,9 +99,7 @@ pub(super) fn fill(form: &mut Form, labels: Labels<'_>, saved: &Saved<'_>, draft
         }
         sent.set(&format!("job-read:{at}"), title.as_str());
         sent.set(&format!("job-title:{at}"), title);
-        if is_ticked {
-            sent.push("job", at.to_string());
-        }
+        sent.push(if is_ticked { "job" } else { "optional-job" }, at.to_string());
     }
 }
 
@@ -196,6 +194,7 @@ pub(super) fn lines(form: &Form, labels: Labels<'_>) -> Markup {
             fieldset #jobs {
                 legend.label { (language.say("profile-jobs")) }
                 p.hint { (language.say("profile-jobs-hint")) }
+                (editor::hidden(form, "optional-job"))
                 ul.ticks { @for (at, title) in sent.prefixed("job-read:") { (line(at, title)) } }
             }
         }
@@ -233,9 +232,11 @@ fn readings(form: &Form, field: &str) -> Vec<(SkillId, Level)> {
     form.sent.all(field).filter_map(read).collect()
 }
 
-/// The occupations that the form's jobs were read as, apart from the main one.
+/// The occupations that the form's jobs were read as, apart from the main one and those that began unticked.
 pub(super) fn proposed(form: &Form) -> Vec<SkillId> {
-    let fields = form.sent.prefixed("job-read:").map(|(at, _)| format!("job-as:{at}"));
+    let jobs = form.sent.prefixed("job-read:").map(|(at, _)| at);
+    let ticked = jobs.filter(|at| form.sent.all("optional-job").all(|one| one != *at));
+    let fields = ticked.map(|at| format!("job-as:{at}"));
     fields.chain(["also".to_owned()]).flat_map(|field| readings(form, &field)).map(|(id, _)| id).collect()
 }
 
