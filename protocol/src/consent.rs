@@ -14,7 +14,7 @@ use crate::{
     former::{self, Format2},
     id::NodeId,
     key::PublicKey,
-    limits::{CONSENT_BYTES_MAX, LEASE_MAX_MS, LEASE_MIN_MS},
+    limits::{CONSENT_BYTES_MAX, LEASE_MAX_MS, LEASE_MIN_MS, WORD_LIST_BYTES_MAX},
     signed::Statement,
     summary::Content,
     time::Timestamp,
@@ -294,6 +294,7 @@ impl TryFrom<Draft> for Consent {
 impl Statement for Consent {
     const DOMAIN: &'static str = "consent";
     const BYTES_MAX: usize = CONSENT_BYTES_MAX;
+    const WORDS_BYTES_MAX: usize = WORD_LIST_BYTES_MAX;
 
     fn signer(&self) -> PublicKey {
         self.view

@@ -28,7 +28,6 @@ use crate::{
         PublicKey, SecretKey, Signature,
         batch::{self, Unverified},
     },
-    limits::WORD_LIST_BYTES_MAX,
     wire::{self, WireError},
     wording::WordList,
 };
@@ -36,15 +35,14 @@ use crate::{
 /// What every signing input begins with.
 const PREFIX: &[u8] = b"knackmesh/1 ";
 
-/// What an envelope has besides its body, at most.
-const ENVELOPE_BYTES: usize = 128 + WORD_LIST_BYTES_MAX;
-
 /// A kind of statement that can be signed.
 pub trait Statement: Serialize + DeserializeOwned {
     /// Separates this kind of statement from every other, for ever.
     const DOMAIN: &'static str;
     /// The longest canonical encoding of a body.
     const BYTES_MAX: usize;
+    /// The longest word list beside it.
+    const WORDS_BYTES_MAX: usize = 0;
 
     /// The key that must have signed.
     fn signer(&self) -> PublicKey;
@@ -184,7 +182,7 @@ impl<T: Statement> Signed<T> {
     /// # Errors
     /// [`SignedError`] when the bytes are illegal or the signature is not the signer's.
     pub fn decode(envelope: &[u8]) -> Result<Self, SignedError> {
-        let envelope: Envelope = wire::decode(envelope, T::BYTES_MAX + ENVELOPE_BYTES)?;
+        let envelope: Envelope = wire::decode(envelope, T::BYTES_MAX + T::WORDS_BYTES_MAX + 128)?;
         Stated::read(envelope)?.verify()
     }
 
@@ -236,7 +234,7 @@ impl<T> Signed<T> {
 /// # Errors
 /// As for [`Signed::decode`], each for itself.
 pub fn decode_all<T: Statement>(envelopes: &[&[u8]]) -> Vec<Result<Signed<T>, SignedError>> {
-    let read = |envelope: &&[u8]| Stated::read(wire::decode(envelope, T::BYTES_MAX + ENVELOPE_BYTES)?);
+    let read = |envelope: &&[u8]| Stated::read(wire::decode(envelope, T::BYTES_MAX + T::WORDS_BYTES_MAX + 128)?);
     verify_all(envelopes.iter().map(read).collect())
 }
 

@@ -19,7 +19,7 @@ use crate::{
     keywords::OwnWords,
     limits::{
         CLAIMS_MAX, CLOCK_SKEW_MAX_MS, HEADLINE_BYTES_MAX, LANGUAGES_MAX, LEASE_MAX_MS, SUMMARY_BYTES_MAX,
-        SUMMARY_PROOF_BYTES_MAX, SUMMARY_PROOFS_MAX,
+        SUMMARY_PROOF_BYTES_MAX, SUMMARY_PROOFS_MAX, WORD_LIST_BYTES_MAX,
     },
     place::{Area, Hours},
     signed::{Signed, Statement},
@@ -652,6 +652,7 @@ pub(crate) fn is_current(issued: Timestamp, expires: Timestamp, now: Timestamp) 
 impl Statement for Summary {
     const DOMAIN: &'static str = "summary";
     const BYTES_MAX: usize = SUMMARY_BYTES_MAX;
+    const WORDS_BYTES_MAX: usize = WORD_LIST_BYTES_MAX;
 
     fn signer(&self) -> PublicKey {
         self.view

@@ -121,7 +121,7 @@ pub fn cases() -> Vec<Case> {
     ]);
     let Cbor::Map(mut unsorted) = word.clone() else { unreachable!() };
     unsorted.reverse();
-    let long = json!(["a164626f647959", "2100", {"repeat": "00", "times": 0x2100}]);
+    let long = json!(["a164626f647959", "3100", {"repeat": "00", "times": 0x3100}]);
     vec![
         good("good-consent", "consent", Who::View, consent().encode()),
         good("good-summary", "summary", Who::View, summary().encode()),

@@ -61,7 +61,7 @@ fn summary_outcome(signed: Signed<Summary>, at: Timestamp) -> Value {
         })
         .collect();
     let terms = body.content().terms();
-    let stated = json!({
+    let mut stated = json!({
         "id": id,
         "view": body.view().did(),
         "sequence": body.sequence(),
@@ -84,6 +84,9 @@ fn summary_outcome(signed: Signed<Summary>, at: Timestamp) -> Value {
         "consent": body.consent().to_string(),
         "current": current,
     });
+    if !body.content().word_list().is_empty() {
+        stated["words"] = json!(Vec::from_iter(body.content().word_list().terms()));
+    }
     with_item(stated, &Item::Summary(signed))
 }
 
@@ -108,6 +111,7 @@ fn with_item(mut stated: Value, item: &Item) -> Value {
 
 pub fn cases() -> Vec<Case> {
     let mut cases = summaries();
+    cases.extend(words());
     cases.extend(tombstones());
     cases.extend(proofs::cases());
     let credential = credential().id().to_string();
@@ -122,6 +126,36 @@ pub fn cases() -> Vec<Case> {
         ));
     }
     cases
+}
+
+fn words() -> Vec<Case> {
+    const LIST: &str = "accounts payable\nc++\nfront-end\n";
+    const UNSORTED: &str = "sap\nc++\n";
+    let body = Cbor::read(summary().bytes());
+    let naming = |list: &str| {
+        let hash = Id::of(&[b"knackmesh/2 words\0".as_slice(), list.as_bytes()].concat());
+        body.clone().and("content", "words_hash", Cbor::Bytes(hash.0.to_vec()))
+    };
+    let case = |name: &'static str, description: &str, body: Cbor, list: Option<&str>| {
+        let mut envelope = Cbor::read(&signed_by(Who::View, "summary", &body));
+        if let Some(list) = list {
+            envelope = envelope.and("", "words", Cbor::text(list));
+        }
+        let mut case = json!({"description": description, "now": NOW, "summary": hex(envelope.write())});
+        if !name.starts_with("good") {
+            case["expect"] = illegal();
+        }
+        (name, case)
+    };
+    let inside = body.clone().and("content", "words", Cbor::Array(vec![Cbor::text("sap")]));
+    vec![
+        case("good-words", "a word list beside the body that names it", naming(LIST), Some(LIST)),
+        case("words-stripped", "the list is missing", naming(LIST), None),
+        case("words-of-another", "a term is missing", naming(LIST), Some("accounts payable\nc++\n")),
+        case("words-unnamed", "the body names no list", body.clone(), Some(LIST)),
+        case("words-unsorted", "the list is not in order", naming(UNSORTED), Some(UNSORTED)),
+        case("words-in-the-body", "a body has only the hash", inside, None),
+    ]
 }
 
 fn summaries() -> Vec<Case> {

@@ -147,7 +147,8 @@ const DETAILS = {
   'introduction?': text(1, 4 * 280, /^(?=.{1,280}$)[^\p{Cc}\s]+( [^\p{Cc}\s]+)*$/u),
   'titles?': ownWords(3, 64, '*'),
   'keywords?': ownWords(12, 32, '{0,2}'),
-  'particulars?': particulars
+  'particulars?': particulars,
+  'words_hash?': id
 };
 
 const content = details => record({
@@ -190,7 +191,7 @@ const sorted = most => value => {
 
 /** Each statement: its longest body, its type, and whose signature it needs. */
 const STATEMENTS = {
-  summary: {longest: 8192, type: summary, signer: 'view'},
+  summary: {longest: 8192, longestWords: 4096, type: summary, signer: 'view'},
   tombstone: {longest: 256, type: tombstone, signer: 'view'},
   acknowledgement: {longest: 256, type: record({node: key, tombstone: id, at: instant}), signer: 'node'},
   receipt: {longest: 8192, type: record({node: key, cells: sorted(64), items: sorted(32), at: instant}), signer: 'node'}
@@ -206,12 +207,26 @@ export function sign(domain, body, secret, fields = {}) {
   return encode({body: written, signature: ed25519.sign(signingInput(domain, written), secret), ...fields});
 }
 
+/** Lines of one to four words in lower case. The finer rules of a word are not checked. */
+const TERMS = /^([^\s\p{Lu}-]+([ -][^\s\p{Lu}-]+){0,3}\n)+$/u;
+
+/** An envelope has a word list exactly if its body names that list. */
+function checkWords(words, named) {
+  legal((words === undefined) === (named === undefined), 'words or their hash alone');
+  if(words !== undefined) {
+    const terms = words.slice(0, -1).split('\n').map(term => Buffer.from(term));
+    legal(terms.every((term, at) => at === 0 || Buffer.compare(terms[at - 1], term) < 0), 'out of order');
+    legal(equal(hash(Buffer.from(`knackmesh/2 words\0${words}`)), named), 'other words');
+  }
+}
+
 /** What an envelope of a domain states, and its id. Throws when it must be refused. */
 export function open(domain, envelope) {
-  const {longest, type, signer} = STATEMENTS[domain];
-  const {body, signature} = record({body: bytes(0, Infinity), signature: bytes(64)})(
-    decode(envelope, longest + ENVELOPE_BYTES));
+  const {longest, longestWords = 0, type, signer} = STATEMENTS[domain];
+  const fields = {body: bytes(0, Infinity), signature: bytes(64), 'words?': text(2, longestWords, TERMS)};
+  const {body, signature, words} = record(fields)(decode(envelope, longest + longestWords + ENVELOPE_BYTES));
   const statement = type(decode(body, longest));
+  checkWords(words, statement.content?.words_hash);
   if(!verifies(statement[signer], signature, signingInput(domain, body))) {
     throw new Refused('signature', 'it does not verify');
   }
