@@ -80,7 +80,7 @@ pub(super) struct Choice {
     reveal: Vec<String>,
 
     /// The fields that a profile for everybody has: experience, latest-role, education, pay, wishes, start, sponsor, fluency,
-    /// `all` or `none` [default: the previous choice, initially none]
+    /// words, `all` or `none` [default: the previous choice, initially none]
     #[arg(long, value_name = "FIELD", value_delimiter = ',')]
     public_fields: Vec<String>,
 }

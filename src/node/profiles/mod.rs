@@ -46,6 +46,9 @@ impl OpenHome {
         for setting in RULES.iter().chain(CLAIMS.iter().filter(|_| with_claims)) {
             self.store.copy_setting(setting, &new)?;
         }
+        if !with_claims {
+            OpenHome::untick_words_in(&new)?;
+        }
         // Neither home counts as unused from now on, so no restore replaces it.
         [&self.store, &new].iter().try_for_each(|store| store.put(records::HAS_PROFILES, &true))?;
         Ok(new.flush()?)

@@ -16,12 +16,12 @@ use serde::{Deserialize, Serialize};
 use crate::{
     api::{
         Code, Error, Exit,
-        publication::visibility::{Grant, ListState, Visibility},
+        publication::visibility::{Field, Grant, ListState, Visibility},
     },
     clock::now,
     open_home::OpenHome,
     store::{
-        Rules, StoreError,
+        Rules, Store, StoreError,
         records::{self, Key},
     },
 };
@@ -148,6 +148,13 @@ impl OpenHome {
         }
         self.reviewed = None;
         Ok(hides && !had_hidden && self.was_public()?)
+    }
+
+    /// Her tick for words was for this profile's words, and not for those of a new profile with the same settings.
+    pub(crate) fn untick_words_in(new: &Store) -> Result<(), StoreError> {
+        let Some(mut kept) = new.get(VISIBILITY)? else { return Ok(()) };
+        kept.visibility.public_fields.retain(|field| *field != Field::Words);
+        new.put(VISIBILITY, &kept)
     }
 
     /// The most that a publication may grant now.

@@ -3,6 +3,7 @@
 mod markers;
 mod twins;
 mod upgrades;
+mod words;
 
 use std::{path::Path, sync::LazyLock};
 
@@ -25,6 +26,7 @@ use knackmesh_protocol::{
     time::Timestamp,
     vocabulary::Vocabulary,
     wire,
+    wording::WordList,
 };
 use serde_json::Value;
 
@@ -153,9 +155,14 @@ impl Door<'_> {
 
     /// A midwife's series. It is dated midnight, so that it is the same in every run.
     fn series(&self, view: &SecretKey, introduction: &str, readers: Readers) -> Series {
+        self.series_with(view, introduction, &[], readers)
+    }
+
+    fn series_with(&self, view: &SecretKey, introduction: &str, words: &[&str], readers: Readers) -> Series {
         let level = Level::try_from(1 + view.seed()[0] % 5).expect("a level");
         let mut selection = Selection::new(&[], &[(midwife(), level)], &ESCO, view);
         selection.set_introduction(&summary::Introduction::new(introduction, None).expect("legal"));
+        selection.set_word_list(WordList::new(words).expect("a list"));
         let terms = Terms { region: "GB".parse().ok(), ..Terms::default() };
         let (content, _) = selection.content(terms, &ESCO).expect("a profile");
         let signed = Timestamp::from_unix_ms(now().unix_ms() / DAY_MS * DAY_MS);

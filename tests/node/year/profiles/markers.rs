@@ -36,6 +36,8 @@ use super::*;
 const MARKER: &str = "zebrafinch";
 /// In a public profile. It shows that the requests are such as would find the other.
 const PUBLIC: &str = "goldcrest";
+/// In the word lists of the two. Each contains its profile's marker, and no search for it meets anything else.
+const WORDS: [&str; 2] = ["zebrafinchery", "goldcrestery"];
 
 fn has_marker(bytes: &[u8]) -> bool {
     contains(bytes, MARKER.as_bytes())
@@ -190,8 +192,8 @@ fn no_order_request_route_or_disk_gives_a_profile_to_anybody_but_a_reader() {
     index.up(guild.hub.listen());
 
     let (door, ada, bea) = (Door { hub: &guild.hub, number: 0 }, key(1), key(2));
-    let (hers, public) =
-        (door.series(&ada, MARKER, Readers::Employers), door.series(&bea, PUBLIC, Readers::Everybody));
+    let hers = door.series_with(&ada, MARKER, &WORDS[..1], Readers::Employers);
+    let public = door.series_with(&bea, PUBLIC, &WORDS[1..], Readers::Everybody);
     door.publish(&ada, &hers, None);
     door.publish(&bea, &public, None);
     index.knows(1);
@@ -207,6 +209,21 @@ fn no_order_request_route_or_disk_gives_a_profile_to_anybody_but_a_reader() {
         let response = through.order(&key(43), Action::Proxy { hub: door.info().address.node, request });
         has_marker(&wire::encode(&response)).then_some(())
     });
+
+    // Only a reader can search her words. A full replica searches those that are for everybody.
+    let quoted = WORDS.map(|word| format!("\"{word}\""));
+    let [for_hers, for_public] = quoted
+        .each_ref()
+        .map(|text| Search::new(query::parse(text, &ESCO, now()).expect("a query").query, 20, 2000));
+    let response = door.order(&clinic, Action::Profiles { search: for_hers.clone(), skip: 0, take: 20 });
+    assert_eq!(views_in(&response), [ada.public().to_string()]);
+    assert!(contains(&wire::encode(&response), WORDS[0].as_bytes()));
+    let counts = [for_hers, for_public].map(|search| match door.order(&key(23), Action::Search(search)) {
+        Response::Found(found) => (found.matched, found.summaries.len(), found.cards.len()),
+        other => panic!("{other:?}"),
+    });
+    assert_eq!(counts, [(0, 0, 0), (1, 1, 0)]);
+    assert_eq!(quoted.map(|text| index.finds(&text).len()), [0, 1]);
 
     door.open(&key(20), door.code(&[]));
     door.open(&key(21), format!("{VISITOR_CODE_PREFIX}{}", node_of(&key(41))));
@@ -257,7 +274,7 @@ fn no_order_request_route_or_disk_gives_a_profile_to_anybody_but_a_reader() {
     assert!(has_marker(&wire::encode(&door.order(&clinic, read()))), "she was there to be found");
 
     // Not even her withdrawal leaves the hub.
-    assert!(has_on_disk(guild.hub.home(), MARKER.as_bytes()));
+    assert!(has_on_disk(guild.hub.home(), WORDS[0].as_bytes()));
     assert!(!has_on_disk(&guild.hub.home().join("network"), MARKER.as_bytes()));
     door.order(&ada, Action::Withdraw(hers.tombstones.clone()));
     settle();

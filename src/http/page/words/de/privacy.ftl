@@ -1,6 +1,6 @@
 discreet = Mein Arbeitgeber darf mich nicht erkennen
 discreet-tag = Diskret
-discreet-what = Lässt weg, was in einer Personalakte steht: Aussteller, Datum und Titel Ihrer Nachweise, Ihre eigenen Berufsbezeichnungen und Stichwörter, Ihre Vorstellung und Karrierestufe, Ihre Gegend und Ihren Starttermin. Suchen nach einem Ort oder nach nachgewiesenen Kenntnissen finden Sie dann vielleicht nicht. Nachweise können Sie weiterhin zeigen, wenn Sie antworten.
+discreet-what = Lässt weg, was in einer Personalakte steht: Aussteller, Datum und Titel Ihrer Nachweise, Ihre eigenen Berufsbezeichnungen, Stichwörter und Wörter aus dem Lebenslauf, Ihre Vorstellung und Karrierestufe, Ihre Gegend und Ihren Starttermin. Suchen nach einem Ort oder nach nachgewiesenen Kenntnissen finden Sie dann vielleicht nicht. Nachweise können Sie weiterhin zeigen, wenn Sie antworten.
 discreet-limits = Auch dann können seltene Kenntnisse oder Sprachen Sie verraten, ebenso die Zeitpunkte, zu denen Sie Ihr Profil veröffentlichen und verbergen. Wem Sie einen Nachweis zeigen, der erfährt, wer Sie sind, und Ihr Arbeitgeber kann Ihnen unter anderem Namen schreiben.
 discreet-direct = Ohne Hub sehen verbundene Computer Ihre IP-Adresse.
 discreet-hub = Ihr Profil nennt Ihren Hub. Der Hub sieht Ihre IP-Adresse, Arbeitgeber nicht.
@@ -9,7 +9,7 @@ fact-hidden-issuer = Einen Nachweis von { $domain }, vor dem Sie sich verbergen.
 fact-shared = Auch Ihr Profil „{ $name }“ zeigt einen dieser Nachweise. Jeder kann die beiden darüber verbinden.
 fact-issuers = Aussteller und Monat Ihrer Nachweise
 fact-titles = Die Titel Ihrer Nachweise
-fact-words = Ihre eigenen Berufsbezeichnungen und Stichwörter
+fact-words = Ihre eigenen Berufsbezeichnungen, Stichwörter und Wörter aus dem Lebenslauf
 fact-area = Die Gegend, in der Sie wohnen
 fact-available = Ihren Starttermin
 renew = Neue Profilnummer holen

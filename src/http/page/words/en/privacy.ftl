@@ -1,6 +1,6 @@
 discreet = My employer must not recognise me
 discreet-tag = Discreet
-discreet-what = Leaves out what a staff file holds: who issued your certificates, when, and their titles; your own job titles and keywords; your introduction and career stage; your area and your availability date. Searches by town or for certified skills can miss you. You can still show certificates when you reply.
+discreet-what = Leaves out what a staff file holds: who issued your certificates, when, and their titles; your own job titles, keywords and words from your CV; your introduction and career stage; your area and your availability date. Searches by town or for certified skills can miss you. You can still show certificates when you reply.
 discreet-limits = Even then, rare skills or languages and the times when you publish and hide can give you away. Whoever you show a certificate learns who you are, and your employer can write to you under another name.
 discreet-direct = Without a hub, connected computers see your IP address.
 discreet-hub = Your profile names your hub. The hub sees your IP address; employers do not.
