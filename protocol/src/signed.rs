@@ -234,7 +234,8 @@ impl<T> Signed<T> {
 /// # Errors
 /// As for [`Signed::decode`], each for itself.
 pub fn decode_all<T: Statement>(envelopes: &[&[u8]]) -> Vec<Result<Signed<T>, SignedError>> {
-    let read = |envelope: &&[u8]| Stated::read(wire::decode(envelope, T::BYTES_MAX + T::WORDS_BYTES_MAX + 128)?);
+    let read =
+        |envelope: &&[u8]| Stated::read(wire::decode(envelope, T::BYTES_MAX + T::WORDS_BYTES_MAX + 128)?);
     verify_all(envelopes.iter().map(read).collect())
 }
 

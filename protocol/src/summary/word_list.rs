@@ -127,7 +127,8 @@ mod tests {
     #[test]
     fn a_series_encodes_its_words_once_and_each_lease_has_them() {
         let view = SecretKey::from_seed([1; 32]);
-        let plan = Plan::new(fullest(&view), vec![NodeId::of(&view.public())], NOW.plus_ms(3 * SERIES_STEP_MS));
+        let plan =
+            Plan::new(fullest(&view), vec![NodeId::of(&view.public())], NOW.plus_ms(3 * SERIES_STEP_MS));
         let leases = plan.sign(&view, NOW).unwrap().leases.remove(0);
         let bytes = wire::encode(&leases);
         assert_eq!((leases.all().len(), count(&bytes, b"sampleword00000")), (3, 1));

@@ -6,7 +6,8 @@ use serde_json::json;
 
 use super::*;
 
-const WORDS: [&str; 6] = ["advanced excel", "kanban", "node-js", "python scripts", "software", "zorvex portal"];
+const WORDS: [&str; 6] =
+    ["advanced excel", "kanban", "node-js", "python scripts", "software", "zorvex portal"];
 
 fn keep_words(home: &Knack) {
     let (client, list) = (Client::open(home.home()).expect("a home"), WordList::new(WORDS).expect("a list"));
@@ -58,7 +59,8 @@ fn words_are_published_by_her_press_for_employers_and_by_her_tick_for_everybody(
     assert!(published().is_empty());
 
     ada.json(&["profile", "new", "second"]);
-    let second = Client::open(ada.home()).and_then(|client| client.profiles().open("second")).expect("a profile");
+    let second =
+        Client::open(ada.home()).and_then(|client| client.profiles().open("second")).expect("a profile");
     assert!(world::block_on(second.publication().visibility()).expect("a choice").public_fields.is_empty());
 
     ada.json(&["profile", "--discreet", "yes"]);
