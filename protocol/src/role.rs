@@ -200,8 +200,11 @@ impl Role {
 fn need_term(need: &Need) -> Expr {
     let any_of = need.any_of().iter().flat_map(crate::vocabulary::licence::accepted_for).collect();
     let term = SkillTerm { any_of, min: need.level(), max: Level::MAX };
+    let words =
+        Vec::from_iter(need.any_of().iter().filter_map(crate::vocabulary::worded::words).map(Expr::Text));
     match need.tier() {
-        Tier::Claimed => Expr::Skill(term),
+        Tier::Claimed if words.is_empty() => Expr::Skill(term),
+        Tier::Claimed => Expr::Or([Expr::Skill(term)].into_iter().chain(words).collect()),
         tier => Expr::And(vec![Expr::Skill(term), Expr::Tier(tier)]),
     }
 }

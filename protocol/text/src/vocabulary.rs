@@ -30,6 +30,7 @@ mod supplement;
 mod table;
 mod tsv;
 pub mod usual;
+pub mod worded;
 
 pub(crate) use self::standard::{esco_row, esco_skill, names_file};
 use self::{
@@ -421,15 +422,17 @@ impl Vocabulary {
         }
     }
 
-    /// As [`Vocabulary::label`], with a named credential in words instead of its slug.
+    /// As [`Vocabulary::label`], with a named credential or required words as text instead of a slug.
     pub fn display_name<'a>(&'a self, id: &'a SkillId) -> Cow<'a, str> {
-        licence::credential_name(id).map_or_else(|| self.label(id).into(), Cow::Owned)
+        licence::credential_name(id)
+            .or_else(|| worded::text(id))
+            .map_or_else(|| self.label(id).into(), Cow::Owned)
     }
 
     /// The name of a requirement. A named credential is marked, so that it is not mistaken for a skill.
     pub fn need_name(&self, id: &SkillId) -> String {
         licence::credential_name(id)
-            .map_or_else(|| self.label(id).to_owned(), |name| format!("{name} (credential)"))
+            .map_or_else(|| self.display_name(id).into_owned(), |name| format!("{name} (credential)"))
     }
 
     /// Further ids of the same skill: those that it replaced or that replaced it, and those of other classifications.

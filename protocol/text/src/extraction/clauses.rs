@@ -30,9 +30,13 @@ pub(super) fn split(sentence: &Sentence, genre: Genre, is_english: bool) -> Vec<
         let cues = Cues::of(&words);
         let is_wish = words.first().is_some_and(|word| word.is_in(WISHES))
             || words.last().is_some_and(|word| word.is_in(GAINS) || word.is_in("preferably ideally"));
+        // Not `a degree, plus 7 years of experience`.
+        let is_sum = |at: Range<usize>| {
+            words[at.start].is_in("plus") && words.get(at.end).is_some_and(|next| !next.follows_break)
+        };
         let importance = match sentence.section {
             _ if genre != Genre::Advert => Importance::Duty,
-            _ if is_wish || cues.has("optional") => Importance::Preferred,
+            _ if is_wish || !cues.spans("optional").all(is_sum) => Importance::Preferred,
             Section::Preferred => Importance::Preferred,
             Section::Skills => Importance::Required,
             _ if cues

@@ -16,6 +16,8 @@ const REQUIREMENT_OPENERS: &str = "bachelor demonstrated familiarity familiar pr
 
 /// With so many joints, a text has lost its line breaks.
 const JOINTS_MIN: usize = 3;
+/// The most words of a label inside a line.
+const LABEL_WORDS: usize = 4;
 /// No word beside a joint is longer.
 const JOINED_CHARS: usize = 24;
 
@@ -122,6 +124,65 @@ pub(super) fn unjoined(text: &str, is_heading: impl Fn(&str) -> bool) -> String 
     }
     let bounds: Vec<usize> = [0].into_iter().chain(joints).chain([text.len()]).collect();
     bounds.windows(2).map(|pair| &text[pair[0]..pair[1]]).collect::<Vec<_>>().join("\t")
+}
+
+/// A text with a tab before each label or heading inside a line that has lost its line breaks:
+/// `Salary: Negotiable Education: Diploma in nursing How to Apply Send a CV`.
+pub(super) fn unflattened(text: &str, is_heading: impl Fn(&str) -> bool) -> String {
+    let mut whole = String::with_capacity(text.len());
+    for line in text.split_inclusive('\n') {
+        if line.len() <= FLATTENED_BYTES && line.matches(": ").count() < JOINTS_MIN {
+            whole.push_str(line);
+            continue;
+        }
+        let parts = Vec::from_iter(line.split(' '));
+        let mut at = 0;
+        while at < parts.len() {
+            let label = label_at(&parts, at, &is_heading);
+            let own = &parts[at..at + label.unwrap_or(1)];
+            whole.extend((at > 0).then_some(if label.is_some() { '\t' } else { ' ' }));
+            whole.push_str(&own.join(" "));
+            // As a label it holds only up to the next one, so a heading that is missed loses nothing.
+            whole.extend((label.is_some() && !whole.ends_with(':')).then_some(':'));
+            at += own.len();
+        }
+    }
+    whole
+}
+
+/// How many words the label or heading has that begins at a word.
+fn label_at(parts: &[&str], at: usize, is_heading: &impl Fn(&str) -> bool) -> Option<usize> {
+    let is_capitalised = |word: &str| word.starts_with(char::is_uppercase);
+    let before = at.checked_sub(1).map(|before| parts[before]);
+    if !is_capitalised(parts[at]) || before.is_some_and(|word| ends_with_one_of(word, DANGLING)) {
+        return None;
+    }
+    let is_plain = |word: &str| word.chars().all(char::is_alphabetic);
+    (1..=LABEL_WORDS.min(parts.len() - at)).find(|count| {
+        let (last, first) = (parts[at + count - 1], &parts[at..at + count - 1]);
+        let is_run = first
+            .iter()
+            .all(|word| is_plain(word) && (is_capitalised(word) || ends_with_one_of(word, DANGLING)));
+        let name = parts[at..at + count].join(" ");
+        is_run
+            && match last.strip_suffix(':') {
+                // `Years of Experience:`
+                Some(noun) => {
+                    is_heading(name.trim_end_matches(':')) || matches!(first, [_, "of"]) && is_heading(noun)
+                }
+                None => {
+                    *count > 1
+                        && !matches!(parts[at], "About" | "Why")
+                        && is_plain(last)
+                        && is_capitalised(last)
+                        && !before.is_some_and(|word| is_capitalised(word) && is_plain(word))
+                        && parts
+                            .get(at + count)
+                            .is_some_and(|next| is_capitalised(next) && !next.ends_with(':'))
+                        && is_heading(&name)
+                }
+            }
+    })
 }
 
 fn is_bullet(c: char) -> bool {

@@ -120,7 +120,12 @@ pub(super) fn find(clause: &Clause<'_>, topic: &Topic<'_>, linker: Option<&mut L
     {
         linked(clause, topic, linker).into_iter().for_each(|mention| chosen.offer(mention));
     }
-    chosen.mentions.retain(|mention| !is_about_others(clause, mention));
+    chosen.mentions.retain(|mention| {
+        let is_employer = mention.source != Source::Licence
+            && !has_products
+            && topic.employer.is_meant(clause, &mention.span());
+        !is_employer && !is_about_others(clause, mention)
+    });
     chosen.mentions.sort_by_key(|mention| mention.span().start);
     chosen.mentions
 }
@@ -370,6 +375,9 @@ fn is_about_others(clause: &Clause<'_>, mention: &Mention) -> bool {
     if mention.source <= Source::Homonym || span.len() > mention.words.len() {
         return false;
     }
+    if is_group_at_work(clause, &span) {
+        return true;
+    }
     let is_colleague = clause.cues.spans("colleagues").any(|cue| {
         let between = words.get(cue.end..span.start);
         between.is_some_and(|between| {
@@ -377,4 +385,21 @@ fn is_about_others(clause: &Clause<'_>, mention: &Mention) -> bool {
         })
     });
     is_colleague || words.get(span.end).is_some_and(|next| !next.follows_break && next.is_form_of(OTHERS))
+}
+
+/// Whether the words are a group and what it does, as in `a team building our offices`: an article leads them, or an object
+/// follows.
+fn is_group_at_work(clause: &Clause<'_>, span: &Range<usize>) -> bool {
+    let [group, verb] = &clause.words[span.clone()] else { return false };
+    let is_one_of = |word: &str, list: &str| list.split(' ').any(|listed| listed.eq_ignore_ascii_case(word));
+    let (before, after) = (&clause.text[..group.at.start], &clause.text[verb.at.end..]);
+    let next = after.strip_prefix(' ').and_then(|rest| rest.split(' ').next());
+    let mut leading =
+        before.split_whitespace().rev().take(2).take_while(|word| !is_one_of(word, "of in for and"));
+    group.is_form_of(OTHERS)
+        && verb.key.ends_with("ing")
+        && next.is_some_and(|next| {
+            is_one_of(next, "one the our their its this these")
+                || leading.any(|word| is_one_of(word, "a the our"))
+        })
 }

@@ -11,6 +11,7 @@ pub mod certificates;
 mod clauses;
 mod context;
 mod education;
+mod employer;
 mod holding;
 mod keywords;
 mod layout;
@@ -19,6 +20,7 @@ pub mod level;
 mod mentions;
 mod merging;
 mod names;
+mod naming;
 mod owner;
 mod particulars;
 mod passages;
@@ -41,6 +43,7 @@ pub use self::{
     clauses::language_level,
     education::highest_education,
     names::{listed, namesakes},
+    naming::{is_plain_name, plain_names},
     passages::Passage,
     sections::prefix,
 };
@@ -153,6 +156,9 @@ pub struct Extraction {
     /// An advert's clauses.
     #[doc(hidden)]
     pub passages: Vec<Passage>,
+    /// An advert's sentences that demand something and are not about the work, each with its line: a drug test.
+    #[doc(hidden)]
+    pub other_demands: Vec<(String, usize)>,
 }
 
 impl Genre {
@@ -338,7 +344,8 @@ fn read_in(
             };
             tally.add(&mentions, &clause, sentence, &topic);
             titles.into_iter().for_each(|(title, others)| tally.accept(&title, others));
-            passages.extend((genre == Genre::Advert).then(|| Passage::of(&clause, &mentions, sentence.line)));
+            passages
+                .extend((genre == Genre::Advert).then(|| Passage::of(&clause, &mentions, sentence, &topic)));
             let is_expected = clause.is_listed || clause.importance == Importance::Required;
             let is_denial = clause.denied.iter().take(3).any(|is_denied| *is_denied);
             // The `b.` that numbers an item is none.
@@ -392,5 +399,6 @@ fn read_in(
         language,
         is_title_doubtful,
         passages,
+        other_demands: outline.other_demands,
     }
 }

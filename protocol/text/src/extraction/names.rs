@@ -22,7 +22,7 @@ use crate::{
 const SHORT_NAME_CHARS: usize = 3;
 
 /// O*NET puts the vendor before a product's name; people leave it out.
-const VENDORS: [&str; 11] = [
+pub(super) const VENDORS: [&str; 11] = [
     "Microsoft",
     "Adobe",
     "Apache",
@@ -37,7 +37,7 @@ const VENDORS: [&str; 11] = [
 ];
 
 /// Product names that mean the product even at the start of a sentence or in lower case.
-const UNMISTAKABLE: &str = "python java linux unix sql html php android ios rust";
+pub(super) const UNMISTAKABLE: &str = "python java linux unix sql html php android ios rust";
 
 /// Names that CVs and adverts use for employers, profiles or something else far more often than for a skill.
 const MISLEADING: &str = "linkedin facebook twitter instagram youtube google skype webinar source ts ml plan energy history database migration consultation logic logging assembly dies hair literature";

@@ -6,6 +6,7 @@ use std::ops::Range;
 
 use super::{
     Genre,
+    employer::Employer,
     layout::{self, Line},
     level,
     patterns::Cues,
@@ -87,6 +88,11 @@ pub(super) struct Outline {
     pub screened: String,
     /// The lines of an advert that are about the employer or the benefits.
     pub aside: Vec<Range<usize>>,
+    pub employer: Employer,
+    /// As [`Extraction::other_demands`](super::Extraction::other_demands).
+    pub other_demands: Vec<(String, usize)>,
+    /// Whether the last heading announced demands, as `Physical requirements` does.
+    is_demanding: bool,
     /// The present year, if it is known.
     pub year: Option<u16>,
     /// That of the line at hand.
@@ -127,7 +133,11 @@ impl Outline {
             outline.language = titles::language(start);
             match genre {
                 Genre::Advert => {
-                    layout::lines(&layout::unjoined(start, |word| heading(word, genre).is_some()))
+                    let is_heading = |text: &str| heading(text, genre).is_some();
+                    let lines =
+                        layout::lines(&layout::unflattened(&layout::unjoined(start, is_heading), is_heading));
+                    outline.employer = Employer::of(&lines);
+                    lines
                 }
                 _ => layout::lines(start),
             }
@@ -204,7 +214,12 @@ impl Outline {
             let is_announced = text.ends_with(':') || line.is_marked || is_lead_in;
             let (label, rest) = text.split_once(':').unwrap_or((text, ""));
             let is_alone = rest.trim().is_empty();
-            match heading(label, genre).filter(|_| !line.is_bullet || text.contains(':')) {
+            let opened = heading(label, genre).filter(|_| !line.is_bullet || text.contains(':'));
+            if genre == Genre::Advert && !line.is_bullet && (opened.is_some() || is_announced) {
+                self.is_demanding =
+                    words::split(label).iter().any(|word| word.is_in("requirements required demands"));
+            }
+            match opened {
                 Some(named) if is_alone => {
                     (section, lasting, part) = (named, named, Part::of(label));
                     self.part = part;
@@ -252,7 +267,12 @@ impl Outline {
             {
                 (part, self.part) = (Part::WorkHistory, Part::WorkHistory);
             }
-            if is_about_work(text, section, genre) {
+            let is_read = is_about_work(text, section, genre);
+            let is_listed = section == Section::Skills || section == Section::Unrelated && self.is_demanding;
+            if genre == Genre::Advert && (!is_read || !section.counts()) && is_demand(text, is_listed) {
+                self.other_demands.push((text.to_owned(), line.number));
+            }
+            if is_read {
                 let text = if is_lead_in && !line.is_bullet { format!("{text}:") } else { text.to_owned() };
                 let level = self.level.filter(|_| section == Section::Skills);
                 self.sentences.push(Sentence { text, line: line.number, section, part, level });
@@ -359,6 +379,24 @@ fn is_about_work(text: &str, section: Section, genre: Genre) -> bool {
     let is_offer =
         || words.iter().any(|word| word.is_in("get receive enjoy free eligible access benefit offered"));
     !cues.has("boilerplate") && !is_blurb && (section.counts() || (cues.has("demand") && !is_offer()))
+}
+
+/// Whether a sentence that is not about the work still demands something: `Must pass a background check`.
+fn is_demand(text: &str, is_listed: bool) -> bool {
+    let words = words::split(text);
+    let cues = Cues::of(&words);
+    let is_own = words.first().is_none_or(|first| first.is_in("we")) || text.starts_with("Our ");
+    let insists = words.iter().any(|word| word.is_in("must"))
+        || words.last().is_some_and(|last| last.is_in("required"));
+    let is_item = is_listed
+        && !is_own
+        && words.len() <= PARAGRAPH_WORDS
+        && (cues.has("screening") || !cues.has("boilerplate"));
+    let is_instruction = words.iter().any(|word| word.is_form_of("application resume cv"));
+    (insists && !cues.has("negation") || is_item)
+        && !is_instruction
+        && !cues.has("optional")
+        && !text.ends_with(':')
 }
 
 /// Whether a line of a CV is a known heading.

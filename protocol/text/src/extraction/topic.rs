@@ -3,7 +3,9 @@
 use std::collections::BTreeSet;
 
 use super::{
-    Genre, Importance, Proposal, particulars,
+    Genre, Importance, Proposal,
+    employer::Employer,
+    particulars,
     patterns::Table,
     personal,
     sections::{Outline, Part, Section, Sentence},
@@ -41,6 +43,7 @@ pub(super) struct Topic<'v> {
     untitled: Vec<usize>,
     /// Phrases beside the built-in ones.
     pub phrases: Option<&'static Table>,
+    pub employer: Employer,
     gist: Option<Embedding>,
     /// The skills that ESCO lists for the occupations.
     usual: BTreeSet<&'v SkillId>,
@@ -97,6 +100,7 @@ impl<'v> Topic<'v> {
             employment,
             untitled,
             phrases: None,
+            employer: outline.employer.clone(),
             gist,
             usual,
             forms,

@@ -130,7 +130,12 @@ fn kept(text: &str, keeps: fn(&Mention, &[Mention], &[Word<'_>]) -> bool) -> Vec
     for group in mentions.chunk_by(|a, b| a.words.end == b.words.start) {
         for (at, mention) in group.iter().enumerate() {
             let near = &group[at.saturating_sub(CONTEXT_WORDS)..group.len().min(at + 1 + CONTEXT_WORDS)];
-            if keeps(mention, near, &words) && seen.insert(mention.name.row) {
+            // `CPCS gold card` is one card, and not an electrician's too.
+            let is_grade = at > 0
+                && mention.name.certainty == Certainty::Ambiguous
+                && mention.name.written.starts_with(char::is_lowercase)
+                && words[mention.words.start].gap == " ";
+            if !is_grade && keeps(mention, near, &words) && seen.insert(mention.name.row) {
                 let Range { start, end } = mention.words;
                 let last =
                     following(&words, end).filter(|word| word.is_document()).unwrap_or(&words[end - 1]);
