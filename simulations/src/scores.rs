@@ -64,11 +64,10 @@ impl Scores {
     }
 }
 
-/// Skills of which every match claims one. `None` for a job or a role: the shards that it asks leave out some who match.
+/// Skills of which every match claims one. `None` for a job, a role or words: the shards that it asks leave out some who match.
 pub(crate) fn required_skills<'q>(query: &'q Query, vocabulary: &Vocabulary) -> Option<Vec<&'q SkillId>> {
-    let is_collection =
-        |part: &Requirement<'_>| matches!(part, Requirement::Skill(term) if term.is_collection());
-    if query.jobs().next().is_some() || query.requirements().iter().any(is_collection) {
+    let is_plain = |part: &Requirement<'_>| matches!(part, Requirement::Skill(term) if !term.is_collection());
+    if !query.requirements().iter().all(is_plain) {
         return None;
     }
     query.covering_skills(|skill| vocabulary.idf(skill))

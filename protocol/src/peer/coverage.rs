@@ -35,10 +35,9 @@ pub struct Coverage {
 }
 
 impl Coverage {
-    /// Whether a full replica was searched, or every shard that the query needs.
+    /// Whether a full replica was searched, or every shard that the query needs and no words.
     pub fn is_complete(&self) -> bool {
-        let has_all_shards =
-            self.cells.as_ref().is_some_and(|cells| cells.unreached.is_empty() && cells.cut == 0);
+        let has_all_shards = self.cells.as_ref().is_some_and(CellCoverage::has_everybody);
         self.replica == Replica::Full || self.full_replicas > 0 || has_all_shards
     }
 }
@@ -60,9 +59,18 @@ pub struct CellCoverage {
     pub unreached: Vec<(SkillId, Path)>,
     /// Cells that were not asked, since there were more than a search asks.
     pub cut: usize,
+    /// Whether people can also match by their words alone. No cell has those.
+    pub lacks_words: bool,
     /// Requests that it took.
     pub requests: usize,
     /// An estimate of how many people neither half of a cell named, from how far the two differ; `None` when a cell could not be
-    /// compared.
+    /// compared, or the cells do not have everybody.
     pub missing: Option<usize>,
+}
+
+impl CellCoverage {
+    /// Whether every match belongs to a cell that answered.
+    pub(super) fn has_everybody(&self) -> bool {
+        self.unreached.is_empty() && self.cut == 0 && !self.lacks_words
+    }
 }

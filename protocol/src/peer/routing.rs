@@ -77,7 +77,7 @@ pub(super) struct Routing {
     redundant: BTreeSet<SkillId>,
     /// Whether shards are asked at all.
     is_used: bool,
-    /// They can answer only a part of the query, so connected nodes are asked too.
+    /// People can also match by their words, which have no shard. So connected nodes are asked too.
     is_partial: bool,
     /// `Some` where replicas are asked for rankings.
     ranked: Option<Ranked>,
@@ -159,10 +159,11 @@ impl Routing {
 
     /// What was reached.
     pub fn coverage(&self) -> Option<CellCoverage> {
-        if !self.is_used || self.is_partial {
+        if !self.is_used {
             return None;
         }
-        let mut coverage = CellCoverage { cut: self.cut, requests: self.fetches, ..CellCoverage::default() };
+        let (cut, lacks_words, requests) = (self.cut, self.is_partial, self.fetches);
+        let mut coverage = CellCoverage { cut, lacks_words, requests, ..CellCoverage::default() };
         let mut missing: Option<usize> = Some(0);
         for (name, pair) in self.pairs() {
             coverage.asked += 1;
@@ -189,7 +190,7 @@ impl Routing {
                 }
             }
         }
-        coverage.missing = missing.filter(|_| coverage.unreached.is_empty() && self.cut == 0);
+        coverage.missing = missing.filter(|_| coverage.has_everybody());
         Some(coverage)
     }
 }
