@@ -18,6 +18,9 @@ pub(crate) mod trends;
 
 use knackmesh_protocol::{linking::Linker, notice::Announced, role::Role, vocabulary::Vocabulary};
 
+#[doc(hidden)]
+pub use knackmesh_node::names::is_mere_name;
+
 pub use self::planning::PathRequest;
 pub use self::{
     inputs::Input,

@@ -3,12 +3,12 @@
 //! An issuer's names must be exact. A holder's own claims may be approximate, and the reading is reported.
 
 use knackmesh_protocol::{
-    extraction::{certificates, phrased},
+    extraction::{certificates::{self, Sign}, phrased},
     linking::{Confidence, Linker},
     skill::{Level, SkillId},
     text::shown,
     titles,
-    vocabulary::{Framework, Meaning, Relation, Skill, Vocabulary, licence},
+    vocabulary::{Framework, Meaning, Relation, Skill, Vocabulary, licence, worded},
 };
 
 use crate::api::{Error, Exit};
@@ -163,6 +163,9 @@ pub fn without_level(name: &str, id: SkillId) -> Option<(SkillId, Level)> {
 /// The claims that meet a role's or a seat's need for `name`, the named one first. An unknown name is a credential only if
 /// it is written like one and resembles no skill.
 pub fn requirement(name: &str, vocabulary: &Vocabulary) -> Result<Vec<SkillId>, Error> {
+    if let Some(text) = name.strip_prefix("words:") {
+        return Ok(vec![words(text)?]);
+    }
     let certificate = licence::named(name).map(|licence| licence.id.clone());
     // Whoever claims the same words must meet the need.
     let (exact, claimed) = (concept(name, vocabulary), everyday(name, vocabulary));
@@ -179,6 +182,25 @@ pub fn requirement(name: &str, vocabulary: &Vocabulary) -> Result<Vec<SkillId>, 
             let hint = format!("{}; for a credential with this name, write `credential:NAME`", refusal.hint);
             return Err(Error::new(Exit::Usage, refusal.message, hint));
         }
+    })
+}
+
+/// The claims that meet a job's requirement. Any name that is no skill, licence or certificate is required as words.
+pub fn requirement_or_words(name: &str, vocabulary: &Vocabulary) -> Result<Vec<SkillId>, Error> {
+    let known = requirement(name, vocabulary).ok().filter(|_| !is_mere_name(name, vocabulary));
+    known.map_or_else(|| Ok(vec![words(name)?]), Ok)
+}
+
+/// Whether only its capitals suggest that an unknown name is a certificate: `Zellis ResourceLink`, unlike `Senior Project Lead`.
+pub fn is_mere_name(name: &str, vocabulary: &Vocabulary) -> bool {
+    certificates::read(name, vocabulary).is_some_and(|title| title.sign == Sign::Capitals)
+        && !titles::ends_in_person(name)
+        && phrased(name, vocabulary).is_none()
+}
+
+fn words(text: &str) -> Result<SkillId, Error> {
+    worded::id(certificates::unquoted(text)).map_err(|e| {
+        Error::new(Exit::Usage, format!("`{}` cannot be required: {e}", shown(text)), "write a few words")
     })
 }
 

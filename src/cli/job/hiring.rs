@@ -610,7 +610,11 @@ fn print_page(page: &CandidatePage) {
 /// The required skills that somebody meets, or the others, in the advert's words.
 fn required_names(profile: &hiring::CandidateProfile, is_met: bool) -> Vec<String> {
     let fits = profile.required_named(is_met);
-    fits.map(|fit| shown(fit.wording.as_ref().unwrap_or(&fit.label))).collect()
+    let name = |fit: &hiring::RequirementFit| {
+        let is_unstated = fit.in_words.is_some() && fit.met_by.is_none() && fit.similar.is_none();
+        shown(fit.wording.as_ref().unwrap_or(&fit.label)) + if is_unstated { " (licence not stated)" } else { "" }
+    };
+    fits.map(name).collect()
 }
 
 /// `3 of 5`, or else what they state.

@@ -15,7 +15,8 @@ Examples:
   knack job saved settle 1
   knack job saved settle 1 2 --interview
   knack job saved settle 1 2 --ask 'Can you work nights?'
-  knack job saved settle 1 1 --require biology")]
+  knack job saved settle 1 1 --require biology
+  knack job saved settle 1 3 --require 'Mirth; Sage or Moorepay'")]
 pub struct Args {
     /// The number of the saved job
     #[arg(value_name = "N")]
@@ -25,8 +26,9 @@ pub struct Args {
     #[arg(value_name = "REQUIREMENT", requires = "decision")]
     requirement: Option<usize>,
 
-    /// Require the skill or licence that it means; repeat it for alternatives
-    #[arg(long, value_name = "SKILL", group = "decision")]
+    /// Require the skill, the licence or any words that it means; repeat it for alternatives, or put `;` between several
+    /// requirements
+    #[arg(long, value_name = "WORDS", group = "decision")]
     require: Vec<String>,
 
     /// Ask applicants this question about it, to answer by yes or no. Never about age, health, family, religion, origin or
@@ -67,9 +69,9 @@ impl Args {
             };
         }
         screen.show(&job, || {
-            let mut rows = table(["number", "the advert asks for", "decision"]);
+            let mut rows = table(["number", "the advert asks for", "decision", "names to require"]);
             for (one, number) in job.conditions.iter().zip(1_usize..) {
-                rows.add_row([number.to_string(), one.text.clone(), one.decision.as_str().to_owned()]);
+                rows.add_row([number.to_string(), one.text.clone(), one.decision.as_str().to_owned(), one.offer()]);
             }
             if !job.conditions.is_empty() {
                 data!("{rows}");

@@ -1,9 +1,6 @@
 //! Settling the requirements of a saved job that were not compared.
 
-use knackmesh_protocol::{
-    growth::Need,
-    skill::{Level, Tier},
-};
+use knackmesh_protocol::growth::Need;
 
 use super::{Hiring, SavedJob};
 use crate::{
@@ -19,10 +16,12 @@ use crate::{
 #[knackmesh_macros::boxed]
 impl Hiring<'_> {
     /// Decides one of [`SavedJob::conditions`], which its words name. With [`ConditionDecision::Require`], `skills` are the
-    /// names of what it means, of which any one is enough; the job's posting and matches follow.
+    /// names of what it means, of which any one is enough. A single one may list requirements as
+    /// [`JobCondition::offer`](crate::jobs::JobCondition::offer) does. A name that is no skill or licence is required as words.
+    /// The job's posting and matches follow.
     ///
     /// # Errors
-    /// When a name is unknown, and as for [`Advert::settle`](crate::jobs::Advert::settle) and [`Hiring::edit`].
+    /// When a name has no words or too many, and as for [`Advert::settle`](crate::jobs::Advert::settle) and [`Hiring::edit`].
     pub async fn settle(
         &self,
         number: u64,
@@ -31,10 +30,7 @@ impl Hiring<'_> {
         skills: &[String],
     ) -> Result<SavedJob, Error> {
         let vocabulary = taxonomies::vocabulary(self.client.home()?);
-        let need = skills
-            .split_first()
-            .map(|(name, others)| inputs::need(name, others, Level::MIN, Tier::Claimed, &vocabulary));
-        self.settle_with(number, text, decision, need.transpose()?).await
+        self.settle_with(number, text, decision, inputs::requirements(skills, &vocabulary)?).await
     }
 
     /// The same, with the names resolved.
@@ -44,9 +40,9 @@ impl Hiring<'_> {
         number: u64,
         text: &str,
         decision: ConditionDecision,
-        need: Option<Need>,
+        needs: Vec<Need>,
     ) -> Result<SavedJob, Error> {
-        self.decide(number, |advert| advert.settle(text, decision, need)).await
+        self.decide(number, |advert| advert.settle_all(text, decision, needs)).await
     }
 
     /// Has applicants answer `question` about one of [`SavedJob::conditions`], by yes or no. The job's posting follows.

@@ -302,7 +302,8 @@ fn compare(rows: &mut [Candidate], advert: &Advert, vocabulary: &Vocabulary) -> 
     let profile = |row: &mut Candidate| {
         criteria.judge(row);
         let claims: Vec<_> = row.claims.iter().map(|one| claim(one, row)).collect();
-        let [required, preferred] = criteria.fits(&result_holdings(row), &claims);
+        let person = criteria.person(result_holdings(row), &row.own_words, &row.words);
+        let [required, preferred] = criteria.fits(&person, &claims);
         CandidateProfile {
             claims,
             terms: row.terms.clone(),

@@ -165,6 +165,29 @@ pub fn need(
         .map_err(|e| Error::new(Exit::Usage, format!("`{name}`: {e}"), "leave some of the alternatives out"))
 }
 
+/// What a job requires by these names. Several are alternatives; in a single one, `;` separates requirements and `or` their
+/// alternatives. A name that the taxonomy lacks is required as words.
+pub(crate) fn requirements(typed: &[String], vocabulary: &Vocabulary) -> Result<Vec<Need>, Error> {
+    let need = |names: Vec<&str>| {
+        let mut any_of = Vec::new();
+        for name in &names {
+            let ids = names::requirement_or_words(name.trim(), vocabulary)?;
+            any_of.extend(ids.into_iter().map(|id| known_as(id, vocabulary)));
+        }
+        Need::new(any_of.remove(0), any_of, Level::MIN, Tier::Claimed)
+            .map_err(|e| Error::new(Exit::Usage, e.to_string(), "leave some of the alternatives out"))
+    };
+    match typed {
+        [] => Ok(Vec::new()),
+        [only] => {
+            let parts = only.split(';').map(str::trim).filter(|part| !part.is_empty());
+            let is_name = |part: &str| vocabulary.meaning(part).is_some();
+            parts.map(|part| need(if is_name(part) { vec![part] } else { part.split(" or ").collect() })).collect()
+        }
+        _ => Ok(vec![need(typed.iter().map(String::as_str).collect())?]),
+    }
+}
+
 /// What somebody holds who does this for a living: what the occupation needs, without levels, on their word.
 ///
 /// # Errors

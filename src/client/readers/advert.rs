@@ -9,7 +9,7 @@ pub(crate) mod pay;
 pub mod query;
 mod quotes;
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, ops::Range};
 
 use knackmesh_protocol::{
     extraction::{Extraction, Genre, Importance, Proposal, advert_clauses, extract},
@@ -93,13 +93,19 @@ impl Reading {
         reading.read_requirements(&found, without.unwrap_or(drafted), vocabulary);
         reading.quote(&found, &doubtful);
         reading.ask_for_occupation(&found, is_ambiguous);
+        reading.advert.title = facts::with_endings(&reading.advert.title, &found.title);
         reading
     }
 
     fn quote(&mut self, found: &Extraction, doubtful: &[usize]) {
         let advert = &mut self.advert;
         advert.wordings = quotes::wordings(advert, &found.passages);
-        advert.set_conditions(quotes::uncompared(advert, found, doubtful));
+        let mut quotes = quotes::uncompared(advert, found, doubtful);
+        quotes.retain(|quote| !is_closing_date(&quote.text, &advert.text));
+        advert.set_conditions(quotes.iter().map(|quote| quote.text.clone()).collect());
+        for quote in quotes {
+            advert.offer_names(&quote.text, quote.names);
+        }
         let is_noted = |text: &String| advert.unread.iter().any(|line| line.starts_with(text.as_str()));
         let others = advert.uncompared().into_iter().filter(|text| !is_noted(text));
         self.notes.extend(others.map(|text| format!("not compared: {text}")));
@@ -135,15 +141,8 @@ impl Reading {
     }
 
     fn read_facts(&mut self, found: &mut Extraction, text: String) {
-        let today = today();
-        self.advert = facts::read(text, &found.title, found.language, &found.aside, today);
-        let advert = &self.advert;
-        // The dot of `14. März` splits a line into two clauses.
-        let closes = |line: &str| facts::closing_date(line, today).is_some();
-        let label = advert.text.lines().find(|line| line.len() <= LABEL_BYTES_MAX && closes(line));
-        found
-            .unread
-            .retain(|clause| !closes(clause) && !label.is_some_and(|line| line.contains(clause.as_str())));
+        self.advert = facts::read(text, &found.title, found.language, &found.aside, today());
+        found.unread.retain(|clause| !is_closing_date(clause, &self.advert.text));
         if found.language != "en" {
             let skills = if found.language == "de" { ", common skills" } else { "" };
             self.notes.push(format!(
@@ -229,6 +228,12 @@ impl Reading {
     }
 }
 
+/// Whether a clause of an advert is its closing date. The dot of `14. März` splits that line into two clauses.
+fn is_closing_date(clause: &str, advert: &str) -> bool {
+    let closes = |line: &str| facts::closing_date(line, today()).is_some();
+    closes(clause) || advert.lines().any(|line| line.len() <= LABEL_BYTES_MAX && line.contains(clause) && closes(line))
+}
+
 fn check_length(text: &str) -> Result<(), Error> {
     if text.len() <= ADVERT_READ_BYTES_MAX {
         return Ok(());
@@ -256,6 +261,9 @@ pub(crate) fn requote(advert: &mut Advert, saved: &Advert, vocabulary: &Vocabula
     let added = sentences.map(|text| text.trim_end_matches('.')).filter(is_new).map(str::to_owned);
     let texts = read.uncompared().into_iter().chain(added).collect();
     advert.set_conditions(texts);
+    for one in read.conditions() {
+        advert.offer_names(&one.text, one.names);
+    }
     advert.wordings = read.wordings;
     Ok(())
 }
@@ -324,6 +332,9 @@ fn add_german(found: &mut Extraction, text: &str) {
             passage.named.extend(at.map(|at| (mention.id, at..at + mention.words.len())));
         }
         passage.named.sort_by_key(|(_, at)| at.start);
+        let is_left = |word: &Range<usize>| passage.named.iter().all(|(_, at)| !at.contains(&word.start));
+        passage.left_over.retain(is_left);
+        passage.unknown_names.retain(is_left);
     }
     for (clause, importance) in clauses {
         german_choices(&clause).into_iter().for_each(|any_of| found.require(any_of, importance, &clause));

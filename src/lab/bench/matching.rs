@@ -240,8 +240,8 @@ impl Search<'_> {
             if ranking::matches(query, summary, &standing, vocabulary) {
                 found.push((at, ranker.points(summary, &standing) as f64));
                 let band = ranker.closeness(summary).map(|closeness| closeness.band);
-                let words = summary.content().own_words();
-                groups.extend(criteria.as_ref().map(|job| (at, job.group(&holdings(summary), words, band))));
+                let group = |job: &Criteria<'_>| job.group(&job.person_of(holdings(summary), summary), band);
+                groups.extend(criteria.as_ref().map(|job| (at, group(job))));
             }
         }
         (found, groups)

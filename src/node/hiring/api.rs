@@ -562,6 +562,7 @@ impl CandidateProfile {
     pub fn lists_no_skills(&self) -> bool {
         self.required.iter().any(|fit| is_skill(&fit.skill) && !fit.is_met())
             && !self.claims.iter().chain(&self.read_from_cv).any(|claim| is_skill(&claim.skill))
+            && !self.required.iter().any(|fit| fit.in_words.is_some() && is_skill(&fit.skill))
     }
 
     /// The requirements that are named as met, or as missing. Without skills, only a licence is missing.
@@ -653,6 +654,9 @@ pub struct RequirementFit {
     pub met_by: Option<CandidateClaim>,
     /// If it is not listed: the most similar skill that is. It does not count as meeting the requirement.
     pub similar: Option<CandidateClaim>,
+    /// Its name in their own words, if they have not claimed it. That meets a skill or required words, and no licence.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub in_words: Option<String>,
 }
 
 impl RequirementFit {

@@ -127,6 +127,7 @@ impl<'a> Comparison<'a> {
             if held.is_empty() {
                 continue;
             }
+            let held = self.criteria.person_of(held, &summary);
             let mut claims =
                 reader.as_mut().map_or(Ok(Vec::new()), |reader| self.claims(reader, entry, &summary))?;
             let relevant = if with_proofs { self.criteria.relevant(&held) } else { Vec::new() };
@@ -212,7 +213,8 @@ impl<'a> Comparison<'a> {
         let adds = |skill: &SkillId| {
             summary.content().claims().is_empty() || !(licence::is_exact(skill) || has(skill.as_str()))
         };
-        Ok(reading.skills.into_iter().filter(|(skill, _)| adds(skill)).map(claim).collect())
+        let all = reading.skills.into_iter().chain(self.criteria.worded_in(&reading.text));
+        Ok(all.filter(|(skill, _)| adds(skill)).map(claim).collect())
     }
 
     /// A CV rarely states levels, so its skills meet a requirement at any.
@@ -233,11 +235,10 @@ impl<'a> Comparison<'a> {
         let Some((summary, kept)) = self.summary(entry)? else { return Ok(None) };
         let (claims, read_from_cv) =
             (self.claims(reader, entry, &summary)?, self.cv_claims(entry, &summary)?);
-        let mut fits = self.criteria.fits(&holdings(&summary), &claims);
+        let mut fits = self.criteria.fits(&self.criteria.person_of(holdings(&summary), &summary), &claims);
         if !read_from_cv.is_empty() {
-            let with_cv = self
-                .criteria
-                .fits(&self.holdings(&summary, &read_from_cv), &[&claims[..], &read_from_cv].concat());
+            let person = self.criteria.person_of(self.holdings(&summary, &read_from_cv), &summary);
+            let with_cv = self.criteria.fits(&person, &[&claims[..], &read_from_cv].concat());
             let pairs = fits.iter_mut().flatten().zip(with_cv.into_iter().flatten());
             pairs.filter(|(fit, _)| fit.met_by.is_none()).for_each(|(fit, read)| *fit = read);
         }
@@ -258,7 +259,7 @@ impl<'a> Comparison<'a> {
             required,
             preferred,
             is_partly_compared: self.is_partly_compared,
-            band: self.criteria.band(&held, content.own_words(), band),
+            band: self.criteria.band(&self.criteria.person_of(held, &summary), band),
             explanation,
             score_lines,
             own_words: content.own_words().clone(),

@@ -3,22 +3,26 @@
 //! A job query returns anybody with one typical skill, such as a cook who works shifts. She is listed after the matches: see
 //! `docs/dev/decisions/hiring.md`.
 
-use std::{cmp::Reverse, collections::BTreeSet};
+use std::{cmp::Reverse, sync::OnceLock, collections::BTreeSet};
 
 use knackmesh_protocol::{
     growth::{Coverage, Holding, Need, RequirementCount},
     keywords::OwnWords,
-    limits::QUERY_EXPANSION_MAX,
+    limits::{QUERY_EXPANSION_MAX, ROLE_NEEDS_MAX},
     linking::Embedding,
+    query::Expr,
     ranking::Band,
     skill::{Rating, SkillId},
     summary::Summary,
-    vocabulary::{Vocabulary, licence},
+    vocabulary::{Vocabulary, licence, worded},
+    wording::{WordList, WordSet},
 };
 
+pub use super::by_words::Person;
+use super::by_words::{Named, NeedNames};
 use crate::api::{
     ClaimRow,
-    hiring::{CandidateClaim, RequirementFit, is_skill},
+    hiring::{CandidateClaim, RequirementFit, Support, is_skill},
     jobs::Advert,
     search::{candidate::Candidate, proof::ClaimProof},
 };
@@ -59,17 +63,29 @@ pub struct Criteria<'a> {
     advert: &'a Advert,
     vocabulary: &'a Vocabulary,
     work: Option<(Need, Embedding)>,
+    names: OnceLock<NeedNames<'a>>,
 }
 
 impl<'a> Criteria<'a> {
     pub fn new(advert: &'a Advert, vocabulary: &'a Vocabulary) -> Self {
         let work = advert.occupation.as_ref().map(|id| Embedding::of_concept(id, vocabulary));
-        Criteria { advert, vocabulary, work: advert.occupation_need().zip(work) }
+        Criteria { advert, vocabulary, work: advert.occupation_need().zip(work), names: OnceLock::new() }
+    }
+
+    /// Somebody with these claims and words.
+    pub fn person<'p>(&self, holdings: Vec<Holding>, words: &'p OwnWords, list: &WordList) -> Person<'p> {
+        let names = self.names.get_or_init(|| NeedNames::of(self.advert, self.vocabulary));
+        names.person(holdings, (words, list), self.vocabulary)
+    }
+
+    /// The same of a summary's owner.
+    pub fn person_of<'p>(&self, holdings: Vec<Holding>, summary: &'p Summary) -> Person<'p> {
+        self.person(holdings, summary.content().own_words(), summary.content().word_list())
     }
 
     /// Places somebody by their claims and the band of their score.
-    pub fn place(&self, holdings: &[Holding], band: Option<Band>) -> Placement {
-        let coverage = Coverage::new(holdings, self.vocabulary);
+    pub fn place(&self, person: &Person<'_>, band: Option<Band>) -> Placement {
+        let (coverage, holdings) = (Coverage::new(&person.holdings, self.vocabulary), person.claims());
         let held = Vec::from_iter(self.licences().filter(|need| coverage.meeting(need).is_some()));
         let is_in_field = |id: &SkillId| self.likeness(id) >= Some(SAME_FIELD);
         let is_licensed =
@@ -85,22 +101,22 @@ impl<'a> Criteria<'a> {
     }
 
     /// The band that is shown. It also takes account of the person's own title, which makes nobody a match.
-    pub fn band(&self, holdings: &[Holding], words: &OwnWords, band: Option<Band>) -> Option<Band> {
-        match self.place(holdings, band).band? {
-            Band::Partial if self.has_the_title(holdings, words) => {
-                self.place(holdings, Some(Band::Close)).band
+    pub fn band(&self, person: &Person<'_>, band: Option<Band>) -> Option<Band> {
+        match self.place(person, band).band? {
+            Band::Partial if self.has_the_title(person) => {
+                self.place(person, Some(Band::Close)).band
             }
-            Band::Close if self.has_another_speciality(holdings, words) => Some(Band::Partial),
+            Band::Close if self.has_another_speciality(person.claims(), person.words) => Some(Band::Partial),
             band => Some(band),
         }
     }
 
     /// The part of a search's list in which somebody stands.
-    pub fn group(&self, holdings: &[Holding], words: &OwnWords, band: Option<Band>) -> Group {
-        let Placement { is_match, is_licensed, .. } = self.place(holdings, band);
+    pub fn group(&self, person: &Person<'_>, band: Option<Band>) -> Group {
+        let Placement { is_match, is_licensed, .. } = self.place(person, band);
         Group {
             is_further: !is_match,
-            band: Reverse(self.band(holdings, words, band)),
+            band: Reverse(self.band(person, band)),
             is_unlicensed: !is_licensed,
         }
     }
@@ -108,16 +124,18 @@ impl<'a> Criteria<'a> {
     /// Marks a query's result if it is no match, and gives it the band that is shown.
     pub fn judge(&self, row: &mut Candidate) -> Placement {
         let (held, band) = (in_force(result_holdings(row), &row.proofs), row.closeness.map(|one| one.band));
-        let placement = self.place(&held, band);
+        let person = self.person(held, &row.own_words, &row.words);
+        let (placement, shown) = (self.place(&person, band), self.band(&person, band));
         row.is_further = !placement.is_match;
-        if let Some((closeness, band)) = row.closeness.as_mut().zip(self.band(&held, &row.own_words, band)) {
+        if let Some((closeness, band)) = row.closeness.as_mut().zip(shown) {
             closeness.band = band;
         }
         placement
     }
 
     /// An accountant has the title of a staff accountant, unless the skills that she lists are others.
-    fn has_the_title(&self, holdings: &[Holding], words: &OwnWords) -> bool {
+    fn has_the_title(&self, person: &Person<'_>) -> bool {
+        let (holdings, words) = (person.claims(), person.words);
         let Some(occupation) =
             main_occupations(holdings).find(|id| Some(*id) == self.advert.occupation.as_ref())
         else {
@@ -126,7 +144,7 @@ impl<'a> Criteria<'a> {
         let own = words_of(words.titles().first().map_or(self.vocabulary.label(occupation), String::as_str));
         let asked = words_of(&self.advert.title);
         let lists_skills = holdings.iter().any(|held| is_skill(&held.skill));
-        own.is_subset(&asked) && (!lists_skills || 2 * (self.met(holdings) + 1) >= self.advert.required.len())
+        own.is_subset(&asked) && (!lists_skills || 2 * (self.met(person) + 1) >= self.advert.required.len())
     }
 
     /// An English teacher for a biology teacher's post: the taxonomy knows the job's speciality, and she never names it.
@@ -151,12 +169,37 @@ impl<'a> Criteria<'a> {
         self.advert.required.iter().filter(|need| need.is_licence())
     }
 
-    /// A query for the holders of the required licences that alone make a match.
+    /// A query for people whose score may be too low to find them: the holders of the required licences that alone make a
+    /// match, and those who have the words that the job asks for.
     pub fn holders_query(&self) -> Option<String> {
         let needs = self.licences().filter(|need| trades(need).next().is_some());
         let ids = BTreeSet::from_iter(needs.flat_map(Need::any_of).flat_map(licence::accepted_for));
         let ids = Vec::from_iter(ids.iter().take(QUERY_EXPANSION_MAX).map(SkillId::as_str));
-        (!ids.is_empty()).then(|| format!("<{}>", ids.join("|")))
+        let mut terms = Vec::from_iter((!ids.is_empty()).then(|| format!("<{}>", ids.join("|"))));
+        let words = self.worded().filter_map(worded::words).take(ROLE_NEEDS_MAX);
+        terms.extend(words.map(|words| Expr::Text(words).to_string()));
+        if terms.len() > 1 { Some(format!("({})", terms.join(" OR "))) } else { terms.pop() }
+    }
+
+    /// The requirements that are words, the required ones first.
+    fn worded(&self) -> impl Iterator<Item = &'a SkillId> + use<'a> {
+        let needs = self.advert.required.iter().chain(&self.advert.preferred);
+        needs.flat_map(Need::any_of).filter(|id| worded::is_worded(id))
+    }
+
+    /// How many of the required and preferred words somebody has. Her score does not see them.
+    pub fn words_met(&self, person: &Person<'_>) -> usize {
+        self.worded().filter(|id| person.holdings.iter().any(|held| held.skill == **id)).count()
+    }
+
+    /// The requirements that are words and stand in a CV, each with its words.
+    pub fn worded_in(&self, cv: &str) -> Vec<(SkillId, String)> {
+        let mut text = WordSet::default();
+        if self.worded().next().is_some() {
+            text.add_prose(cv);
+        }
+        let found = self.worded().filter(|id| worded::words(id).is_some_and(|words| text.has(&words)));
+        found.filter_map(|id| Some((id.clone(), worded::text(id)?))).collect()
     }
 
     fn does_the_work(&self, coverage: &Coverage<'_>, holdings: &[Holding], band: Option<Band>) -> bool {
@@ -192,9 +235,9 @@ impl<'a> Criteria<'a> {
         does_the_work || has_the_skills || coverage.meeting(occupation).is_some()
     }
 
-    /// How many required skills somebody meets, match or not.
-    pub fn met(&self, holdings: &[Holding]) -> usize {
-        Coverage::new(holdings, self.vocabulary).count(&self.advert.required).met
+    /// How many requirements somebody meets by claims or words, match or not.
+    pub fn met(&self, person: &Person<'_>) -> usize {
+        Coverage::new(&person.holdings, self.vocabulary).count(&self.advert.required).met
     }
 
     /// The cosine of an occupation and the job's.
@@ -203,19 +246,26 @@ impl<'a> Criteria<'a> {
     }
 
     /// The claims that meet something which the job asks for; all of them if it asks for no skill.
-    pub fn relevant(&self, holdings: &[Holding]) -> Vec<SkillId> {
-        let Advert { required, preferred, .. } = self.advert;
+    pub fn relevant(&self, person: &Person<'_>) -> Vec<SkillId> {
+        let (Advert { required, preferred, .. }, holdings) = (self.advert, person.claims());
         if required.is_empty() && preferred.is_empty() {
             return holdings.iter().map(|held| held.skill.clone()).collect();
         }
         let coverage = Coverage::new(holdings, self.vocabulary);
         let needs = required.iter().chain(preferred).chain(self.work.iter().map(|(need, _)| need));
-        needs.filter_map(|need| Some(coverage.meeting(need)?.held.skill.clone())).collect()
+        let meeting = needs.filter_map(|need| Some(coverage.meeting(need)?.held.skill.clone()));
+        meeting.chain(person.named.iter().filter_map(|one| one.claim.clone())).collect()
     }
 
     /// The required and the preferred skills, each with the claim that meets it.
-    pub fn fits(&self, holdings: &[Holding], claims: &[CandidateClaim]) -> [Vec<RequirementFit>; 2] {
-        let coverage = Coverage::new(holdings, self.vocabulary);
+    pub fn fits(&self, person: &Person<'_>, claims: &[CandidateClaim]) -> [Vec<RequirementFit>; 2] {
+        let coverage = Coverage::new(&person.holdings, self.vocabulary);
+        let claim_of = |skill: &SkillId| {
+            let named = person.naming(skill).filter(|_| !licence::is_exact(skill));
+            let claimed = named.and_then(|one| one.claim.as_ref()).unwrap_or(skill);
+            let own = claims.iter().find(|claim| claim.skill == *claimed).cloned();
+            own.or_else(|| named.map(|one| self.as_claim(one)))
+        };
         let fit = |need: &Need| {
             let credit = coverage.meeting(need);
             let asked = Embedding::of_concept(need.skill(), self.vocabulary);
@@ -224,18 +274,33 @@ impl<'a> Criteria<'a> {
                 .map(|claim| (asked.cosine(&Embedding::of_concept(&claim.skill, self.vocabulary)), claim));
             let similar =
                 others.filter(|(cosine, _)| *cosine >= SIMILAR_SKILL).max_by_key(|(cosine, _)| *cosine);
+            let named = need.any_of().iter().find_map(|skill| person.naming(skill));
+            let is_exact = licence::is_exact(need.skill()) || worded::is_worded(need.skill());
+            // Her words state no level.
+            let unlevelled = named.filter(|_| credit.is_none()).and_then(|one| claim_of(&one.skill));
             RequirementFit {
                 skill: need.skill().clone(),
                 label: self.vocabulary.need_name(need.skill()),
                 wording: self.advert.wording(need).map(str::to_owned),
                 alternatives: need.any_of()[1..].to_vec(),
-                met_by: credit
-                    .and_then(|credit| claims.iter().find(|claim| claim.skill == credit.held.skill))
-                    .cloned(),
-                similar: similar.filter(|_| !licence::is_exact(need.skill())).map(|(_, claim)| claim.clone()),
+                met_by: credit.and_then(|credit| claim_of(&credit.held.skill)),
+                similar: unlevelled.or_else(|| similar.filter(|_| !is_exact).map(|(_, claim)| claim.clone())),
+                in_words: named.filter(|one| one.claim.is_none()).map(|one| one.text.clone()),
             }
         };
         [&self.advert.required, &self.advert.preferred].map(|needs| needs.iter().map(fit).collect())
+    }
+
+    fn as_claim(&self, named: &Named) -> CandidateClaim {
+        CandidateClaim {
+            skill: named.skill.clone(),
+            label: self.vocabulary.display_name(&named.skill).into_owned(),
+            level: None,
+            weight: None,
+            support: Support::SelfDeclared,
+            proof: None,
+            quote: None,
+        }
     }
 }
 
@@ -307,7 +372,9 @@ mod tests {
             let ids = occupation.map(title).into_iter().chain(skills.iter().map(|name| skill(name)));
             let held: Vec<_> = ids.map(|skill| Holding::new(skill, Level::MAX, Tier::Claimed)).collect();
             let criteria = Criteria::new(&advert, &vocabulary);
-            criteria.place(&held, None).is_match.then(|| criteria.met(&held))
+            let words = OwnWords::default();
+            let person = criteria.person(held, &words, &WordList::default());
+            criteria.place(&person, None).is_match.then(|| criteria.met(&person))
         };
         assert_eq!(judge(Some("specialist nurse"), &[]), Some(0));
         assert_eq!(judge(None, &["carry out wound care", "nursing science"]), Some(1));

@@ -43,7 +43,7 @@ pub(crate) struct JobQueries {
     /// The job without its place, by which everybody is scored.
     pub anywhere: Query,
     pub nearby: Option<Query>,
-    /// The holders of a required licence, whose score may be too low for the other two.
+    /// The holders of a required licence and the people with required words, whose score may be too low for the other two.
     pub holders: Option<Query>,
 }
 
@@ -250,7 +250,7 @@ impl<'a> Scorer<'a> {
             (None, None) => true,
         });
         if !is_reached {
-            return Err(if self.criteria.place(&held, band).is_match {
+            return Err(if self.criteria.place(&self.criteria.person_of(held, summary.body()), band).is_match {
                 Verdict::TooFar
             } else {
                 Verdict::Unfit
@@ -258,25 +258,26 @@ impl<'a> Scorer<'a> {
         }
         let km = area.zip(self.draft.advert.town).map(|(area, town)| area.km_from(town));
         let (standing, proofs) = reader.judge(summary.body());
-        let held = in_force(held, &proofs);
-        let placement = self.criteria.place(&held, band);
+        let person = self.criteria.person_of(in_force(held, &proofs), summary.body());
+        let placement = self.criteria.place(&person, band);
         // Somebody from an earlier search, before the job or the profile changed.
         if !placement.is_match
+            && self.criteria.words_met(&person) == 0
             && !ranking::matches(self.query, summary.body(), &standing, &self.home.vocabulary)
         {
             return Err(Verdict::Unfit);
         }
         let lines = ranker.lines(summary.body(), &standing);
         let ranking::Score { points, terms } = lines.as_slice().into();
-        let shown_band = self.criteria.band(&held, summary.body().content().own_words(), band);
+        let shown_band = self.criteria.band(&person, band);
         // Whoever does the same work loses no places by keeping her town to herself.
         let is_nearby = within.is_none() || area.is_some() || shown_band == Some(ranking::Band::Close);
-        let relevant = self.criteria.relevant(&held);
+        let relevant = self.criteria.relevant(&person);
         let is =
             |skill: &SkillId, state| proofs.iter().any(|proof| proof.skill == *skill && proof.state == state);
         let mut backed = standing.iter().filter(|one| relevant.contains(&one.skill));
         let facts = MatchFacts {
-            met: self.criteria.met(&held),
+            met: self.criteria.met(&person),
             is_further: !placement.is_match,
             is_licensed: placement.is_licensed,
             km,

@@ -2,6 +2,7 @@
 
 pub mod api;
 pub(crate) mod applications;
+mod by_words;
 pub(crate) mod candidates;
 pub(crate) mod exports;
 pub mod fit;

@@ -260,7 +260,9 @@ impl Node {
         let criteria = advert.as_ref().map(|advert| Criteria::new(advert, &self.own.vocabulary));
         let mut leads = self.shelf.nominate(&query, LEADS, now()).summaries;
         leads.retain(|lead| {
-            criteria.as_ref().is_none_or(|criteria| criteria.place(&holdings(lead.body()), None).is_match)
+            criteria.as_ref().is_none_or(|criteria| {
+                criteria.place(&criteria.person_of(holdings(lead.body()), lead.body()), None).is_match
+            })
         });
         Ok(leads.len())
     }

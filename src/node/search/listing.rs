@@ -163,7 +163,7 @@ impl OpenHome {
             let proofs = self.result_proofs(&one.standing, &one.published, &one.proof);
             let holdings = in_force(one.standing.iter().map(holding).collect(), &proofs);
             let band = ranker.closeness(summary).map(|closeness| closeness.band);
-            criteria.group(&holdings, summary.content().own_words(), band)
+            criteria.group(&criteria.person_of(holdings, summary), band)
         };
         ranked.iter().map(group).collect()
     }

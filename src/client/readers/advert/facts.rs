@@ -63,6 +63,11 @@ const MODE_LABELS: &str = "location workplace mode model arrangement standort ar
 const BEGINNERS: [&str; 6] =
     ["entry-level", "entry level", "0 to 2 years", "0-2 years", "0-1 year", "berufseinsteiger"];
 
+/// Nouns that a grade's number or letter follows.
+const GRADES: &str = "band grade level tier class scale eg entgeltgruppe stufe";
+
+/// Weekly hours from which a job is full time.
+const FULL_TIME_HOURS: Range<u32> = 35..60;
 /// Weekly hours that mean part time. Fewer are more often those of one duty.
 const PART_TIME_HOURS: Range<u32> = 10..30;
 
@@ -163,10 +168,14 @@ fn mode(lines: &[Line<'_>]) -> Found<WorkMode> {
         .filter(|line| line.zone != Zone::Aside)
         .map(|line| (line.text.to_lowercase(), line.number))
         .collect();
-    let mentioned = MODES.iter().find_map(|(mode, _, cues)| {
+    let mentioned = MODES.iter().find_map(|(mode, names, cues)| {
+        // `Hybrid (2 days in the office).`
+        let is_alone = |sentence: &str| {
+            sentence.split(['(', '.', '–']).flat_map(|part| part.split(" - ")).next().is_some_and(|first| has(names, first.trim()))
+        };
         prose
             .iter()
-            .find(|(text, _)| cues.iter().any(|cue| text.contains(cue)))
+            .find(|(text, _)| cues.iter().any(|cue| text.contains(cue)) || text.split(". ").any(is_alone))
             .map(|(_, line)| (*mode, *line))
     });
     match mentioned {
@@ -191,9 +200,10 @@ fn hours(lines: &[Line<'_>]) -> Found<Hours> {
         .min_by_key(|(line, _)| !is_stated(line))
         .or_else(|| {
             let own = lines.iter().filter(|line| line.zone != Zone::Aside || is_stated(line));
-            let weeks = own.filter_map(|line| Some((line, weekly_hours(line.text)?)));
+            let weeks = own.filter_map(|line| Some((line, weekly_hours(line.text).or_else(|| labelled_hours(line))?)));
             let (line, most) = weeks.max_by_key(|(_, most)| *most)?;
-            PART_TIME_HOURS.contains(&most).then_some((line, Hours::PartTime))
+            let full = (FULL_TIME_HOURS.contains(&most) && line.is_labelled("hours")).then_some(Hours::FullTime);
+            Some((line, PART_TIME_HOURS.contains(&most).then_some(Hours::PartTime).or(full)?))
         })
         .map_or(Found::Nothing, |(line, hours)| Found::Value(hours, line.number))
 }
@@ -211,6 +221,14 @@ fn weekly_hours(text: &str) -> Option<u32> {
         last.split(['.', ',']).next()?.parse::<u32>().ok()
     };
     (0..words.len()).filter_map(stated).max().filter(|_| !text.contains("overtime"))
+}
+
+/// The same where the label has the unit: `Hours: 22.5 per week`.
+fn labelled_hours(line: &Line<'_>) -> Option<u32> {
+    let value = Some(line.value).filter(|_| line.is_labelled("hours"))?;
+    let (number, rest) = value.split_at(value.find([' ', '/']).unwrap_or(value.len()));
+    let is_weekly = rest.is_empty() && line.is_labelled("weekly week") || matches!(rest.trim(), "weekly" | "pw");
+    weekly_hours(&format!("{number} hours{}", if is_weekly { " per week" } else { rest }))
 }
 
 /// The last day for applications, in the order of day and month that the job's country has.
@@ -267,6 +285,25 @@ pub fn title(headline: &str, town: Option<Town>) -> String {
         _ => title,
     };
     title.rsplit_once(" in ").filter(|(_, name)| is_town(name)).map_or(title, |(head, _)| head).to_owned()
+}
+
+/// A title with the endings of its headline that say who may apply and at which grade: `(m/w/d)`, `- Band 5`.
+pub(super) fn with_endings(title: &str, headline: &str) -> String {
+    let spaced = headline.replace('(', " (");
+    let marks = spaced.split_whitespace().filter(|word| titles::is_gender_mark(word)).map(|word| word.trim_matches(','));
+    let mark = marks.chain(headline.contains("(all genders)").then_some("(all genders)")).next();
+    let bare = titles::without_gender_marks(headline);
+    let (mut whole, mut rest) = (title.to_owned(), bare.strip_prefix(title).unwrap_or_default());
+    whole.extend(mark.filter(|_| !title.is_empty()).map(|mark| format!(" {mark}")));
+    while !title.is_empty() && cut(rest) == Some(0) {
+        let start = rest.find(char::is_alphanumeric).unwrap_or(rest.len());
+        let end = cut(&rest[start..]).map_or(rest.len(), |at| start + at);
+        let part = Vec::from_iter(rest[start..end].split(' '));
+        let is_grade = matches!(part[..], [noun, _] | [noun, _, _] if has(GRADES, &noun.to_lowercase()));
+        whole.extend(is_grade.then_some(&rest[..end]));
+        rest = &rest[end..];
+    }
+    whole
 }
 
 /// The closing date in a line. Without a year it is the next such day.

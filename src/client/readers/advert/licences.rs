@@ -1,6 +1,8 @@
 //! Licences that an advert does not plainly require. A required one decides who is a close match, so one in doubt is only
 //! preferred, and the recruiter is asked.
 
+use std::ops::Range;
+
 use knackmesh_protocol::{
     extraction::{Extraction, Importance, Passage},
     skill::SkillId,
@@ -34,7 +36,7 @@ enum Demand {
 
 /// Makes such licences preferred, and returns the positions of the passages that leave them in doubt.
 pub(super) fn relax(found: &mut Extraction) -> Vec<usize> {
-    let mut doubtful = Vec::new();
+    let (mut doubtful, job) = (Vec::new(), words(&found.title));
     for one in found.skills.iter_mut().filter(|one| one.importance == Importance::Required) {
         if licence::is_exact(&one.skill) && one.alternatives.is_empty() {
             one.alternatives = alternatives(&one.skill, &found.passages);
@@ -43,17 +45,29 @@ pub(super) fn relax(found: &mut Extraction) -> Vec<usize> {
         if !any_of.iter().any(|id| licence::is_exact(id)) {
             continue;
         }
-        let (title, body): (Vec<_>, Vec<_>) = (0..found.passages.len())
+        // The same title in a CV states no licence, so naming the job requires none.
+        let names_job = |passage: &Passage| {
+            let is_in_title = |at: &Range<usize>| {
+                words(&passage.text[at.clone()]).iter().all(|word| {
+                    job.iter().any(|own| own.trim_end_matches('s') == word.trim_end_matches('s'))
+                })
+            };
+            let mut own = passage.named.iter().filter(|(id, _)| any_of.contains(&id)).peekable();
+            passage.importance == Importance::Duty && own.peek().is_some() && own.all(|(_, at)| is_in_title(at))
+        };
+        let is_job = found.passages.iter().any(names_job);
+        let (duties, body): (Vec<_>, Vec<_>) = (0..found.passages.len())
+            .filter(|at| !names_job(&found.passages[*at]))
             .filter_map(|at| Some((at, demand(&found.passages, at, &any_of)?)))
             .partition(|(at, _)| found.passages[*at].importance == Importance::Duty);
         let says = |demands: &[(usize, Demand)], wanted| demands.iter().any(|(_, demand)| *demand == wanted);
-        // The requirements overrule what the title or a duty implies.
+        // The requirements overrule what a duty implies.
         let is_firm =
-            says(&body, Demand::Firm) || says(&title, Demand::Firm) && !says(&body, Demand::Deferred);
-        if !is_firm && title.len() + body.len() > 0 {
+            says(&body, Demand::Firm) || says(&duties, Demand::Firm) && !says(&body, Demand::Deferred);
+        if !is_firm && (is_job || duties.len() + body.len() > 0) {
             one.importance = Importance::Preferred;
             doubtful.extend(
-                title.iter().chain(&body).filter(|(_, demand)| *demand != Demand::Firm).map(|(at, _)| *at),
+                duties.iter().chain(&body).filter(|(_, demand)| *demand != Demand::Firm).map(|(at, _)| *at),
             );
         }
     }

@@ -65,7 +65,12 @@ const RANGE_WORDS: &str = "to and bis und à - – —";
 const ENDS: &str = "+ , ; . ( ) | · ! - – — plus and with und sowie";
 /// Words beside an amount that leave it the pay.
 const NEUTRAL: &str = "gross brutto brut base basic depending dependent doe based negotiable full part fulltime vollzeit teilzeit \
-    pro rata from ab starting at between je nach super superannuation incl inc";
+    pro rata fte from ab starting at between je nach super superannuation incl inc";
+/// Words besides `pro rata` by which an amount is what full time would pay, and how many tokens from it they may be.
+const PRO_RATA: &str = "prorata prorated fte anteilig";
+const PRO_RATA_REACH: usize = 10;
+/// What an employer adds to the pay, so that the amount before `+` is the pay.
+const ADDITIONS: &str = "bonus bonuses benefits commission equity pension ote";
 /// Tokens before and after an amount that are about it.
 const BEFORE: usize = 10;
 const AFTER: usize = 4;
@@ -124,6 +129,8 @@ enum Form {
     LikelyRange,
     /// Unknown words stand beside it.
     Qualified,
+    /// It is the pay for full time, and the job has fewer hours.
+    ProRata,
 }
 
 /// The end of a range that a single amount states.
@@ -232,7 +239,7 @@ pub(super) fn settle(amounts: &[Amount], countries: &[String]) -> (Found<Pay>, O
         other.period == first.period && 10 * other.from <= 11 * first.from && 10 * other.to >= 9 * first.to
     };
     let is_exact = |amount: &Amount| [amount.from, amount.to].map(|one| one % ROUND != 0);
-    let fullest = stated.iter().rev().filter(is_alike).max_by_key(|one| (one.from < one.to, is_exact(one)));
+    let fullest = stated.iter().rev().filter(is_alike).max_by_key(|one| (one.form == Form::ProRata, one.from < one.to, is_exact(one)));
     // A board may show an allowance as the pay.
     let is_ceiling = |other: &Amount| {
         other.is_ceiling() && !first.is_ceiling() && (other.from, other.to) == (first.from, first.to)
@@ -345,7 +352,12 @@ fn in_line(line: &Line<'_>) -> Vec<Amount> {
     {
         match tokens.amount(start, at, line) {
             Some((amount, end)) => {
+                // What follows it is the share of it that is paid.
+                let is_last = amount.as_ref().is_some_and(|one| one.form == Form::ProRata && one.ground < Ground::None);
                 found.extend(amount);
+                if is_last {
+                    break;
+                }
                 (at, start) = (end, end);
             }
             None => at += 1,
@@ -360,6 +372,10 @@ fn sentence(line: &Line<'_>, digits: &str) -> Option<String> {
     let text = if line.is_labelled(PAY_WORDS) && says_no_more { line.value } else { line.text };
     let has_digits = |part: &&str| ungrouped(part).contains(digits);
     let part = text.split(['|', '·', '\t']).find(has_digits)?;
+    // Not `approx. EUR 40,000`.
+    let is_sentence = |rest: &&str| rest.strip_prefix(char::is_uppercase).is_some_and(|tail| tail.starts_with(char::is_lowercase));
+    let sentences = part.match_indices(". ").map(|(at, _)| &part[at + 2..]);
+    let part = sentences.filter(is_sentence).filter(has_digits).last().unwrap_or(part);
     short(part).or_else(|| short(part.split(". ").find(has_digits)?))
 }
 
@@ -489,6 +505,18 @@ impl<'t> Tokens<'t> {
             || self.is(word, ".") && word > 0 && self.is(word - 1, "c ca approx")
     }
 
+    /// The words that end at a token and say that the pay is for full time.
+    fn pro_rata(&self, at: usize) -> Option<String> {
+        let pro = (at.saturating_sub(2)..at).find(|before| self.is(*before, "pro"));
+        let full = (at.saturating_sub(3)..at).find(|before| self.is(*before, "full"));
+        let start = match () {
+            () if self.is(at, "equivalent") => full?,
+            () if self.is(at, "rata rated") => pro?,
+            () => Some(at).filter(|at| self.is(*at, PRO_RATA))?,
+        };
+        Some(self.quote(start..at + 1))
+    }
+
     /// The text of some tokens.
     fn quote(&self, at: Range<usize>) -> String {
         let offset = |token: &str| token.as_ptr().addr() - self.text.as_ptr().addr();
@@ -580,7 +608,9 @@ impl<'t> Tokens<'t> {
             .take_while(|at| !self.is(*at, ": , ("))
             .last()
             .unwrap_or(at);
+        let pro_rata = (before.start..rest + PRO_RATA_REACH).find_map(|at| self.pro_rata(at)).filter(|_| !matches!(amount.period, Some(Period::Hour | Period::Day)));
         amount.form = match self.bound(before.clone(), high.end..rest) {
+            _ if pro_rata.is_some() => Form::ProRata,
             _ if from < to && !is_range => Form::LikelyRange,
             _ if high.end > low.end => Form::Exact,
             Some(bound) => Form::Bound(bound),
@@ -593,6 +623,10 @@ impl<'t> Tokens<'t> {
         };
         amount.wording = sentence
             .unwrap_or_else(|| self.quote(lead..rest + usize::from(rest == high.end && self.is(rest, "+"))));
+        if let Some(words) = pro_rata.filter(|words| !amount.wording.contains(words.as_str())) {
+            amount.wording = format!("{} {words}", self.quote(lead..rest));
+        }
+        let is_added_to = self.is(rest, "+ plus") && (rest + 1..rest + 2 + AFTER).any(|at| self.is(at, ADDITIONS));
         amount.ground = if after.clone().any(|at| self.is(at, EXTRAS))
             || word.is_some_and(|word| (word.max(1) - 1..=word).any(|at| self.is(at, EXTRAS)))
             || at > 0 && self.is(at - 1, "+ plus")
@@ -610,6 +644,7 @@ impl<'t> Tokens<'t> {
         {
             Ground::Alone
         } else if word.is_some()
+            || is_added_to && amount.is_usual() && line.zone != Zone::Aside
             || at > 0 && self.is(at - 1, ":") && from < to && stated.is_some() && amount.is_usual()
             || after.take(2).any(|at| self.is(at, PAY_WORDS) || self.is(at, "brutto gross"))
         {

@@ -5,7 +5,7 @@ use std::ops::Range;
 use knackmesh_protocol::{
     extraction::{Extraction, Importance, Passage},
     growth::Need,
-    limits::WORDING_BYTES_MAX,
+    limits::{NEED_SKILLS_MAX, WORDING_BYTES_MAX},
     skill::SkillId,
     text::shown,
     vocabulary::licence,
@@ -13,12 +13,18 @@ use knackmesh_protocol::{
 
 use crate::{api::jobs::Advert, readers::money::has};
 
-/// Fewer plain words only round off the item before them: `building codes and regulations`.
-const ITEM_WORDS: usize = 3;
 /// A word of more letters is rarely a preposition or a conjunction.
 const PARTICLE_LETTERS: usize = 4;
-/// Words after which a list holds alternatives or examples, so that no item is required by itself.
-const CHOICES: &str = "or oder such like including eg etc";
+/// Words by which a list holds alternatives or examples, so that no item is required by itself.
+const CHOICES: &str = "or oder such like eg etc";
+
+/// A part of an advert that no profile is compared with.
+pub(super) struct Quote {
+    line: usize,
+    pub text: String,
+    /// As [`JobCondition::names`](crate::api::jobs::JobCondition::names).
+    pub names: Vec<Vec<String>>,
+}
 
 /// The words of a text in lower case, without dots.
 pub(super) fn words(text: &str) -> Vec<String> {
@@ -74,31 +80,44 @@ fn balanced(text: &str, at: Range<usize>) -> Option<&str> {
     }
 }
 
-/// The required clauses, or their parts, that no need covers. `doubtful` are the positions of those with a licence in doubt.
-pub(super) fn uncompared(advert: &Advert, found: &Extraction, doubtful: &[usize]) -> Vec<String> {
-    let asks = |needs: &[Need], id: &SkillId| needs.iter().any(|need| need.any_of().contains(id));
+/// The required clauses that say more than the needs do. `doubtful` are the positions of those with a licence in doubt.
+pub(super) fn uncompared(advert: &Advert, found: &Extraction, doubtful: &[usize]) -> Vec<Quote> {
     let is_compared = |id: &SkillId| {
-        asks(&advert.required, id)
-            || asks(&advert.preferred, id)
+        advert.required.iter().chain(&advert.preferred).any(|need| need.any_of().contains(id))
             || advert.weights.languages.iter().any(|(language, ..)| language == id)
     };
-    let mut quotes: Vec<&str> = Vec::new();
+    let quote = |text: &str, line, names| Quote { line, text: shown(text.trim_end_matches([',', '(', ' ', '.', ':'])), names };
+    let mut quotes = Vec::new();
     for (at, passage) in found.passages.iter().enumerate() {
         let text = passage.text.as_str();
-        if doubtful.contains(&at) {
-            quotes.push(text);
-        } else if passage.importance != Importance::Required {
-            continue;
-        } else if passage.named.is_empty() {
-            let is_unread = found.unread.contains(&shown(text.trim_end_matches([',', '(', ' '])));
-            quotes.extend(is_unread.then_some(text));
-        } else if asks_degree_or_years(passage) || !passage.named.iter().all(|(id, _)| is_compared(id)) {
-            quotes.push(text);
-        } else if passage.named.iter().any(|(id, _)| asks(&advert.required, id)) {
-            quotes.extend(unread_items(passage));
-        }
+        let is_open = match passage.importance {
+            _ if doubtful.contains(&at) => true,
+            // A lead-in or the `b.` of an item asks for nothing, unless it counts the years.
+            _ if text.ends_with(':') || text.len() <= 2 => {
+                passage.importance == Importance::Required && asks_degree_or_years(passage)
+            }
+            Importance::Required => {
+                !passage.left_over.is_empty()
+                    || !passage.named.iter().all(|(id, _)| is_compared(id))
+                    || found.unread.contains(&shown(text.trim_end_matches([',', '(', ' '])))
+            }
+            // Below a heading that was not understood.
+            Importance::Duty => passage.line > 1 && asks_degree_or_years(passage),
+            // `Three years in payroll, CIPP preferred`
+            Importance::Preferred => {
+                let wish = [", ", " - ", " – "].iter().filter_map(|mark| text.rfind(mark)).max();
+                passage.is_listed && passage.left_over.first().zip(wish).is_some_and(|(word, wish)| word.start < wish)
+            }
+        };
+        quotes.extend(is_open.then(|| quote(text, passage.line, offered(passage))));
     }
-    quotes.into_iter().map(|text| shown(text.trim_end_matches([',', '(', ' ', '.', ':']))).collect()
+    for (text, line) in &found.other_demands {
+        let is_read = |one: &Passage| one.line == *line && one.importance == Importance::Required && text.contains(&one.text);
+        quotes.extend((!found.passages.iter().any(is_read)).then(|| quote(text, *line, Vec::new())));
+    }
+    quotes.retain(|one| !one.text.is_empty());
+    quotes.sort_by_key(|one| one.line);
+    quotes
 }
 
 /// Profiles state neither.
@@ -106,48 +125,32 @@ fn asks_degree_or_years(passage: &Passage) -> bool {
     let end = passage.negated_from.unwrap_or(passage.text.len());
     let is_unread = |byte: &usize| *byte < end && passage.named.iter().all(|(_, at)| !at.contains(byte));
     let words = words(&passage.text[..end]);
-    let is_duration = |pair: &[String]| {
-        has("years yrs months jahre jahren", &pair[1])
-            || has("year jahr", &pair[1])
-                && (has("a one ein", &pair[0]) || pair[0].starts_with(char::is_numeric))
-    };
-    passage.degrees.iter().any(is_unread) || words.windows(2).any(is_duration)
+    let has_any = |list: &str| words.iter().any(|word| has(list, word));
+    passage.degrees.iter().any(is_unread)
+        || has_any("year years yrs months jahr jahre") && has_any("experience erfahrung berufserfahrung")
 }
 
-/// The runs of items of a list in which nothing was recognised; the whole clause if one makes no sense alone.
-fn unread_items(passage: &Passage) -> Vec<&str> {
+/// The unknown names of a clause, each with the names that the clause accepts in its place.
+fn offered(passage: &Passage) -> Vec<Vec<String>> {
     let text = passage.text.as_str();
-    if passage.negated_from.is_some()
-        || text.contains('(')
-        || words(text).iter().any(|word| has(CHOICES, word))
-    {
-        return Vec::new();
-    }
-    let marks = [",", " and ", " und "].into_iter().flat_map(|mark| text.match_indices(mark));
-    let mut marks: Vec<(usize, &str)> = marks.chain([(text.len(), "")]).collect();
-    marks.sort_unstable();
-    let (mut runs, mut start, mut is_in_run) = (Vec::<Range<usize>>::new(), 0, false);
-    for (end, mark) in marks {
-        let item = std::mem::replace(&mut start, end + mark.len())..end;
-        if !text.get(item.clone()).is_some_and(|item| item.contains(char::is_alphabetic)) {
-            continue;
+    let known = passage.named.iter().map(|(_, at)| (at, false));
+    let mut all = Vec::from_iter(passage.unknown_names.iter().map(|at| (at, true)).chain(known));
+    all.sort_by_key(|(at, _)| at.start);
+    let gap = |first: &Range<usize>, next: &Range<usize>| text.get(first.end..next.start).unwrap_or("?").trim();
+    let is_choice = |part: &str| words(part).iter().any(|word| has(CHOICES, word));
+    let mut offers = Vec::new();
+    for list in all.chunk_by(|(first, _), (next, _)| {
+        let gap = gap(first, next);
+        !gap.is_empty() && !gap.contains(['(', ')', '?']) && words(gap).iter().all(|word| has("and or und oder", word))
+    }) {
+        let (start, end) = (list[0].0.start, list[list.len() - 1].0.end);
+        let mut beside = words(&text[..start]).into_iter().rev().take(2).chain(words(&text[end..]).into_iter().take(1));
+        let are_alternatives = beside.any(|word| has(CHOICES, &word))
+            || list.windows(2).map(|pair| gap(pair[0].0, pair[1].0)).any(|gap| gap == "/" || is_choice(gap));
+        for any_of in list.chunks(if are_alternatives { NEED_SKILLS_MAX } else { 1 }) {
+            let names = Vec::from_iter(any_of.iter().map(|(at, _)| shown(&text[at.start..at.end])));
+            offers.extend((any_of.iter().any(|(_, is_unknown)| *is_unknown) && !offers.contains(&names)).then_some(names));
         }
-        let is_unread = passage.named.iter().all(|(_, at)| at.end <= item.start || item.end <= at.start);
-        match runs.last_mut() {
-            Some(run) if is_unread && is_in_run => run.end = end,
-            _ => runs.extend(is_unread.then_some(item)),
-        }
-        is_in_run = is_unread;
     }
-    // The start of a clause shares its object unless it ends in a name: `Install and maintain wiring`.
-    runs.retain(|run| {
-        let item = Vec::from_iter(text[run.clone()].split_whitespace());
-        let is_name = item.last().is_some_and(|word| word.starts_with(char::is_uppercase));
-        if run.start == 0 { is_name && item.len() > 1 } else { is_name || item.len() >= ITEM_WORDS }
-    });
-    let items = Vec::from_iter(runs.into_iter().map(|run| text[run].trim()));
-    let stands_alone = |item: &&str| {
-        item.starts_with(char::is_uppercase) || item.starts_with("a ") || item.starts_with("an ")
-    };
-    if items.iter().all(stands_alone) { items } else { vec![passage.text.as_str()] }
+    offers
 }

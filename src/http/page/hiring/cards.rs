@@ -104,6 +104,9 @@ impl Cards<'_> {
     }
 
     pub fn similar(&self, fit: &RequirementFit) -> Option<String> {
+        if fit.in_words.is_some() && fit.met_by.is_none() && fit.similar.is_none() {
+            return Some(self.language.say("hire-licence-not-stated"));
+        }
         let claim = fit.similar.as_ref()?;
         if claim.skill == fit.skill || fit.alternatives.contains(&claim.skill) {
             return Some(match claim.level {

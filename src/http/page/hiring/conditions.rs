@@ -7,7 +7,7 @@ use super::{
     JOBS,
     form::Form,
     labels::{self, Labels, Wanted},
-    requirements,
+    requirements::{self, NearNames},
     shown::Shown,
     site::{Answer, Outcome, Screen, Site},
     words::{Language, Translate},
@@ -71,10 +71,17 @@ fn question(form: &Form, field: &str, offered: &str) -> Markup {
     }
 }
 
-pub(super) async fn show(site: &Site, number: u64, form: &Form) -> Outcome {
+pub(super) async fn show(site: &Site, number: u64, mut form: Form) -> Outcome {
     let (language, labels) = (form.language, Labels::new(site, form.language));
     let advert = site.client().hiring().draft(number).await?.advert;
     let title = language.say("settle-title");
+    for (at, one) in advert.conditions().iter().enumerate() {
+        let field = format!("skill-{at}");
+        if form.sent.all(&field).next().is_none() {
+            form.sent.set(&field, one.offer());
+        }
+    }
+    let form = &form;
     let has_room = advert.screening_questions().len() < SCREENING_QUESTIONS_MAX;
     let button = |decision: ConditionDecision| {
         html! { button name="decision" value=(decision.as_str()) { (language.say(&format!("settle-{}", decision.as_str()))) } }
@@ -101,7 +108,7 @@ pub(super) async fn show(site: &Site, number: u64, form: &Form) -> Outcome {
                     @if !compared.is_empty() && one.skills.is_empty() { p.soft { (language.say("settle-compared")) ": " (compared.join(", ")) } }
                     @if one.decision == ConditionDecision::Open {
                         (deciding(at, one, html! {
-                            (labels::picker(form, &skill, "settle-skill", Wanted::Skill))
+                            (labels::picker(form, &skill, "settle-skill", Wanted::Skill).hint(if one.names.is_empty() { "settle-skill-hint" } else { "settle-skill-offered" }))
                             p.actions { (button(ConditionDecision::Require)) (button(ConditionDecision::Interview)) (button(ConditionDecision::NotNeeded)) }
                         }))
                         // A form of its own, so that Enter in its field asks the question.
@@ -119,7 +126,7 @@ pub(super) async fn show(site: &Site, number: u64, form: &Form) -> Outcome {
                                 span {
                                     @if let Some(question) = &one.question { (language.say("settle-ask")) ": " q { (question) } }
                                     @else if one.skills.is_empty() { (language.say(&format!("settle-{}", one.decision.as_str()))) }
-                                    @else { (language.say("hire-required")) ": " (requirements::joined(language, labels, one.skills.iter())) }
+                                    @else { (language.say("hire-required")) ": " (Vec::from_iter(one.required().map(|skills| requirements::joined(language, labels, skills.iter()))).join(", ")) }
                                 }
                                 (button(ConditionDecision::Open))
                             }
@@ -142,14 +149,13 @@ pub(super) async fn settle(site: &Site, number: u64, mut form: Form) -> Outcome 
     ];
     let decision = others.into_iter().find(|one| one.as_str() == form.sent.get("decision"));
     let at: usize = form.sent.get("at").parse().unwrap_or_default();
-    let (field, labels, mut need) = (format!("skill-{at}"), Labels::new(site, form.language), None);
+    let (field, labels, mut needs) = (format!("skill-{at}"), Labels::new(site, form.language), Vec::new());
     let advert = site.client().hiring().draft(number).await?.advert;
     let present = advert.conditions().into_iter().find(|one| one.text == form.sent.get("text"));
     form.check(&present.map(|one| decided(form.language, &one)).unwrap_or_default());
     if decision.is_none() {
-        let mut needs = requirements::read(&mut form, &field, labels, &advert);
-        need = needs.pop().filter(|_| needs.is_empty());
-        if need.is_none() && !form.has_faults() {
+        needs = requirements::read(&mut form, &field, labels, &advert, NearNames::TakesAsWords);
+        if needs.is_empty() && !form.has_faults() {
             form.fault(&field, form.language.say("settle-skill-wrong"));
         }
     }
@@ -160,7 +166,7 @@ pub(super) async fn settle(site: &Site, number: u64, mut form: Form) -> Outcome 
             ConditionDecision::Ask => {
                 hiring.ask_applicants(number, text, form.sent.get(&format!("question-{at}"))).await
             }
-            _ => hiring.settle_with(number, text, decision, need).await,
+            _ => hiring.settle_with(number, text, decision, needs).await,
         };
         match settled {
             Ok(_) => return Ok(Answer::Go(format!("/hire/{number}/requirements#condition-{at}"))),
@@ -173,5 +179,5 @@ pub(super) async fn settle(site: &Site, number: u64, mut form: Form) -> Outcome 
             }
         }
     }
-    show(site, number, &form).await
+    show(site, number, form).await
 }

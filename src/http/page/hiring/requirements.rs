@@ -1,9 +1,12 @@
 //! Requirements with their alternatives, as they are shown and typed: `AWS or Azure`.
 
 use knackmesh_protocol::{
+    extraction::certificates,
     growth::Need,
     limits::NEED_SKILLS_MAX,
     skill::{Level, SkillId, Tier},
+    text,
+    vocabulary,
 };
 
 use super::{
@@ -11,7 +14,17 @@ use super::{
     labels::{Labels, Wanted},
     words::{Language, Translate},
 };
-use crate::client::{hiring::RequirementFit, jobs::Advert};
+use crate::client::{
+    hiring::RequirementFit,
+    jobs::{Advert, is_mere_name},
+};
+
+/// What a field does with a name that is close to a skill's, or means several.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum NearNames {
+    Asks,
+    TakesAsWords,
+}
 
 pub(super) fn joined<'s>(
     language: Language,
@@ -39,12 +52,12 @@ pub(super) fn fit_name(language: Language, labels: Labels<'_>, fit: &Requirement
     fit.wording.clone().unwrap_or_else(named)
 }
 
-/// Reads a field with a requirement a line. One that was there before keeps its level.
-pub(super) fn read(form: &mut Form, field: &str, labels: Labels<'_>, advert: &Advert) -> Vec<Need> {
+/// Reads a field with a requirement a line. One that was there before keeps its level, and an unknown name is words.
+pub(super) fn read(form: &mut Form, field: &str, labels: Labels<'_>, advert: &Advert, near: NearNames) -> Vec<Need> {
     let former = &[&advert.required[..], &advert.preferred[..]].concat();
     let (typed, shown) = (form.sent.get(field).to_owned(), names(form.language, labels, former));
     let mut needs: Vec<Need> = Vec::new();
-    for line in typed.lines().map(str::trim) {
+    for line in typed.split(['\n', ';']).map(str::trim) {
         let quoted = former.iter().position(|need| advert.wording(need) == Some(line));
         if let Some(at) = quoted.or_else(|| shown.iter().position(|name| name == line)) {
             needs.push(former[at].clone());
@@ -53,14 +66,14 @@ pub(super) fn read(form: &mut Form, field: &str, labels: Labels<'_>, advert: &Ad
         let parts: Vec<&str> = line.split(" or ").flat_map(|part| part.split(" oder ")).collect();
         // The name of one skill may hold the word too.
         if parts.len() > 1 && labels.resolve(line, Wanted::Skill).is_err() {
-            match alternatives(form.language, labels, &parts) {
+            match alternatives(labels, &parts, near) {
                 Ok(need) => needs.push(need),
                 Err(sentence) => form.fault(field, sentence),
             }
         } else {
             for name in labels.requirement_names(line, Wanted::Skill) {
-                match labels.requirement(&name, Wanted::Skill) {
-                    Ok(one) => needs.push(Need::of(one.id)),
+                match named(labels, &name, near) {
+                    Ok(id) => needs.push(Need::of(id)),
                     Err(sentence) => {
                         form.fault(field, sentence);
                         break;
@@ -78,9 +91,24 @@ pub(super) fn read(form: &mut Form, field: &str, labels: Labels<'_>, advert: &Ad
     distinct
 }
 
-fn alternatives(language: Language, labels: Labels<'_>, names: &[&str]) -> Result<Need, String> {
-    let too_many = || language.with("hire-alternatives-count", [("most", NEED_SKILLS_MAX.into())]);
-    let picked = names.iter().map(|name| labels.requirement(name, Wanted::Skill).map(|one| one.id));
+fn named(labels: Labels<'_>, name: &str, near: NearNames) -> Result<SkillId, String> {
+    let (name, vocabulary) = (name.trim(), labels.vocabulary);
+    let as_words = |typed: &str| vocabulary::worded::id(certificates::unquoted(typed)).map_err(|_| labels.language.say("hire-words-wrong"));
+    if let Some(typed) = name.strip_prefix("words:") {
+        return as_words(typed);
+    }
+    match labels.requirement(name, Wanted::Skill) {
+        Ok(one) if labels.is_name(name) || !is_mere_name(name, vocabulary) => Ok(one.id),
+        Err(sentence) if near == NearNames::Asks && vocabulary.meaning(name).or_else(|| vocabulary.misspelled(name)).is_some() => {
+            Err(format!("{sentence} {}", labels.language.with("hire-words-exactly", [("name", text::shown(name).into())])))
+        }
+        _ => as_words(name),
+    }
+}
+
+fn alternatives(labels: Labels<'_>, names: &[&str], near: NearNames) -> Result<Need, String> {
+    let too_many = || labels.language.with("hire-alternatives-count", [("most", NEED_SKILLS_MAX.into())]);
+    let picked = names.iter().map(|name| named(labels, name, near));
     let mut skills = picked.collect::<Result<Vec<_>, _>>()?;
     Need::new(skills.remove(0), skills, Level::MIN, Tier::Claimed).map_err(|_| too_many())
 }

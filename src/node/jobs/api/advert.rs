@@ -16,7 +16,7 @@ use knackmesh_protocol::{
     text::shown,
     time::Day,
     titles,
-    vocabulary::Vocabulary,
+    vocabulary::{Vocabulary, worded},
 };
 use serde::{Deserialize, Serialize};
 
@@ -30,7 +30,7 @@ use crate::api::{Code, Error, Exit};
 /// What was read from a job advert, for the employer to correct.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Advert {
-    /// The job title, without `(m/f/d)`, department and town.
+    /// The job title, without department and town. It keeps `(m/f/d)` and a grade.
     pub title: String,
     /// The occupation that the title names. It is not repeated among the requirements.
     pub occupation: Option<SkillId>,
@@ -53,7 +53,7 @@ pub struct Advert {
     pub apply_url: Option<String>,
     /// The advert's text. It is public while the job is posted.
     pub text: String,
-    /// What candidates must have.
+    /// What candidates must have: skills, licences, or [words](Advert::need_of_words).
     pub required: Vec<Need>,
     /// What is welcome besides, and the skills that its duties name.
     pub preferred: Vec<Need>,
@@ -133,6 +133,15 @@ impl Advert {
     /// A requirement of a skill at any level.
     pub fn need(skill: SkillId) -> Need {
         Need::of(skill)
+    }
+
+    /// A requirement of words, which a profile meets if its titles, keywords or word list have them.
+    ///
+    /// # Errors
+    /// [`Code::INVALID_ROLE`] when the text has no words, or too many.
+    pub fn need_of_words(text: &str) -> Result<Need, Error> {
+        let wrong = |e| Error::new(Exit::Usage, format!("`{}` cannot be required: {e}", shown(text)), "write a few words");
+        worded::id(text).map(Need::of).map_err(|e| wrong(e).with_code(Code::INVALID_ROLE))
     }
 
     /// A posted job's title, requirements and pay, with the words that its `text` has for them. No table is loaded.

@@ -26,12 +26,34 @@ pub struct JobCondition {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(with = "Vec<String>")]
     pub skills: Vec<SkillId>,
+    /// With `require`: what it requires besides `skills`, each with its alternatives.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(with = "Vec<Vec<String>>")]
+    pub further_skills: Vec<Vec<SkillId>>,
+    /// The names in its words that no taxonomy has, each with its alternatives. They are required once the recruiter says so.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub names: Vec<Vec<String>>,
     /// With `ask`: what applicants are asked.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub question: Option<String>,
 }
 
 impl JobCondition {
+    /// Its [names](JobCondition::names) as they are typed to require them: `Mirth; Sage or Xero`.
+    pub fn offer(&self) -> String {
+        Vec::from_iter(self.names.iter().map(|any_of| any_of.join(" or "))).join("; ")
+    }
+
+    /// All that it was decided to require, each with its alternatives.
+    pub fn required(&self) -> impl Iterator<Item = &[SkillId]> {
+        [&self.skills].into_iter().chain(&self.further_skills).filter(|ids| !ids.is_empty()).map(Vec::as_slice)
+    }
+
+    fn reopen(&mut self) {
+        (self.decision, self.question) = (ConditionDecision::Open, None);
+        (self.skills, self.further_skills) = (Vec::new(), Vec::new());
+    }
+
     /// Whether its words are offered as a question for applicants. Only a line that is recognisably about the work is.
     pub fn is_offered(&self) -> bool {
         is_about_work(&self.text) && screening::are_legal([&self.text])
@@ -50,7 +72,7 @@ impl JobCondition {
 pub enum ConditionDecision {
     /// Nothing yet.
     Open,
-    /// It means a skill or a licence, which the job requires.
+    /// It means skills, licences or words, which the job requires.
     Require,
     /// Applicants answer a question about it by yes or no.
     Ask,
@@ -67,6 +89,12 @@ pub struct StoredCondition {
     condition: JobCondition,
     /// The requirement that its decision added, and whether that was a preferred one before.
     added: Option<(Need, bool)>,
+    /// The same for its further requirements.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    further: Vec<(Need, bool)>,
+    /// The requirements of its own words to which the decision added an alternative, as they were.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    widened: Vec<Need>,
 }
 
 impl ConditionDecision {
@@ -84,9 +112,23 @@ impl ConditionDecision {
 
 impl StoredCondition {
     pub fn open(text: String) -> StoredCondition {
-        let condition =
-            JobCondition { text, decision: ConditionDecision::Open, skills: Vec::new(), question: None };
-        StoredCondition { condition, added: None }
+        let condition = JobCondition {
+            text,
+            decision: ConditionDecision::Open,
+            skills: Vec::new(),
+            further_skills: Vec::new(),
+            names: Vec::new(),
+            question: None,
+        };
+        StoredCondition { condition, added: None, further: Vec::new(), widened: Vec::new() }
+    }
+
+    fn note(&mut self, added: (Need, bool)) {
+        if self.added.is_none() {
+            self.added = Some(added);
+        } else {
+            self.further.push(added);
+        }
     }
 }
 
@@ -94,9 +136,11 @@ impl Advert {
     /// The requirements that were not read as skills, in the advert's order. One whose skill was removed from the job is open
     /// again.
     pub fn conditions(&self) -> Vec<JobCondition> {
-        let current = |StoredCondition { condition, .. }| {
-            let is_removed = !condition.skills.is_empty() && self.need_of(&condition.skills).is_none();
-            if is_removed { StoredCondition::open(condition.text).condition } else { condition }
+        let current = |StoredCondition { mut condition, .. }| {
+            if condition.required().any(|skills| self.need_of(skills).is_none()) {
+                condition.reopen();
+            }
+            condition
         };
         self.stored().into_iter().map(current).collect()
     }
@@ -158,11 +202,19 @@ impl Advert {
         decision: ConditionDecision,
         need: Option<Need>,
     ) -> Result<(), Error> {
+        self.settle_all(text, decision, Vec::from_iter(need))
+    }
+
+    /// The same for a condition that means several requirements.
+    ///
+    /// # Errors
+    /// As for [`Advert::settle`].
+    pub fn settle_all(&mut self, text: &str, decision: ConditionDecision, needs: Vec<Need>) -> Result<(), Error> {
         let mut stored = self.stored();
         let Some(at) = stored.iter().position(|one| one.condition.text == text) else {
             return Err(invalid("the job has no such requirement to settle"));
         };
-        if decision == ConditionDecision::Ask && need.is_none() {
+        if decision == ConditionDecision::Ask && needs.is_empty() {
             if stored[at].condition.is_offered() {
                 return self.ask_applicants(text, text);
             }
@@ -170,28 +222,41 @@ impl Advert {
                 format!("this requirement is not offered as a question: write your own; {NOT_ASKED}");
             return Err(invalid(&message).with_code(Code::SCREENING_INVALID));
         }
-        if need.is_some() != (decision == ConditionDecision::Require) {
-            return Err(invalid("`require` needs a skill or a licence, and no other decision takes one"));
+        if needs.is_empty() == (decision == ConditionDecision::Require) {
+            return Err(invalid("`require` needs a skill, a licence or words, and no other decision takes any"));
         }
         let (mut required, mut preferred) = (self.required.clone(), self.preferred.clone());
-        stored[at].condition.skills.clear();
-        stored[at].condition.question = None;
-        if let Some((added, was_preferred)) = stored[at].added.take() {
-            if let Some(other) = stored.iter_mut().find(|one| one.condition.skills == added.any_of()) {
-                other.added = Some((added, was_preferred));
+        stored[at].condition.reopen();
+        let undone = Vec::from_iter(stored[at].added.take().into_iter().chain(std::mem::take(&mut stored[at].further)));
+        for (added, was_preferred) in undone {
+            let shares = |one: &&mut StoredCondition| one.condition.required().any(|ids| ids == added.any_of());
+            if let Some(other) = stored.iter_mut().find(shares) {
+                other.note((added, was_preferred));
             } else if remove(&mut required, &added) && was_preferred && preferred.len() < ROLE_NEEDS_MAX {
                 preferred.push(added);
             }
         }
-        if let Some(need) = need {
-            stored[at].condition.skills = need.any_of().to_vec();
-            if required.iter().all(|known| known.any_of() != need.any_of()) {
-                if required.len() + usize::from(self.occupation.is_some()) >= ROLE_NEEDS_MAX {
-                    return Err(invalid("the job has too many requirements: remove one first"));
-                }
-                stored[at].added = Some((need.clone(), remove(&mut preferred, &need)));
-                required.push(need);
+        for need in std::mem::take(&mut stored[at].widened) {
+            required.extend((!required.contains(&need)).then_some(need));
+        }
+        let mut lists = needs.iter().map(|need| need.any_of().to_vec());
+        stored[at].condition.skills = lists.next().unwrap_or_default();
+        stored[at].condition.further_skills = lists.collect();
+        for need in needs {
+            if required.iter().any(|known| known.any_of() == need.any_of()) {
+                continue;
             }
+            // Of `Sage or Moorepay`, only Sage was read.
+            let is_widened = |known: &mut Need| {
+                known.any_of().iter().all(|id| need.any_of().contains(id))
+                    && self.wording(known).is_some_and(|words| text.contains(words))
+            };
+            stored[at].widened.extend(required.extract_if(.., is_widened));
+            if required.len() + usize::from(self.occupation.is_some()) >= ROLE_NEEDS_MAX {
+                return Err(invalid("the job has too many requirements: remove one first"));
+            }
+            stored[at].note((need.clone(), remove(&mut preferred, &need)));
+            required.push(need);
         }
         stored[at].condition.decision = decision;
         (self.required, self.preferred, self.stored_conditions) = (required, preferred, Some(stored));
@@ -201,12 +266,15 @@ impl Advert {
     /// Takes over the decisions of an earlier version of the job, for the conditions that it still has.
     #[doc(hidden)]
     pub fn keep_decisions(&mut self, earlier: &Advert) -> Result<(), Error> {
-        let undecided = self.stored();
+        let undecided = self.uncompared();
         for one in earlier.conditions().into_iter().filter(|one| one.decision != ConditionDecision::Open) {
-            if undecided.contains(&StoredCondition::open(one.text.clone())) {
+            if undecided.contains(&one.text) {
                 match &one.question {
                     Some(question) => self.ask_applicants(&one.text, question)?,
-                    None => self.settle(&one.text, one.decision, earlier.need_of(&one.skills).cloned())?,
+                    None => {
+                        let needs = one.required().filter_map(|skills| earlier.need_of(skills)).cloned();
+                        self.settle_all(&one.text, one.decision, needs.collect())?;
+                    }
                 }
             }
         }
@@ -224,6 +292,14 @@ impl Advert {
             }
         }
         self.stored_conditions = Some(all);
+    }
+
+    /// Offers names as what the condition with these words requires.
+    #[doc(hidden)]
+    pub fn offer_names(&mut self, text: &str, names: Vec<Vec<String>>) {
+        if let Some(one) = self.stored_conditions.iter_mut().flatten().find(|one| one.condition.text == text) {
+            one.condition.names = names;
+        }
     }
 
     /// A job that an earlier release saved has only its unread lines.

@@ -3,6 +3,7 @@
 use std::fmt;
 
 use knackmesh_protocol::{
+    wording::WordList,
     credential::Shown,
     keywords::OwnWords,
     peer::{Found, Outcome, Proof, Withheld},
@@ -144,6 +145,10 @@ pub struct Candidate {
     #[serde(default, skip_serializing_if = "OwnWords::is_empty")]
     #[schemars(with = "schemas::OwnWords")]
     pub own_words: OwnWords,
+    /// The further words of their CV by which they can be found, a term on each line.
+    #[serde(default, skip_serializing_if = "WordList::is_empty")]
+    #[schemars(with = "String")]
+    pub words: WordList,
     /// Their introduction and career stage.
     #[serde(default, skip_serializing_if = "Introduction::is_empty")]
     #[schemars(with = "schemas::Introduction")]
@@ -277,6 +282,7 @@ fn candidates(outcome: &Outcome, vocabulary: &Vocabulary) -> Vec<Candidate> {
             weak_match: names_occupation && !score_lines.iter().any(shows_fit),
             score_lines,
             own_words: content.own_words().clone(),
+            words: content.word_list().clone(),
             introduction: content.introduction().clone(),
             particulars: content.particulars().clone(),
             is_further: false,
