@@ -3,7 +3,10 @@
 //! An issuer's names must be exact. A holder's own claims may be approximate, and the reading is reported.
 
 use knackmesh_protocol::{
-    extraction::{certificates::{self, Sign}, phrased},
+    extraction::{
+        certificates::{self, Sign},
+        phrased,
+    },
     linking::{Confidence, Linker},
     skill::{Level, SkillId},
     text::shown,

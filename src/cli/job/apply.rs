@@ -162,7 +162,7 @@ impl Args {
                 screen.say(&error.hint);
                 let required = requirements(job.role.must());
                 let lacks: Vec<String> =
-                    required.iter().map(|need| vocabulary.label(need.skill()).to_owned()).collect();
+                    required.iter().map(|need| vocabulary.display_name(need.skill()).into_owned()).collect();
                 (Vec::new(), Vec::new(), lacks)
             }
             (Err(error), _) => return Err(error),

@@ -86,7 +86,7 @@ impl Args {
         };
         let knack = client(home);
         let jobs = knack.jobs();
-        let ((holdings, _), answered) = (knack.call(ListHoldings {}).await?, jobs.answered().await?);
+        let ((mut holdings, _), answered) = (knack.call(ListHoldings {}).await?, jobs.answered().await?);
         let open = match named {
             Some((name, role)) => {
                 let board = jobs.board_of_name(name).await?;
@@ -94,6 +94,7 @@ impl Args {
                     Some(job) => jobs.advert_and_wording(&board, job).await?.1,
                     None => BTreeMap::new(),
                 };
+                jobs.add_words(&mut holdings, &[&role]).await?;
                 answered.questions(role.must(), &Coverage::new(&holdings, vocabulary), &wording)
             }
             None => jobs.checklist(None, &[], vocabulary).await?,

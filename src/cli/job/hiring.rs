@@ -612,7 +612,8 @@ fn required_names(profile: &hiring::CandidateProfile, is_met: bool) -> Vec<Strin
     let fits = profile.required_named(is_met);
     let name = |fit: &hiring::RequirementFit| {
         let is_unstated = fit.in_words.is_some() && fit.met_by.is_none() && fit.similar.is_none();
-        shown(fit.wording.as_ref().unwrap_or(&fit.label)) + if is_unstated { " (licence not stated)" } else { "" }
+        shown(fit.wording.as_ref().unwrap_or(&fit.label))
+            + if is_unstated { " (licence not stated)" } else { "" }
     };
     fits.map(name).collect()
 }

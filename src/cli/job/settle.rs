@@ -71,7 +71,12 @@ impl Args {
         screen.show(&job, || {
             let mut rows = table(["number", "the advert asks for", "decision", "names to require"]);
             for (one, number) in job.conditions.iter().zip(1_usize..) {
-                rows.add_row([number.to_string(), one.text.clone(), one.decision.as_str().to_owned(), one.offer()]);
+                rows.add_row([
+                    number.to_string(),
+                    one.text.clone(),
+                    one.decision.as_str().to_owned(),
+                    one.offer(),
+                ]);
             }
             if !job.conditions.is_empty() {
                 data!("{rows}");

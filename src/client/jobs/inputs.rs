@@ -182,7 +182,9 @@ pub(crate) fn requirements(typed: &[String], vocabulary: &Vocabulary) -> Result<
         [only] => {
             let parts = only.split(';').map(str::trim).filter(|part| !part.is_empty());
             let is_name = |part: &str| vocabulary.meaning(part).is_some();
-            parts.map(|part| need(if is_name(part) { vec![part] } else { part.split(" or ").collect() })).collect()
+            parts
+                .map(|part| need(if is_name(part) { vec![part] } else { part.split(" or ").collect() }))
+                .collect()
         }
         _ => Ok(vec![need(typed.iter().map(String::as_str).collect())?]),
     }

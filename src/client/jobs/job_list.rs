@@ -118,7 +118,9 @@ impl Jobs<'_> {
     /// The holder's side, with the postings of `board`.
     #[doc(hidden)]
     pub async fn market_of(&self, board: Board) -> Result<Market, Error> {
-        Ok(Market { board, ..self.market().await? })
+        let mut market = Market { board, ..self.market().await? };
+        self.add_words(&mut market.holdings, &market.board.roles()).await?;
+        Ok(market)
     }
 
     /// The holder's side, with an empty board.

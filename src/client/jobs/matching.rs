@@ -3,12 +3,13 @@
 use std::collections::BTreeSet;
 
 use knackmesh_protocol::{
-    growth::{Coverage, Holding},
+    growth::{Coverage, Holding, Need},
     role::Role,
-    skill::Level,
+    skill::{Level, Tier},
     terms::Region,
     text::shown,
-    vocabulary::Vocabulary,
+    vocabulary::{Vocabulary, worded},
+    wording::WordSet,
 };
 
 use super::{
@@ -24,6 +25,7 @@ use crate::{
             CountDemand, ListHoldings, ListJobDigests,
             selection::{Selection, job_digest},
         },
+        publication::{GetOwnWords, GetWordList},
         wallet::ShowCredentials,
     },
     inconsistent,
@@ -102,6 +104,25 @@ impl Jobs<'_> {
         Ok(found)
     }
 
+    /// Adds the words that these jobs ask for and the holder's titles, keywords or word list have.
+    #[doc(hidden)]
+    pub async fn add_words(&self, holdings: &mut Vec<Holding>, roles: &[&Role]) -> Result<(), Error> {
+        let mut asked = BTreeSet::new();
+        for role in roles {
+            let skills = role.must().iter().chain(role.nice()).flat_map(Need::any_of);
+            asked.extend(skills.filter(|id| worded::is_worded(id)).cloned());
+        }
+        asked.retain(|id| holdings.iter().all(|held| held.skill != *id));
+        if asked.is_empty() || self.client.is_home_missing() {
+            return Ok(());
+        }
+        let (own, list) = (self.client.call(GetOwnWords {}).await?, self.client.call(GetWordList {}).await?);
+        let hers = WordSet::from_iter(own.iter().chain(list.terms()));
+        asked.retain(|id| worded::words(id).is_some_and(|words| hers.has(&words)));
+        holdings.extend(asked.into_iter().map(|id| Holding::new(id, None, Tier::Claimed)));
+        Ok(())
+    }
+
     /// What the holder has and lacks for a role.
     ///
     /// # Errors
@@ -113,7 +134,11 @@ impl Jobs<'_> {
         vocabulary: &Vocabulary,
         on_note: impl FnMut(&str),
     ) -> Result<GapReport, Error> {
-        Ok(GapReport::new(role, &self.holdings_with(assumed, vocabulary, on_note).await?, vocabulary))
+        let mut holdings = self.holdings_with(assumed, vocabulary, on_note).await?;
+        if assumed.occupation.is_none() {
+            self.add_words(&mut holdings, &[role]).await?;
+        }
+        Ok(GapReport::new(role, &holdings, vocabulary))
     }
 
     /// The first `most` jobs of [`Board::ranked`], without reading the others.

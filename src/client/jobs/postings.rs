@@ -181,6 +181,10 @@ impl Board {
         Err(Error::new(Exit::Usage, message, hint))
     }
 
+    pub(super) fn roles(&self) -> Vec<&Role> {
+        self.jobs(None).into_iter().map(|job| job.role).collect()
+    }
+
     /// The roles of a region, that first for which `holdings` are readiest.
     pub fn ranked(
         &self,
@@ -304,7 +308,7 @@ impl<'b> Job<'b> {
             let hint = format!("see what you lack, and which courses give it: `knack job gap ROLE`{without}");
             return Err(Error::new(Exit::Refused, message, hint));
         }
-        let label = |id: &SkillId| vocabulary.label(id).to_owned();
+        let label = |id: &SkillId| vocabulary.display_name(id).into_owned();
         let required = requirements(self.role.must());
         let unproven =
             required.iter().filter(|need| !coverage.credits(need.any_of()).any(|one| one.can_meet()));

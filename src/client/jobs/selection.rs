@@ -128,6 +128,7 @@ impl Jobs<'_> {
         most: usize,
     ) -> Result<Option<usize>, Error> {
         let total = self.select(&mut market.board, selection, skip, most).await?;
+        self.add_words(&mut market.holdings, &market.board.roles()).await?;
         if is_browser() {
             market.names = self.client.inquiry().directory().await?;
         }

@@ -231,7 +231,8 @@ impl Reading {
 /// Whether a clause of an advert is its closing date. The dot of `14. März` splits that line into two clauses.
 fn is_closing_date(clause: &str, advert: &str) -> bool {
     let closes = |line: &str| facts::closing_date(line, today()).is_some();
-    closes(clause) || advert.lines().any(|line| line.len() <= LABEL_BYTES_MAX && line.contains(clause) && closes(line))
+    closes(clause)
+        || advert.lines().any(|line| line.len() <= LABEL_BYTES_MAX && line.contains(clause) && closes(line))
 }
 
 fn check_length(text: &str) -> Result<(), Error> {

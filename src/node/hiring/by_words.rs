@@ -54,7 +54,10 @@ impl<'a> NeedNames<'a> {
         let of_need = |need: &'a Need| {
             let wording = advert.wording(need).filter(|_| need.any_of().len() == 1);
             let asked = need.any_of().iter().filter(|skill| !skill.is_occupation());
-            (need, Vec::from_iter(asked.map(|skill| Asked { skill, names: names(skill, wording, vocabulary) })))
+            (
+                need,
+                Vec::from_iter(asked.map(|skill| Asked { skill, names: names(skill, wording, vocabulary) })),
+            )
         };
         NeedNames(advert.required.iter().chain(&advert.preferred).map(of_need).collect())
     }
@@ -72,7 +75,13 @@ impl<'a> NeedNames<'a> {
     }
 
     /// At most one for each need that no claim meets. A claim at too low a level is her last word on that skill.
-    fn named(&self, held: &[Holding], own: &OwnWords, list: &WordList, vocabulary: &Vocabulary) -> Vec<Named> {
+    fn named(
+        &self,
+        held: &[Holding],
+        own: &OwnWords,
+        list: &WordList,
+        vocabulary: &Vocabulary,
+    ) -> Vec<Named> {
         if self.0.is_empty() {
             return Vec::new();
         }
@@ -89,13 +98,15 @@ impl<'a> NeedNames<'a> {
             let found = |text: &str, claim| Named { skill: (*skill).clone(), text: text.to_owned(), claim };
             // A payroll officer's title does not say that she has the skill of that name.
             let reads_titles = worded::is_worded(skill) || licence::is_exact(skill);
-            let by_name = names.iter().find(|(_, words)| terms.has(words) || reads_titles && titles.has(words));
+            let by_name =
+                names.iter().find(|(_, words)| terms.has(words) || reads_titles && titles.has(words));
             let by_claim = || {
                 let (text, words) = names.first().filter(|_| worded::is_worded(skill))?;
                 let claim = held.iter().find(|one| words.occur_in(&vocabulary.display_name(&one.skill)))?;
                 Some(found(text, Some(claim.skill.clone())))
             };
-            let by_keyword = || meant.iter().find(|(_, ids)| ids.contains(skill)).map(|(text, _)| found(text, None));
+            let by_keyword =
+                || meant.iter().find(|(_, ids)| ids.contains(skill)).map(|(text, _)| found(text, None));
             by_claim().or_else(by_keyword).or_else(|| by_name.map(|(text, _)| found(text, None)))
         };
         let is_unclaimed = |asked: &&Asked<'_>| held.iter().all(|one| one.skill != *asked.skill);

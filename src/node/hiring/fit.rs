@@ -3,7 +3,7 @@
 //! A job query returns anybody with one typical skill, such as a cook who works shifts. She is listed after the matches: see
 //! `docs/dev/decisions/hiring.md`.
 
-use std::{cmp::Reverse, sync::OnceLock, collections::BTreeSet};
+use std::{cmp::Reverse, collections::BTreeSet, sync::OnceLock};
 
 use knackmesh_protocol::{
     growth::{Coverage, Holding, Need, RequirementCount},
@@ -103,9 +103,7 @@ impl<'a> Criteria<'a> {
     /// The band that is shown. It also takes account of the person's own title, which makes nobody a match.
     pub fn band(&self, person: &Person<'_>, band: Option<Band>) -> Option<Band> {
         match self.place(person, band).band? {
-            Band::Partial if self.has_the_title(person) => {
-                self.place(person, Some(Band::Close)).band
-            }
+            Band::Partial if self.has_the_title(person) => self.place(person, Some(Band::Close)).band,
             Band::Close if self.has_another_speciality(person.claims(), person.words) => Some(Band::Partial),
             band => Some(band),
         }
@@ -114,11 +112,7 @@ impl<'a> Criteria<'a> {
     /// The part of a search's list in which somebody stands.
     pub fn group(&self, person: &Person<'_>, band: Option<Band>) -> Group {
         let Placement { is_match, is_licensed, .. } = self.place(person, band);
-        Group {
-            is_further: !is_match,
-            band: Reverse(self.band(person, band)),
-            is_unlicensed: !is_licensed,
-        }
+        Group { is_further: !is_match, band: Reverse(self.band(person, band)), is_unlicensed: !is_licensed }
     }
 
     /// Marks a query's result if it is no match, and gives it the band that is shown.

@@ -250,11 +250,13 @@ impl<'a> Scorer<'a> {
             (None, None) => true,
         });
         if !is_reached {
-            return Err(if self.criteria.place(&self.criteria.person_of(held, summary.body()), band).is_match {
-                Verdict::TooFar
-            } else {
-                Verdict::Unfit
-            });
+            return Err(
+                if self.criteria.place(&self.criteria.person_of(held, summary.body()), band).is_match {
+                    Verdict::TooFar
+                } else {
+                    Verdict::Unfit
+                },
+            );
         }
         let km = area.zip(self.draft.advert.town).map(|(area, town)| area.km_from(town));
         let (standing, proofs) = reader.judge(summary.body());

@@ -32,6 +32,11 @@ impl Employer {
         Employer(names)
     }
 
+    /// Whether a word is a whole name.
+    pub fn is_called(&self, word: &Word<'_>) -> bool {
+        self.0.iter().any(|name| matches!(name.as_slice(), [only] if *only == word.key))
+    }
+
     /// Whether these words of a clause are the employer. They are the product where it is listed or asked for.
     pub fn is_meant(&self, clause: &Clause<'_>, span: &Range<usize>) -> bool {
         let (all, nouns) = (&clause.words, "experience knowledge proficiency proficient familiarity skills");

@@ -136,7 +136,9 @@ impl Keywords {
             let Some(term) = lexicon::terms(word.text).pop() else { continue };
             self.position += 1;
             // Outside English, the words of a job title have a gender.
-            if excluded[at] || word.is_form_of(GENERAL) || is_entry && !topic.is_english {
+            let is_employer =
+                topic.employer.is_called(word) && topic.employer.is_meant(clause, &(at..at + 1));
+            if excluded[at] || is_employer || word.is_form_of(GENERAL) || is_entry && !topic.is_english {
                 continue;
             }
             let counted = self

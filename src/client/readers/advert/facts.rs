@@ -171,7 +171,11 @@ fn mode(lines: &[Line<'_>]) -> Found<WorkMode> {
     let mentioned = MODES.iter().find_map(|(mode, names, cues)| {
         // `Hybrid (2 days in the office).`
         let is_alone = |sentence: &str| {
-            sentence.split(['(', '.', '–']).flat_map(|part| part.split(" - ")).next().is_some_and(|first| has(names, first.trim()))
+            sentence
+                .split(['(', '.', '–'])
+                .flat_map(|part| part.split(" - "))
+                .next()
+                .is_some_and(|first| has(names, first.trim()))
         };
         prose
             .iter()
@@ -200,9 +204,11 @@ fn hours(lines: &[Line<'_>]) -> Found<Hours> {
         .min_by_key(|(line, _)| !is_stated(line))
         .or_else(|| {
             let own = lines.iter().filter(|line| line.zone != Zone::Aside || is_stated(line));
-            let weeks = own.filter_map(|line| Some((line, weekly_hours(line.text).or_else(|| labelled_hours(line))?)));
+            let weeks = own
+                .filter_map(|line| Some((line, weekly_hours(line.text).or_else(|| labelled_hours(line))?)));
             let (line, most) = weeks.max_by_key(|(_, most)| *most)?;
-            let full = (FULL_TIME_HOURS.contains(&most) && line.is_labelled("hours")).then_some(Hours::FullTime);
+            let full =
+                (FULL_TIME_HOURS.contains(&most) && line.is_labelled("hours")).then_some(Hours::FullTime);
             Some((line, PART_TIME_HOURS.contains(&most).then_some(Hours::PartTime).or(full)?))
         })
         .map_or(Found::Nothing, |(line, hours)| Found::Value(hours, line.number))
@@ -227,7 +233,8 @@ fn weekly_hours(text: &str) -> Option<u32> {
 fn labelled_hours(line: &Line<'_>) -> Option<u32> {
     let value = Some(line.value).filter(|_| line.is_labelled("hours"))?;
     let (number, rest) = value.split_at(value.find([' ', '/']).unwrap_or(value.len()));
-    let is_weekly = rest.is_empty() && line.is_labelled("weekly week") || matches!(rest.trim(), "weekly" | "pw");
+    let is_weekly =
+        rest.is_empty() && line.is_labelled("weekly week") || matches!(rest.trim(), "weekly" | "pw");
     weekly_hours(&format!("{number} hours{}", if is_weekly { " per week" } else { rest }))
 }
 
@@ -290,7 +297,10 @@ pub fn title(headline: &str, town: Option<Town>) -> String {
 /// A title with the endings of its headline that say who may apply and at which grade: `(m/w/d)`, `- Band 5`.
 pub(super) fn with_endings(title: &str, headline: &str) -> String {
     let spaced = headline.replace('(', " (");
-    let marks = spaced.split_whitespace().filter(|word| titles::is_gender_mark(word)).map(|word| word.trim_matches(','));
+    let marks = spaced
+        .split_whitespace()
+        .filter(|word| titles::is_gender_mark(word))
+        .map(|word| word.trim_matches(','));
     let mark = marks.chain(headline.contains("(all genders)").then_some("(all genders)")).next();
     let bare = titles::without_gender_marks(headline);
     let (mut whole, mut rest) = (title.to_owned(), bare.strip_prefix(title).unwrap_or_default());

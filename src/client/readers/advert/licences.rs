@@ -48,12 +48,14 @@ pub(super) fn relax(found: &mut Extraction) -> Vec<usize> {
         // The same title in a CV states no licence, so naming the job requires none.
         let names_job = |passage: &Passage| {
             let is_in_title = |at: &Range<usize>| {
-                words(&passage.text[at.clone()]).iter().all(|word| {
-                    job.iter().any(|own| own.trim_end_matches('s') == word.trim_end_matches('s'))
-                })
+                words(&passage.text[at.clone()])
+                    .iter()
+                    .all(|word| job.iter().any(|own| own.trim_end_matches('s') == word.trim_end_matches('s')))
             };
             let mut own = passage.named.iter().filter(|(id, _)| any_of.contains(&id)).peekable();
-            passage.importance == Importance::Duty && own.peek().is_some() && own.all(|(_, at)| is_in_title(at))
+            passage.importance == Importance::Duty
+                && own.peek().is_some()
+                && own.all(|(_, at)| is_in_title(at))
         };
         let is_job = found.passages.iter().any(names_job);
         let (duties, body): (Vec<_>, Vec<_>) = (0..found.passages.len())

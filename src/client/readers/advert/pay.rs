@@ -239,7 +239,11 @@ pub(super) fn settle(amounts: &[Amount], countries: &[String]) -> (Found<Pay>, O
         other.period == first.period && 10 * other.from <= 11 * first.from && 10 * other.to >= 9 * first.to
     };
     let is_exact = |amount: &Amount| [amount.from, amount.to].map(|one| one % ROUND != 0);
-    let fullest = stated.iter().rev().filter(is_alike).max_by_key(|one| (one.form == Form::ProRata, one.from < one.to, is_exact(one)));
+    let fullest = stated
+        .iter()
+        .rev()
+        .filter(is_alike)
+        .max_by_key(|one| (one.form == Form::ProRata, one.from < one.to, is_exact(one)));
     // A board may show an allowance as the pay.
     let is_ceiling = |other: &Amount| {
         other.is_ceiling() && !first.is_ceiling() && (other.from, other.to) == (first.from, first.to)
@@ -353,7 +357,8 @@ fn in_line(line: &Line<'_>) -> Vec<Amount> {
         match tokens.amount(start, at, line) {
             Some((amount, end)) => {
                 // What follows it is the share of it that is paid.
-                let is_last = amount.as_ref().is_some_and(|one| one.form == Form::ProRata && one.ground < Ground::None);
+                let is_last =
+                    amount.as_ref().is_some_and(|one| one.form == Form::ProRata && one.ground < Ground::None);
                 found.extend(amount);
                 if is_last {
                     break;
@@ -373,7 +378,9 @@ fn sentence(line: &Line<'_>, digits: &str) -> Option<String> {
     let has_digits = |part: &&str| ungrouped(part).contains(digits);
     let part = text.split(['|', '·', '\t']).find(has_digits)?;
     // Not `approx. EUR 40,000`.
-    let is_sentence = |rest: &&str| rest.strip_prefix(char::is_uppercase).is_some_and(|tail| tail.starts_with(char::is_lowercase));
+    let is_sentence = |rest: &&str| {
+        rest.strip_prefix(char::is_uppercase).is_some_and(|tail| tail.starts_with(char::is_lowercase))
+    };
     let sentences = part.match_indices(". ").map(|(at, _)| &part[at + 2..]);
     let part = sentences.filter(is_sentence).filter(has_digits).last().unwrap_or(part);
     short(part).or_else(|| short(part.split(". ").find(has_digits)?))
@@ -608,7 +615,9 @@ impl<'t> Tokens<'t> {
             .take_while(|at| !self.is(*at, ": , ("))
             .last()
             .unwrap_or(at);
-        let pro_rata = (before.start..rest + PRO_RATA_REACH).find_map(|at| self.pro_rata(at)).filter(|_| !matches!(amount.period, Some(Period::Hour | Period::Day)));
+        let pro_rata = (before.start..rest + PRO_RATA_REACH)
+            .find_map(|at| self.pro_rata(at))
+            .filter(|_| !matches!(amount.period, Some(Period::Hour | Period::Day)));
         amount.form = match self.bound(before.clone(), high.end..rest) {
             _ if pro_rata.is_some() => Form::ProRata,
             _ if from < to && !is_range => Form::LikelyRange,
@@ -626,7 +635,8 @@ impl<'t> Tokens<'t> {
         if let Some(words) = pro_rata.filter(|words| !amount.wording.contains(words.as_str())) {
             amount.wording = format!("{} {words}", self.quote(lead..rest));
         }
-        let is_added_to = self.is(rest, "+ plus") && (rest + 1..rest + 2 + AFTER).any(|at| self.is(at, ADDITIONS));
+        let is_added_to =
+            self.is(rest, "+ plus") && (rest + 1..rest + 2 + AFTER).any(|at| self.is(at, ADDITIONS));
         amount.ground = if after.clone().any(|at| self.is(at, EXTRAS))
             || word.is_some_and(|word| (word.max(1) - 1..=word).any(|at| self.is(at, EXTRAS)))
             || at > 0 && self.is(at - 1, "+ plus")

@@ -86,7 +86,11 @@ pub(super) fn uncompared(advert: &Advert, found: &Extraction, doubtful: &[usize]
         advert.required.iter().chain(&advert.preferred).any(|need| need.any_of().contains(id))
             || advert.weights.languages.iter().any(|(language, ..)| language == id)
     };
-    let quote = |text: &str, line, names| Quote { line, text: shown(text.trim_end_matches([',', '(', ' ', '.', ':'])), names };
+    let quote = |text: &str, line, names| Quote {
+        line,
+        text: shown(text.trim_end_matches([',', '(', ' ', '.', ':'])),
+        names,
+    };
     let mut quotes = Vec::new();
     for (at, passage) in found.passages.iter().enumerate() {
         let text = passage.text.as_str();
@@ -106,13 +110,16 @@ pub(super) fn uncompared(advert: &Advert, found: &Extraction, doubtful: &[usize]
             // `Three years in payroll, CIPP preferred`
             Importance::Preferred => {
                 let wish = [", ", " - ", " – "].iter().filter_map(|mark| text.rfind(mark)).max();
-                passage.is_listed && passage.left_over.first().zip(wish).is_some_and(|(word, wish)| word.start < wish)
+                passage.is_listed
+                    && passage.left_over.first().zip(wish).is_some_and(|(word, wish)| word.start < wish)
             }
         };
         quotes.extend(is_open.then(|| quote(text, passage.line, offered(passage))));
     }
     for (text, line) in &found.other_demands {
-        let is_read = |one: &Passage| one.line == *line && one.importance == Importance::Required && text.contains(&one.text);
+        let is_read = |one: &Passage| {
+            one.line == *line && one.importance == Importance::Required && text.contains(&one.text)
+        };
         quotes.extend((!found.passages.iter().any(is_read)).then(|| quote(text, *line, Vec::new())));
     }
     quotes.retain(|one| !one.text.is_empty());
@@ -136,20 +143,27 @@ fn offered(passage: &Passage) -> Vec<Vec<String>> {
     let known = passage.named.iter().map(|(_, at)| (at, false));
     let mut all = Vec::from_iter(passage.unknown_names.iter().map(|at| (at, true)).chain(known));
     all.sort_by_key(|(at, _)| at.start);
-    let gap = |first: &Range<usize>, next: &Range<usize>| text.get(first.end..next.start).unwrap_or("?").trim();
+    let gap =
+        |first: &Range<usize>, next: &Range<usize>| text.get(first.end..next.start).unwrap_or("?").trim();
     let is_choice = |part: &str| words(part).iter().any(|word| has(CHOICES, word));
     let mut offers = Vec::new();
     for list in all.chunk_by(|(first, _), (next, _)| {
         let gap = gap(first, next);
-        !gap.is_empty() && !gap.contains(['(', ')', '?']) && words(gap).iter().all(|word| has("and or und oder", word))
+        !gap.is_empty()
+            && !gap.contains(['(', ')', '?'])
+            && words(gap).iter().all(|word| has("and or und oder", word))
     }) {
         let (start, end) = (list[0].0.start, list[list.len() - 1].0.end);
-        let mut beside = words(&text[..start]).into_iter().rev().take(2).chain(words(&text[end..]).into_iter().take(1));
+        let mut beside =
+            words(&text[..start]).into_iter().rev().take(2).chain(words(&text[end..]).into_iter().take(1));
         let are_alternatives = beside.any(|word| has(CHOICES, &word))
             || list.windows(2).map(|pair| gap(pair[0].0, pair[1].0)).any(|gap| gap == "/" || is_choice(gap));
         for any_of in list.chunks(if are_alternatives { NEED_SKILLS_MAX } else { 1 }) {
             let names = Vec::from_iter(any_of.iter().map(|(at, _)| shown(&text[at.start..at.end])));
-            offers.extend((any_of.iter().any(|(_, is_unknown)| *is_unknown) && !offers.contains(&names)).then_some(names));
+            offers.extend(
+                (any_of.iter().any(|(_, is_unknown)| *is_unknown) && !offers.contains(&names))
+                    .then_some(names),
+            );
         }
     }
     offers

@@ -140,7 +140,8 @@ fn screen(site: &Site, number: u64, draft: &JobDraft, form: &Form) -> Outcome {
 /// The job as the form has it. Its editor has seen the questions and the unread lines, so these go.
 pub(super) fn edited(site: &Site, form: &mut Form, former: &Advert) -> JobDraft {
     let labels = Labels::new(site, form.language);
-    let mut needs = |field: &str| requirements::read(form, field, labels, former, requirements::NearNames::Asks);
+    let mut needs =
+        |field: &str| requirements::read(form, field, labels, former, requirements::NearNames::Asks);
     let (required, mut preferred) = (needs("required"), needs("preferred"));
     preferred.retain(|need| !required.contains(need));
     let mut advert = Advert {

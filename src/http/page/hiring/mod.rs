@@ -53,7 +53,7 @@ screens! { v:
     get "/inbox/{inquiry}/cv-picture" Reviewer => application::cv_picture(&v.site, v.number(1)).await,
     get "/hire/{job}/edit" Recruiter => editing::show(&v.site, v.language, v.number(1)).await,
     post "/hire/{job}/edit" Recruiter => editing::save(&v.site, v.number(1), form::Form::of(v.language, v.sent)).await,
-    get "/hire/{job}/requirements" Recruiter => conditions::show(&v.site, v.number(1), &form::Form::new(v.language)).await,
+    get "/hire/{job}/requirements" Recruiter => conditions::show(&v.site, v.number(1), form::Form::new(v.language)).await,
     post "/hire/{job}/requirements" Recruiter => conditions::settle(&v.site, v.number(1), form::Form::of(v.language, v.sent)).await,
     get "/hire/{job}/post" Recruiter => editing::show_posting(&v.site, v.language, v.number(1)).await,
     post "/hire/{job}/post" Recruiter => editing::post(&v.site, v.number(1), form::Form::of(v.language, v.sent)).await,

@@ -5,8 +5,7 @@ use knackmesh_protocol::{
     growth::Need,
     limits::NEED_SKILLS_MAX,
     skill::{Level, SkillId, Tier},
-    text,
-    vocabulary,
+    text, vocabulary,
 };
 
 use super::{
@@ -53,7 +52,13 @@ pub(super) fn fit_name(language: Language, labels: Labels<'_>, fit: &Requirement
 }
 
 /// Reads a field with a requirement a line. One that was there before keeps its level, and an unknown name is words.
-pub(super) fn read(form: &mut Form, field: &str, labels: Labels<'_>, advert: &Advert, near: NearNames) -> Vec<Need> {
+pub(super) fn read(
+    form: &mut Form,
+    field: &str,
+    labels: Labels<'_>,
+    advert: &Advert,
+    near: NearNames,
+) -> Vec<Need> {
     let former = &[&advert.required[..], &advert.preferred[..]].concat();
     let (typed, shown) = (form.sent.get(field).to_owned(), names(form.language, labels, former));
     let mut needs: Vec<Need> = Vec::new();
@@ -93,14 +98,23 @@ pub(super) fn read(form: &mut Form, field: &str, labels: Labels<'_>, advert: &Ad
 
 fn named(labels: Labels<'_>, name: &str, near: NearNames) -> Result<SkillId, String> {
     let (name, vocabulary) = (name.trim(), labels.vocabulary);
-    let as_words = |typed: &str| vocabulary::worded::id(certificates::unquoted(typed)).map_err(|_| labels.language.say("hire-words-wrong"));
+    let as_words = |typed: &str| {
+        vocabulary::worded::id(certificates::unquoted(typed))
+            .map_err(|_| labels.language.say("hire-words-wrong"))
+    };
     if let Some(typed) = name.strip_prefix("words:") {
         return as_words(typed);
     }
     match labels.requirement(name, Wanted::Skill) {
         Ok(one) if labels.is_name(name) || !is_mere_name(name, vocabulary) => Ok(one.id),
-        Err(sentence) if near == NearNames::Asks && vocabulary.meaning(name).or_else(|| vocabulary.misspelled(name)).is_some() => {
-            Err(format!("{sentence} {}", labels.language.with("hire-words-exactly", [("name", text::shown(name).into())])))
+        Err(sentence)
+            if near == NearNames::Asks
+                && vocabulary.meaning(name).or_else(|| vocabulary.misspelled(name)).is_some() =>
+        {
+            Err(format!(
+                "{sentence} {}",
+                labels.language.with("hire-words-exactly", [("name", text::shown(name).into())])
+            ))
         }
         _ => as_words(name),
     }

@@ -140,7 +140,9 @@ impl Advert {
     /// # Errors
     /// [`Code::INVALID_ROLE`] when the text has no words, or too many.
     pub fn need_of_words(text: &str) -> Result<Need, Error> {
-        let wrong = |e| Error::new(Exit::Usage, format!("`{}` cannot be required: {e}", shown(text)), "write a few words");
+        let wrong = |e| {
+            Error::new(Exit::Usage, format!("`{}` cannot be required: {e}", shown(text)), "write a few words")
+        };
         worded::id(text).map(Need::of).map_err(|e| wrong(e).with_code(Code::INVALID_ROLE))
     }
 

@@ -46,7 +46,11 @@ impl JobCondition {
 
     /// All that it was decided to require, each with its alternatives.
     pub fn required(&self) -> impl Iterator<Item = &[SkillId]> {
-        [&self.skills].into_iter().chain(&self.further_skills).filter(|ids| !ids.is_empty()).map(Vec::as_slice)
+        [&self.skills]
+            .into_iter()
+            .chain(&self.further_skills)
+            .filter(|ids| !ids.is_empty())
+            .map(Vec::as_slice)
     }
 
     fn reopen(&mut self) {
@@ -209,7 +213,12 @@ impl Advert {
     ///
     /// # Errors
     /// As for [`Advert::settle`].
-    pub fn settle_all(&mut self, text: &str, decision: ConditionDecision, needs: Vec<Need>) -> Result<(), Error> {
+    pub fn settle_all(
+        &mut self,
+        text: &str,
+        decision: ConditionDecision,
+        needs: Vec<Need>,
+    ) -> Result<(), Error> {
         let mut stored = self.stored();
         let Some(at) = stored.iter().position(|one| one.condition.text == text) else {
             return Err(invalid("the job has no such requirement to settle"));
@@ -223,13 +232,18 @@ impl Advert {
             return Err(invalid(&message).with_code(Code::SCREENING_INVALID));
         }
         if needs.is_empty() == (decision == ConditionDecision::Require) {
-            return Err(invalid("`require` needs a skill, a licence or words, and no other decision takes any"));
+            return Err(invalid(
+                "`require` needs a skill, a licence or words, and no other decision takes any",
+            ));
         }
         let (mut required, mut preferred) = (self.required.clone(), self.preferred.clone());
         stored[at].condition.reopen();
-        let undone = Vec::from_iter(stored[at].added.take().into_iter().chain(std::mem::take(&mut stored[at].further)));
+        let undone = Vec::from_iter(
+            stored[at].added.take().into_iter().chain(std::mem::take(&mut stored[at].further)),
+        );
         for (added, was_preferred) in undone {
-            let shares = |one: &&mut StoredCondition| one.condition.required().any(|ids| ids == added.any_of());
+            let shares =
+                |one: &&mut StoredCondition| one.condition.required().any(|ids| ids == added.any_of());
             if let Some(other) = stored.iter_mut().find(shares) {
                 other.note((added, was_preferred));
             } else if remove(&mut required, &added) && was_preferred && preferred.len() < ROLE_NEEDS_MAX {
@@ -297,7 +311,8 @@ impl Advert {
     /// Offers names as what the condition with these words requires.
     #[doc(hidden)]
     pub fn offer_names(&mut self, text: &str, names: Vec<Vec<String>>) {
-        if let Some(one) = self.stored_conditions.iter_mut().flatten().find(|one| one.condition.text == text) {
+        if let Some(one) = self.stored_conditions.iter_mut().flatten().find(|one| one.condition.text == text)
+        {
             one.condition.names = names;
         }
     }

@@ -71,7 +71,7 @@ pub(super) fn compare(
     let trends = if has_enough_data { trends(&skills, &earlier, &later) } else { BTreeMap::new() };
     let row = |skill: &&SkillId| Row {
         skill: (*skill).clone(),
-        label: vocabulary.label(skill).to_owned(),
+        label: vocabulary.display_name(skill).into_owned(),
         trend: trends.get(*skill).copied().unwrap_or(Verdict::TooLittleData),
         earlier: earlier.share(skill),
         later: later.share(skill),

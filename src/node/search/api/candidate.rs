@@ -3,7 +3,6 @@
 use std::fmt;
 
 use knackmesh_protocol::{
-    wording::WordList,
     credential::Shown,
     keywords::OwnWords,
     peer::{Found, Outcome, Proof, Withheld},
@@ -13,6 +12,7 @@ use knackmesh_protocol::{
     time::Timestamp,
     vocabulary::Vocabulary,
     wire,
+    wording::WordList,
 };
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
