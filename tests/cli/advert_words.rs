@@ -4,9 +4,14 @@ use std::fs;
 
 use knackmesh::{
     Client,
-    client::jobs::{Advert, ConditionDecision, Doubt, Input},
+    client::jobs::{Advert, AdvertAnswer, ConditionDecision, Doubt, Input},
 };
-use knackmesh_protocol::vocabulary::{Vocabulary, licence};
+use knackmesh_client::jobs::{read_pay_bound, read_typed_pay};
+use knackmesh_protocol::{
+    place::Hours,
+    terms::WorkMode,
+    vocabulary::{Vocabulary, licence, worded},
+};
 use proptest::{prelude::*, sample::select, test_runner::RngSeed};
 use serde_json::{Value, json};
 
@@ -59,10 +64,17 @@ fn pay_that_is_no_range_stays_as_written_and_gives_no_number() {
         "entre 34 100 EUR et 39 200 EUR par an",
         "£600 per week",
         "NHS Band 5",
+        "£28,000 a year pro rata",
+        "£26,000 (pro rata £15,600)",
+        "£28,000 - £32,000 per annum pro rata",
+        "£24,790 - £25,183 FTE (actual salary £17,950 - £18,235)",
+        "up to £30,000, pro-rated",
     ] {
         let advert = read(&format!("Plumber\nLocation: Leeds, UK\nSalary: {words}\n"));
         assert_eq!((advert.pay, advert.pay_wording.as_deref()), (None, Some(words)));
+        assert!(!matches!(read_typed_pay(words, None), Some(AdvertAnswer::Pay(_))), "{words}");
     }
+    assert_eq!(read_pay_bound("up to £30,000 a year pro rata", None), None, "search engines get no amount");
     for words in ["£40,000 a year + bonus", "from £40,000 to £45,000", "a starting salary of £40,000"] {
         let advert = read(&format!("Plumber\nLocation: Leeds, UK\nSalary: {words}\n"));
         assert_eq!((advert.pay.map(|pay| pay.from), advert.pay_wording), (Some(4_000_000), None), "{words}");
@@ -90,7 +102,7 @@ fn requirements_are_quoted() {
         "Accountant\n\nRequirements:\n- {years}\n- Python or Java\n- SQL and a head for heights\n"
     ));
     assert_eq!(wordings(&advert), ["Python or Java", "SQL", "month-end close"]);
-    assert_eq!(advert.uncompared(), [years, "a head for heights"]);
+    assert_eq!(advert.uncompared(), [years, "SQL and a head for heights"]);
     assert_eq!(read(TEACHER).uncompared(), ["A degree in biology", "Five years of teaching"]);
     for lead in ["You should be proficient in:", "Applicants should have:", "You are familiar with:"] {
         let advert = read(&format!(
@@ -98,6 +110,88 @@ fn requirements_are_quoted() {
         ));
         assert_eq!(wordings(&advert), ["Blueprint Reading", "G-Code"], "{lead}");
     }
+}
+
+#[test]
+fn no_required_line_vanishes() {
+    // Each line, with the names that are offered for it.
+    let cases = [
+        ("Bachelor's degree in computer science, plus 7 years of programming experience", ""),
+        ("Design and development of MySQL stored procedures", ""),
+        ("AAT Level 3", ""),
+        ("NVQ Level 4 in Site Supervision", "Site Supervision"),
+        ("Three years in payroll, CIPP preferred", "CIPP"),
+        ("Able to pass a background check", ""),
+        ("No more than three points on your driving licence", ""),
+        ("Experience with Excel and Moorepay", "Moorepay"),
+        ("Zellis ResourceLink", "Zellis ResourceLink"),
+        ("Solid experience of Zorbix and Quenta", "Zorbix; Quenta"),
+        ("Experience with SQL, Zorbix or Quenta", "SQL or Zorbix or Quenta"),
+    ];
+    let advert = requiring(&cases.map(|(line, _)| line).join("\n- "));
+    let found = Vec::from_iter(advert.conditions().into_iter().map(|one| (one.offer(), one.text)));
+    assert_eq!(found, cases.map(|(line, names)| (names.to_owned(), line.to_owned())));
+    for (advert, lines) in [
+        (
+            "Site Nurse\nGive first aid to our staff. Salary: Negotiable Job Requirement Education: Diploma in nursing \
+            Years of Experience: 2 years How to Apply Send us your CV.",
+            &["Diploma in nursing", "Years of Experience: 2 years"][..],
+        ),
+        (
+            "Integration Developer\n\nSummary\nWe move data. This role requires solid experience of Zorbix.",
+            &["This role requires solid experience of Zorbix"],
+        ),
+        ("Porter\n\nPhysical requirements\n- Lifts 50 pounds\n\nBenefits\n- A canteen", &["Lifts 50 pounds"]),
+    ] {
+        assert_eq!(read(advert).uncompared(), lines);
+    }
+}
+
+#[test]
+fn grades_hours_and_endings_stay() {
+    let vocabulary = Vocabulary::standard();
+    let names = |needs: &[knackmesh_protocol::growth::Need]| {
+        Vec::from_iter(needs.iter().map(|need| vocabulary.need_name(need.skill())))
+    };
+    let card = requiring("CSCS Gold card");
+    assert_eq!((names(&card.required), card.uncompared().len()), (vec!["CSCS Gold card".to_owned()], 0));
+
+    let nurse =
+        read("Registered Nurse - Band 5 - Leeds\nHours: 22.5 per week\n\nRequirements:\n- Wound care\n");
+    assert_eq!((nurse.title.as_str(), nurse.hours), ("Registered Nurse - Band 5", Some(Hours::PartTime)));
+    assert_eq!(wordings(&nurse), ["Wound care"], "the title requires no licence");
+    assert_eq!(read("Elektriker (m/w/d), Bremen").title, "Elektriker (m/w/d)");
+    assert_eq!(read("Registered Nurse (m/f/d), Surgical Ward, Bremen").title, "Registered Nurse (m/f/d)");
+
+    let hybrid = read("Accountant\nHybrid (2 days in the office). Up to £75k + 10% bonus.\n");
+    assert_eq!(hybrid.pay_wording.as_deref(), Some("Up to £75k + 10% bonus."));
+    assert_eq!(hybrid.modes, [WorkMode::Hybrid]);
+
+    let office = "Office Manager\nSnowflake, London, United Kingdom\n\nAbout the role\n\
+        At Snowflake you will join a workplace team building one of our largest offices.\n\nRequirements:\n\
+        - A real enthusiasm for Snowflake and its values\n- Confident with Microsoft Excel\n\
+        - Able to represent Snowflake to visitors\n";
+    let advert = read(office);
+    assert_eq!([names(&advert.required), names(&advert.preferred)].concat(), ["Microsoft Excel"]);
+    assert!(advert.conditions().iter().all(|one| one.names.is_empty()), "{:?}", advert.conditions());
+    assert!(wordings(&read(&format!("{office}- Experience with Snowflake\n"))).contains(&"Snowflake"));
+}
+
+#[test]
+fn any_words_can_be_required_and_taken_back() {
+    let home = Knack::new("payroll");
+    let advert = "Payroll Officer\n\nRequirements:\n- Zellis ResourceLink\n- Experience with SQL or Zorbix\n";
+    let saved = home.json(&["job", "save", &written(&home, advert)]);
+    let settle = |number: &str, how: &[&str]| {
+        home.json(&[&["job", "saved", "settle", "1", number][..], how].concat())["required"].clone()
+    };
+    let words = settle("1", &["--require", "Zellis ResourceLink; garnish*"]);
+    assert_eq!(words, json!(["SQL", "Zellis ResourceLink", "garnish*"]));
+    let either = settle("2", &["--require", "SQL or Zorbix"]);
+    assert_eq!(either, json!(["Zellis ResourceLink", "garnish*", "SQL or Zorbix"]));
+    settle("1", &["--undo"]);
+    assert_eq!(settle("2", &["--undo"]), saved["required"]);
+    assert_eq!(home.run(&["job", "saved", "settle", "1", "1", "--require", "?!"]).code, Some(2));
 }
 
 #[test]
@@ -110,9 +204,7 @@ fn an_instruction_below_the_requirements_requires_nothing() {
 
 #[test]
 fn no_fragment_is_quoted() {
-    for line in
-        ["You must have a valid and current CPA license", "Familiarity with building codes and regulations"]
-    {
+    for line in ["You must have a valid and current CPA license", "Proven experience with SQL is essential"] {
         assert!(requiring(line).uncompared().is_empty(), "{line}");
     }
     let advert = read(
@@ -156,7 +248,7 @@ fn whoever_applies_a_subject_knows_it() {
 fn a_licence_in_doubt_is_asked_about_and_not_required() {
     let cases = [
         ("A current CPA license", 0, 1),
-        ("RN license in Ohio or Indiana", 0, 1),
+        ("RN license in Ohio or Indiana", 1, 1),
         ("RN or LPN license", 0, 1),
         ("A CPA license is preferred", 0, 0),
         ("CPA license to be obtained within six months", 1, 0),
@@ -202,7 +294,7 @@ fn decisions_survive_edits_and_can_be_undone() {
         home.json(&["job", "saved", "settle", "1", "1", "--require", "botany"])["required"].clone();
     assert_eq!(required.as_array().and_then(|all| all.last()), Some(&json!("botany")));
     let refused = browser.post("/hire/1/requirements", "text=Five+years+of+teaching&at=1&decision=require");
-    assert!(refused.contains("Enter one skill or licence"), "{refused}");
+    assert!(refused.contains("Enter a skill, a licence or some words"), "{refused}");
     browser.post("/hire/1/requirements", "text=Five+years+of+teaching&at=1&decision=interview");
     let page = browser.in_german().get("/hire/1");
     assert!(
@@ -268,6 +360,14 @@ const PIECES: &str = "SQL|CPA license|BLS|Python|or|and|und|,|(|)|within|3 years
 
 proptest! {
     #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(7), ..ProptestConfig::with_cases(96) })]
+
+    #[test]
+    fn required_words_keep_their_spelling(text in "[a-zA-Zü#+&%/*:. -]{0,24}") {
+        if let Ok(id) = worded::id(&text) {
+            prop_assert_eq!(worded::text(&id), Some(Vec::from_iter(text.split_whitespace()).join(" ")));
+            prop_assert!(worded::words(&id).is_some());
+        }
+    }
 
     #[test]
     fn every_quotation_is_in_the_advert(pieces in prop::collection::vec(select(Vec::from_iter(PIECES.split('|'))), 1..16)) {

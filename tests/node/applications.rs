@@ -116,7 +116,7 @@ fn an_advert_is_read_with_its_facts_and_few_required_skills() {
         "Krankenpflegerin (m/w/d) in Bremen\n\nIhre Aufgaben\n- Sie übernehmen die Wundversorgung auf der Station\n\n\
          Wir bieten eine Stelle in Teilzeit und ein Gehalt von 3.900 bis 4.600 € im Monat.\nBewerben Sie sich bis zum 31. Januar.\n",
     );
-    assert_eq!((german.title.as_str(), german.hours), ("Krankenpflegerin", Some(Hours::PartTime)));
+    assert_eq!((german.title.as_str(), german.hours), ("Krankenpflegerin (m/w/d)", Some(Hours::PartTime)));
     assert_eq!(
         (german.occupation, german.pay, german.closes),
         (advert.occupation, advert.pay, advert.closes)

@@ -137,3 +137,37 @@ fn meanings<'v>(keyword: &str, vocabulary: &'v Vocabulary) -> Vec<&'v SkillId> {
     skills.extend(extraction::phrased(keyword, vocabulary));
     skills.into_iter().map(|skill| &skill.id).collect()
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{hiring::fit::Criteria, names::requirement_or_words};
+
+    #[test]
+    fn her_words_meet_skills_and_words_and_no_licence() {
+        let vocabulary = Vocabulary::standard();
+        // What is required, her title, her keyword, a term of her list; whether it is met, and whether her words name it.
+        let cases = [
+            ("Apache Kafka", "Developer", "Kafka", "other", true, true),
+            ("Apache Kafka", "Developer", "Other", "kafka streams", true, true),
+            ("Apache Kafka", "Developer", "Other", "other", false, false),
+            ("Microsoft Access", "Clerk", "Other", "access", false, false),
+            ("Microsoft Access", "Clerk", "Other", "microsoft access", true, true),
+            ("Zellis ResourceLink", "Clerk", "Other", "zellis resourcelink", true, true),
+            ("Zellis ResourceLink", "Clerk", "Zellis", "resourcelink", false, false),
+            ("Moorepay", "Moorepay Administrator", "Other", "other", true, true),
+            ("CPA", "Accountant", "Other", "cpa", false, true),
+        ];
+        let judged = cases.map(|(name, title, keyword, term, ..)| {
+            let skill = requirement_or_words(name, &vocabulary).expect("words").remove(0);
+            let advert = Advert { required: vec![Need::of(skill)], ..Advert::default() };
+            let words = OwnWords::new(&[title.to_owned()], &[keyword.to_owned()]).expect("own words");
+            let criteria = Criteria::new(&advert, &vocabulary);
+            let person = criteria.person(Vec::new(), &words, &WordList::new([term]).expect("a list"));
+            let [required, _] = criteria.fits(&person, &[]);
+            assert_eq!(criteria.met(&person), usize::from(required[0].is_met()));
+            (name, title, keyword, term, required[0].is_met(), required[0].in_words.is_some())
+        });
+        assert_eq!(judged, cases);
+    }
+}

@@ -1,5 +1,7 @@
 //! An advert's words, from a hosted workspace to the board and a member's phone.
 
+use serde_json::{Value, json};
+
 use super::{licensing::settle, *};
 
 const ADVERT: &str = "Accountant\nLocation: Leeds, United Kingdom\nSalary: from £40,000 a year\n\nRequirements:\n\
@@ -25,13 +27,47 @@ fn a_settled_requirement_reaches_the_posting_which_keeps_the_words_of_its_advert
     desk.go(&format!("{WORK}/hire/new")).fill("Job advert", ADVERT).press("Read the advert");
     desk.press("Save and find matches").follow("Post this job").proceed();
     desk.sees("Not compared").follow("Review requirements").sees("Compared already: month-end close");
-    desk.fill("Skill or licence that it means", "SQL").press("Require it").sees("Required: SQL");
+    desk.fill("Skill, licence or words that it means", "SQL").press("Require it").sees("Required: SQL");
     world::sleep(world::DAY / 24);
 
     Browser::open("https://localhost:8443/jobs").sees("from £40,000 a year");
     let mut phone = guild.join(1);
     phone.follow("Jobs").sees("from £40,000 a year").follow("Accountant").sees("SQL");
     phone.sees("month-end close (accounting department processes)");
+}
+
+#[test]
+#[virtual_time]
+fn a_confirmed_name_is_required_and_whoever_has_the_word_comes_first() {
+    let (guild, mut console) = Association::found();
+    let mut desk = guild.open_workspace(&mut console, "Sample Books", RECRUITER, false);
+    let members =
+        [("ada", "accountant", "Xero"), ("ben", "accountant", "Moorepay"), ("cleo", "cook", "Moorepay")];
+    let [ada, ben, cleo] = members.map(|(name, work, keyword)| {
+        let member = guild.computer(name, &[]);
+        member.json(&["profile", "--town", "Leeds, GB", "--claim", work, "--keyword", keyword]);
+        member.json(&["publish"]);
+        member
+    });
+    settle();
+    let advert = "Accountant\nLocation: Leeds, United Kingdom\nSalary: £28,000 a year pro rata\n\n\
+        Requirements:\n- Experience with Moorepay\n";
+    desk.go(&format!("{WORK}/hire/new")).fill("Job advert", advert).press("Read the advert");
+    desk.press("Save and find matches").follow("Post this job").proceed();
+    desk.follow("Review requirements").press("Require it").sees("Required: Moorepay");
+    world::sleep(world::DAY / 24);
+
+    let page = guild.run_at("Sample Books", &["job", "candidates", "1"]).ok().json();
+    let rows = |list: &str| {
+        let row = |one: &Value| json!([one["view"], one["profile"]["required"][0]["in_words"]]);
+        Vec::from_iter(page[list].as_array().expect("people").iter().map(row))
+    };
+    assert_eq!(rows("candidates"), [json!([ben.view(), "Moorepay"]), json!([ada.view(), null])], "{page:#}");
+    assert_eq!(rows("further"), [json!([cleo.view(), "Moorepay"])], "{page:#}");
+    let mut board = Browser::open("https://localhost:8443/jobs");
+    board.sees("£28,000 a year pro rata").follow("Accountant").sees("£28,000 a year pro rata");
+    let gap = |member: &Knack| member.run(&["job", "gap", "Accountant"]).ok().stdout;
+    assert!(gap(&ben).contains("you meet 1 of 1"), "{}", gap(&ben));
 }
 
 #[test]

@@ -60,7 +60,8 @@ pub(super) struct ConditionSettlement {
     /// Its `text`.
     text: String,
     decision: ConditionDecision,
-    /// With `require`: the names of the skills or licences that it means, of which any one is enough.
+    /// With `require`: the skills, licences or words that it means, of which any one is enough. In a single entry, `;`
+    /// separates requirements and `or` their alternatives.
     #[serde(default)]
     skills: Vec<String>,
     /// With `ask`: the question, which must not be about age, health, family, religion, origin or present pay. It can be
