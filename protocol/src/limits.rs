@@ -108,6 +108,8 @@ limits! {
     QUERY_PLACES_MAX: usize = 10;
     /// Skills that one hierarchical term (`~skill`) may expand to.
     QUERY_EXPANSION_MAX: usize = 64;
+    /// Wordings of one strict term, such as the names of a licence.
+    QUERY_NAMES_MAX: usize = 24;
     /// Leads in one answer.
     LEADS_MAX: usize = 200;
     /// Cards in one answer, beside its leads.

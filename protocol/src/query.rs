@@ -22,26 +22,37 @@ use crate::{
 mod condition;
 mod error;
 mod filter;
+mod finding;
+mod grammar;
 mod job;
 mod job_term;
 mod job_words;
 mod lexer;
 mod matching;
+mod outline;
 mod parser;
 mod reach;
+mod reading;
 mod shard_order;
 mod simplify;
+mod strict;
+mod texts;
 
 pub(crate) use self::job::NAMESAKE_SHARE;
 pub use condition::Condition;
 pub use error::{QueryError, QueryErrorKind};
+pub use finding::{Finding, MetBy, TermMet};
 pub use job::Job;
 pub(crate) use job_term::JobFields;
 pub use job_term::{JobTerm, begins_with_job};
 pub(crate) use job_words::JobWords;
 pub use matching::{ClaimFacts, Profile};
-pub use parser::{Parsed, parse};
+pub use outline::{Run, outline};
+pub use parser::{Parsed, parse, parse_with};
 pub(crate) use reach::Shards;
+pub use reading::{ReadTerm, Reading, TermKind, Tree};
+pub use strict::StrictTerm;
+pub use texts::Texts;
 
 pub use crate::wording::{NotWords, Words};
 
@@ -67,7 +78,9 @@ pub enum Expr {
     Skill(SkillTerm),
     /// A claim of something that a job names or reaches.
     Job(Box<JobTerm>),
-    /// Words in the headline or in a claimed skill's label.
+    /// Own words, or a claim that they name.
+    Term(Box<StrictTerm>),
+    /// Words among a person's own, or in a claimed skill's label.
     Text(Words),
     /// Lives in this region.
     Region(Region),
@@ -128,6 +141,12 @@ impl SkillTerm {
         self.begins_with(TOPIC)
     }
 
+    /// The same skills as a topic, in which each counts in full.
+    pub(crate) fn evenly(mut self) -> SkillTerm {
+        self.any_of.insert(0, SkillId::known(format!("{TOPIC}any")));
+        self
+    }
+
     fn begins_with(&self, prefix: &str) -> bool {
         self.any_of.first().is_some_and(|first| first.as_str().starts_with(prefix))
     }
@@ -184,6 +203,9 @@ pub enum IllegalQuery {
     /// A job that breaks a bound, names something twice, or asks for nothing.
     #[error("a job that is empty, too large, or names something twice")]
     Job,
+    /// A strict term that breaks a bound, or that nobody can match.
+    #[error("a term that is empty or too large")]
+    Term,
     /// Too many filters by distance, too great a distance, or hours that exclude nobody.
     #[error("more than {QUERY_PLACES_MAX} places, too great a distance, or hours that exclude nobody")]
     Filter,
@@ -212,7 +234,15 @@ impl Query {
         &self.0
     }
 
-    /// What the query asks for, in order and without what stands under a NOT: the terms that rank.
+    /// The query for the matches alone, without the people who are only near a strict term.
+    #[must_use]
+    pub fn without_near(&self) -> Query {
+        // It asks for as much, and is no larger.
+        Query::new(self.0.without_near()).unwrap_or_else(|_| self.clone())
+    }
+
+    /// What the query asks for, in order and without what stands under a NOT: the terms that rank. A strict term asks for its
+    /// claims and for each of its wordings.
     pub fn requirements(&self) -> Vec<Requirement<'_>> {
         let mut found = Vec::new();
         self.0.collect_requirements(&mut found);
@@ -234,8 +264,8 @@ impl Query {
         found
     }
 
-    /// Skills of which every match claims at least one: of an AND the operand whose least rare skill is
-    /// the rarest by `idf`, of an OR those of every operand. `None` when some alternative asks for no skill.
+    /// Skills of which everybody claims one who is found by claims: of an AND the operand whose least rare skill is the
+    /// rarest by `idf`, of an OR those of every operand. `None` when some alternative has neither a skill nor a strict term.
     pub fn covering_skills(&self, idf: impl Fn(&SkillId) -> u32) -> Option<Vec<&SkillId>> {
         let mut cover = self.0.cover(&idf)?;
         cover.sort();
@@ -245,9 +275,9 @@ impl Query {
 }
 
 impl Query {
-    /// Whether it finds people by the words of an unrecognised title. No shard has those people.
-    pub(crate) fn has_unsharded_words(&self) -> bool {
-        self.0.has_widening()
+    /// Whether words alone, of a strict term or an unrecognised title, find people whom its shards do not hold.
+    pub fn has_unsharded_words(&self) -> bool {
+        self.0.has_widening() || self.0.coverage() < Coverage::All
     }
 
     /// The country in which everybody lives who matches, if the query asks for one.
@@ -299,6 +329,15 @@ impl From<JobFields> for Expr {
     }
 }
 
+/// How many of the matches of an expression its shards hold.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Coverage {
+    Few,
+    /// Those who claim what it names.
+    Claimants,
+    All,
+}
+
 impl Expr {
     /// The claims that meet it, if it is a skill or a job.
     pub fn claims(&self) -> Option<&SkillTerm> {
@@ -322,6 +361,10 @@ impl Expr {
             Expr::And(parts) | Expr::Or(parts) => parts.iter().for_each(|p| p.collect_requirements(found)),
             Expr::Skill(term) => found.push(Requirement::Skill(term)),
             Expr::Job(term) => found.push(Requirement::Job(term)),
+            Expr::Term(term) => {
+                found.extend(term.claims().map(Requirement::Skill));
+                found.extend(term.words().iter().map(Requirement::Text));
+            }
             Expr::Text(words) => found.push(Requirement::Text(words)),
             _ => {}
         }
@@ -339,26 +382,56 @@ impl Expr {
                 Some(skills)
             }
             Expr::Skill(term) => Some(term.any_of.iter().skip(usize::from(term.is_topic())).collect()),
+            Expr::Term(term) => term.claims().map(|_| term.named().iter().chain(term.near()).collect()),
             Expr::Or(parts) => {
-                // Words have no shard. Those beside a job or a topic only add to whom its shards hold.
-                let parts = parts.iter().filter(|part| !part.repeats(parts));
+                // Words have no shard. Those beside a job or a skill only add to whom its shards hold.
+                let is_added = |part: &Expr| {
+                    part.jobs_with(parts).next().is_some() || part.has_strict_term() && !part.asks_for_skill()
+                };
+                let parts = parts.iter().filter(|part| !is_added(part));
                 let cover = parts.map(|part| part.cover(idf)).collect::<Option<Vec<_>>>()?.concat();
                 (!cover.is_empty()).then_some(cover)
             }
-            Expr::And(parts) => parts.iter().filter_map(|part| part.cover(idf)).max_by_key(|cover| {
-                let rarity = cover.iter().map(|skill| idf(skill)).min();
-                (rarity, std::cmp::Reverse(cover.len()))
-            }),
+            Expr::And(parts) => {
+                let covers = parts.iter().filter_map(|part| Some((part.coverage(), part.cover(idf)?)));
+                let best = covers.max_by_key(|(coverage, cover)| {
+                    let rarity = cover.iter().map(|skill| idf(skill)).min();
+                    (*coverage, rarity, std::cmp::Reverse(cover.len()))
+                });
+                best.map(|(_, cover)| cover)
+            }
             _ => None,
         }
     }
 
-    /// Whether it is a text whose words one of these jobs or topics has.
-    fn repeats(&self, alternatives: &[Expr]) -> bool {
-        let Expr::Text(words) = self else { return false };
-        let topic = format!("{TOPIC}{}", words.as_str().replace(' ', "-"));
-        let is_topic = |part: &Expr| matches!(part, Expr::Skill(term) if term.any_of.first().is_some_and(|id| id.as_str() == topic));
-        self.jobs_with(alternatives).next().is_some() || alternatives.iter().any(is_topic)
+    fn coverage(&self) -> Coverage {
+        match self {
+            Expr::Term(term) if term.named().is_empty() => Coverage::Few,
+            Expr::Term(term) if !term.words().is_empty() => Coverage::Claimants,
+            Expr::And(parts) => {
+                let covered = parts.iter().filter(|part| part.asks_for_skill());
+                covered.map(Expr::coverage).max().unwrap_or(Coverage::Few)
+            }
+            Expr::Or(parts) => parts.iter().map(Expr::coverage).min().unwrap_or(Coverage::All),
+            _ => Coverage::All,
+        }
+    }
+
+    fn has_strict_term(&self) -> bool {
+        match self {
+            Expr::And(parts) | Expr::Or(parts) => parts.iter().any(Expr::has_strict_term),
+            other => matches!(other, Expr::Term(_)),
+        }
+    }
+
+    fn without_near(&self) -> Expr {
+        let all = |parts: &[Expr]| parts.iter().map(Expr::without_near).collect();
+        match self {
+            Expr::And(parts) => Expr::And(all(parts)),
+            Expr::Or(parts) => Expr::Or(all(parts)),
+            Expr::Term(term) => term.without_near().into(),
+            other => other.clone(),
+        }
     }
 
     /// Whether it is a word of an unrecognised title among these alternatives. It finds people, and the job scores them.
@@ -401,6 +474,7 @@ impl Expr {
     fn reads_texts(&self) -> bool {
         match self {
             Expr::Text(_) => true,
+            Expr::Term(term) => !term.words().is_empty(),
             Expr::And(parts) | Expr::Or(parts) => parts.iter().any(Expr::reads_texts),
             Expr::Not(part) => part.reads_texts(),
             _ => false,
@@ -408,9 +482,10 @@ impl Expr {
     }
 
     /// Whether a skill is asked for in it.
-    fn asks_for_skill(&self) -> bool {
+    pub fn asks_for_skill(&self) -> bool {
         match self {
             Expr::Skill(_) | Expr::Job(_) => true,
+            Expr::Term(term) => term.claims().is_some(),
             Expr::And(parts) | Expr::Or(parts) => parts.iter().any(Expr::asks_for_skill),
             _ => false,
         }
@@ -439,6 +514,7 @@ impl fmt::Display for Expr {
             }
             Expr::Skill(term) => term.fmt(f),
             Expr::Job(term) => term.fields().fmt(f),
+            Expr::Term(term) => term.fmt(f),
             // Names of towns are not unique.
             Expr::Within(Within { town, km }) => write!(f, "within:\"#{} + {km} km\"", town.id()),
             Expr::Area(area) => write!(f, "area:{area}"),

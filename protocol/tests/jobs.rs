@@ -102,7 +102,7 @@ fn a_title_is_read_as_its_occupation_whatever_its_punctuation_and_language() {
         ("cabeleireira", "hairdresser"),
         ("bucătar", "cook"),
     ] {
-        let notes = read(title).notes;
+        let notes = read(title).reading.notes();
         assert!(notes[0].contains(&format!("`: the occupation {occupation}")), "{title}: {notes:?}");
     }
 }
@@ -119,7 +119,7 @@ fn skills_are_not_taken_for_titles() {
         "RN",
         "kubernets",
     ] {
-        let notes = read(query).notes;
+        let notes = read(query).reading.notes();
         assert!(!notes.concat().contains("the occupation"), "{query}: {notes:?}");
     }
     assert!(parse("rust, java", &VOCABULARY, now()).is_err());
@@ -138,7 +138,8 @@ fn operators_keep_their_meaning_beside_a_title() {
 
 #[test]
 fn a_skill_after_a_title_does_not_change_the_occupation() {
-    let occupations = |query: &str| read(query).notes.concat().split(['`', ';']).nth(2).unwrap().to_owned();
+    let occupations =
+        |query: &str| read(query).reading.notes().concat().split(['`', ';']).nth(2).unwrap().to_owned();
     for (title, skill) in [("nurse", "wound care"), ("ICU nurse", "wound care"), ("nurse", "palliative care")]
     {
         assert_eq!(occupations(&format!("{title} {skill}")), occupations(title), "{title} {skill}");
@@ -150,8 +151,10 @@ fn a_skill_after_a_title_does_not_change_the_occupation() {
 
 #[test]
 fn a_reading_can_be_struck_out() {
-    assert!(read("driver").notes[0].contains("cargo vehicle driver"));
-    assert!(!read("driver without:\"cargo vehicle driver\"").notes[0].contains("cargo vehicle driver"));
+    assert!(read("driver").reading.notes()[0].contains("cargo vehicle driver"));
+    assert!(
+        !read("driver without:\"cargo vehicle driver\"").reading.notes()[0].contains("cargo vehicle driver")
+    );
     assert!(parse("driver without:midwife", &VOCABULARY, now()).is_err());
 }
 
@@ -302,12 +305,15 @@ fn a_care_assistant_comes_before_a_nurse_in_a_search_for_one() {
 #[test]
 fn a_town_is_named_as_unused_and_uk_is_gb() {
     for query in ["nurse in Yorkshire", "electrician Cumbria", "nurse in Surrey"] {
-        assert!(read(query).notes.iter().any(|note| note.contains("is not searched for")), "{query}");
+        assert!(
+            read(query).reading.notes().iter().any(|note| note.contains("is not searched for")),
+            "{query}"
+        );
     }
-    assert_eq!(read("Electrician Supervisor").notes.len(), 1);
+    assert_eq!(read("Electrician Supervisor").reading.notes().len(), 1);
     assert_eq!("uk-eng".parse::<Region>().unwrap().as_str(), "GB-ENG");
     assert_eq!(Region::try_from("UK".to_owned()).unwrap().as_str(), "UK", "what was signed stays as it is");
-    assert_eq!(read("rust region:UK").notes[1], "lives in GB");
+    assert_eq!(read("rust region:UK").reading.notes()[1], "lives in GB");
 }
 
 #[test]

@@ -183,7 +183,7 @@ fn compound_and_borrowed_titles_are_read_in_their_field() {
         ("Data Pipeline Developer", "pipeline engineer"),
         ("Ingestion Pipeline Engineer (Kafka)", "pipeline engineer"),
     ] {
-        let notes = parse(title, &VOCABULARY, NOW).unwrap().notes;
+        let notes = parse(title, &VOCABULARY, NOW).unwrap().reading.notes();
         let first = notes[0].split_once(": the occupation ").unwrap_or_else(|| panic!("{notes:?}")).1;
         assert!(
             ["cloud", "data", "ICT", "computer", "software"].iter().any(|field| first.starts_with(field)),

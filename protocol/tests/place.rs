@@ -189,7 +189,7 @@ fn distances_are_in_kilometres_or_miles() {
     ] {
         assert_eq!(query(text), query(&format!("nurse {}", Within::new(town(name), km).term())), "{text}");
     }
-    let notes = parse("nurse Leeds + 10 miles", &VOCABULARY, now()).unwrap().notes;
+    let notes = parse("nurse Leeds + 10 miles", &VOCABULARY, now()).unwrap().reading.notes();
     assert!(notes.iter().any(|note| note.contains("about 16 km (10 miles) of Leeds")), "{notes:?}");
 }
 

@@ -77,7 +77,7 @@ impl Question {
                 // Read as typed first, so that an error points into what was typed.
                 read_query(&text, vocabulary)?;
                 let titles: Vec<&str> = text.split('"').skip(1).step_by(2).collect();
-                of_skills(read_query(&format!("{text} match:exact"), vocabulary)?.query, &titles)?
+                of_skills(read_query(&format!("{text} match:claims"), vocabulary)?.query, &titles)?
             }
             Wanted::Skills(ids, least) => {
                 let term = |id: SkillId| {

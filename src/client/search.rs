@@ -159,7 +159,7 @@ impl Search<'_> {
         Ok(Explanation {
             query: text,
             canonical: parsed.query.to_string(),
-            understood: [parsed.notes, query.notes].concat(),
+            understood: [parsed.reading.notes(), query.notes].concat(),
         })
     }
 }

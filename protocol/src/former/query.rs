@@ -16,7 +16,7 @@ use crate::{
     limits::{JOB_TITLES_MAX, JOB_WORDS_MAX, STATEMENT_BYTES_MAX},
     peer::Scoring,
     place::{Hours, Town, Within},
-    query::{Expr, Job, JobFields, Query, SkillTerm},
+    query::{Expr, Job, JobFields, Query, SkillTerm, Words},
     ranking::{ScoreStatement, Standing, Term, WEIGHTS_VERSION_4},
     skill::SkillId,
     time::Timestamp,
@@ -89,6 +89,15 @@ pub(crate) fn begins_with_job(text: &str) -> bool {
     text.strip_prefix("~<").is_some_and(|uris| uris.starts_with(JOB))
 }
 
+/// Whether words stand in a text as releases up to 0.6.0 compared them: letter for letter, and all in a row.
+pub(crate) fn has_words(text: &str, words: &Words) -> bool {
+    let lowered =
+        |word: &str| word.chars().flat_map(char::to_lowercase).filter(|c| c.is_alphanumeric()).collect();
+    let own =
+        text.split(|c: char| !c.is_alphanumeric()).map(lowered).filter(|word: &String| !word.is_empty());
+    format!(" {} ", own.collect::<Vec<_>>().join(" ")).contains(&format!(" {words} "))
+}
+
 fn lifted(query: &Query) -> Option<Query> {
     Query::new(lift(query.expr())?).ok()
 }
@@ -103,7 +112,12 @@ fn lift(expr: &Expr) -> Option<Expr> {
             None => Expr::Not(Box::new(lift(part)?)),
         },
         Expr::Skill(term) => job(term).map_or_else(|| expr.clone(), Expr::from),
-        Expr::Job(_) | Expr::Area(_) | Expr::Within(_) | Expr::Hours(_) | Expr::Condition(_) => return None,
+        Expr::Job(_)
+        | Expr::Term(_)
+        | Expr::Area(_)
+        | Expr::Within(_)
+        | Expr::Hours(_)
+        | Expr::Condition(_) => return None,
         other => other.clone(),
     })
 }

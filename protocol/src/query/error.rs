@@ -1,5 +1,8 @@
 //! What is wrong with a query, where, and what to write instead.
 
+use super::lexer::Span;
+use crate::limits::QUERY_BYTES_MAX;
+
 /// Why a query's text was not understood.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("at byte {at}: {found}{}", sentence(.expected, .hint))]
@@ -87,6 +90,29 @@ impl QueryError {
         }
         out
     }
+}
+
+pub(super) fn error(span: Span, found: &str, expected: &[&str], hint: &str) -> QueryError {
+    QueryError {
+        kind: QueryErrorKind::Syntax,
+        at: span.at,
+        length: span.length,
+        found: found.into(),
+        expected: expected.iter().map(|e| (*e).to_owned()).collect(),
+        hint: hint.into(),
+    }
+}
+
+pub(super) fn too_large(span: Span, found: &str) -> QueryError {
+    QueryError { kind: QueryErrorKind::TooLarge, ..error(span, found, &[], "several smaller queries") }
+}
+
+pub(super) fn check_length(source: &str) -> Result<(), QueryError> {
+    if source.len() > QUERY_BYTES_MAX {
+        let whole = Span { at: 0, length: source.len() };
+        return Err(too_large(whole, &format!("a query of more than {QUERY_BYTES_MAX} bytes")));
+    }
+    Ok(())
 }
 
 fn sentence(expected: &[String], hint: &str) -> String {

@@ -219,7 +219,7 @@ pub(super) fn read(
         }
         "text" => {
             let words = value.parse().map_err(|e| refuse("letters or digits".into(), &format!("{e}")))?;
-            let note = format!("\"{words}\" in the headline or a skill's label");
+            let note = format!("\"{words}\" among their own words or in a skill's label");
             Ok((Expr::Text(words), note))
         }
         key if Condition::KEYS.contains(&key) => {

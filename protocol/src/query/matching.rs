@@ -1,6 +1,6 @@
 //! Whether a summary matches a query: nothing but the summary is consulted, so every peer agrees.
 
-use super::{Expr, Query, SkillTerm};
+use super::{Expr, Query, SkillTerm, Texts};
 use crate::{
     key::Did,
     place::{Area, Hours},
@@ -15,8 +15,8 @@ use crate::{
 pub struct Profile<'a> {
     /// The claims.
     pub claims: Vec<ClaimFacts<'a>>,
-    /// The headline and the labels of the claimed skills, each a text of its own.
-    pub texts: Vec<&'a str>,
+    /// The person's own words, and the labels of the claims.
+    pub texts: Texts<'a>,
     /// Where the person lives.
     pub region: Option<&'a Region>,
     /// The area that the person has published.
@@ -47,7 +47,7 @@ pub struct ClaimFacts<'a> {
 }
 
 impl Query {
-    /// Whether the person matches.
+    /// Whether the person is found: as a match, or by a claim that is only near a strict term.
     ///
     /// A `tier:` or `issuer:` binds every skill asked for in the AND that it stands in, also in parentheses
     /// within, but nothing under a NOT. In an AND that asks for no skill, some claim must satisfy them all.
@@ -58,13 +58,13 @@ impl Query {
 
 /// Which claims count.
 #[derive(Clone, Default)]
-struct Scope<'q> {
+pub(super) struct Scope<'q> {
     tier: Option<Tier>,
     issuers: Vec<&'q [Did]>,
 }
 
 impl<'q> Scope<'q> {
-    fn narrowed_by(&self, parts: &'q [Expr]) -> Scope<'q> {
+    pub(super) fn narrowed_by(&self, parts: &'q [Expr]) -> Scope<'q> {
         let mut scope = self.clone();
         for part in parts {
             match part {
@@ -76,7 +76,7 @@ impl<'q> Scope<'q> {
         scope
     }
 
-    fn admits(&self, claim: &ClaimFacts<'_>) -> bool {
+    pub(super) fn admits(&self, claim: &ClaimFacts<'_>) -> bool {
         self.tier.is_none_or(|least| claim.tier >= least)
             && self.issuers.iter().all(|list| claim.issuer.is_some_and(|did| list.contains(did)))
     }
@@ -97,6 +97,10 @@ fn holds(expr: &Expr, profile: &Profile<'_>, scope: &Scope<'_>) -> bool {
         Expr::Not(part) => !holds(part, profile, &Scope::default()),
         Expr::Skill(term) => is_claimed(term),
         Expr::Job(term) => is_claimed(term.claims()),
+        Expr::Term(term) => {
+            term.claims().is_some_and(is_claimed)
+                || term.words().iter().any(|words| profile.texts.has_own(words))
+        }
         Expr::NoArea => profile.area.is_none(),
         Expr::Area(area) => profile.area == Some(*area),
         Expr::Within(within) => match profile.particulars {
@@ -109,7 +113,7 @@ fn holds(expr: &Expr, profile: &Profile<'_>, scope: &Scope<'_>) -> bool {
             let scope = scope.narrowed_by(std::slice::from_ref(expr));
             profile.claims.iter().any(|claim| scope.admits(claim))
         }
-        Expr::Text(words) => profile.texts.iter().any(|text| words.occur_in(text)),
+        Expr::Text(words) => profile.texts.has(words),
         Expr::Region(region) => profile.region.is_some_and(|home| region.contains(home)),
         Expr::Language(language) => profile.languages.contains(language),
         Expr::Mode(mode) => profile.modes.contains(mode),

@@ -1,20 +1,16 @@
 //! From text to a query: names become URIs here, and nowhere later.
-//!
-//! Recursive descent that goes no deeper than [`QUERY_DEPTH_MAX`] parentheses.
 
 use super::{
-    Expr, IllegalQuery, JobFields, JobTerm, Query, SkillTerm,
-    error::{QueryError, QueryErrorKind},
+    Expr, IllegalQuery, JobFields, JobTerm, Query, ReadTerm, Reading, SkillTerm, StrictTerm, TermKind, Tree,
+    error::{QueryError, QueryErrorKind, check_length, error, too_large},
     filter::{self, shown},
+    grammar::{self, Place},
     job_term,
     lexer::{self, Comparison, Span, Token, TokenKind},
     simplify::is_positive,
 };
 use crate::{
-    limits::{
-        JOB_REACH_MAX, QUERY_BYTES_MAX, QUERY_DEPTH_MAX, QUERY_EXPANSION_MAX, QUERY_NODES_MAX,
-        SEARCH_CELLS_MAX,
-    },
+    limits::{JOB_REACH_MAX, QUERY_EXPANSION_MAX, SEARCH_CELLS_MAX},
     place,
     skill::{Level, SkillId},
     terms::Region,
@@ -25,8 +21,10 @@ use crate::{
 mod credentials;
 mod jobs;
 mod names;
+mod operators;
 mod places;
 mod settings;
+mod strict;
 
 use self::settings::Settings;
 
@@ -38,8 +36,8 @@ pub(super) const ROOMS: [usize; 8] = [JOB_REACH_MAX, 164, 140, 96, 60, 36, 18, 6
 pub struct Parsed {
     /// The query.
     pub query: Query,
-    /// How each term was understood, in order.
-    pub notes: Vec<String>,
+    /// How each term was understood.
+    pub reading: Reading,
     /// Whether some `~skill` has more narrower skills than [`QUERY_EXPANSION_MAX`], so that some were left out.
     pub cut: bool,
 }
@@ -49,129 +47,170 @@ pub struct Parsed {
 /// # Errors
 /// [`QueryError`] says what is wrong, where, and what to try.
 pub fn parse(source: &str, vocabulary: &Vocabulary, now: Timestamp) -> Result<Parsed, QueryError> {
-    let whole = Span { at: 0, length: source.len() };
-    if source.len() > QUERY_BYTES_MAX {
-        return Err(too_large(whole, format!("a query of more than {QUERY_BYTES_MAX} bytes")));
-    }
+    parse_with(source, vocabulary, now, &|_| None)
+}
+
+/// The same with further names of skills, such as those of another language. They count where the vocabulary has no such name.
+///
+/// # Errors
+/// As [`parse`].
+pub fn parse_with(
+    source: &str,
+    vocabulary: &Vocabulary,
+    now: Timestamp,
+    other_names: &dyn Fn(&str) -> Option<SkillId>,
+) -> Result<Parsed, QueryError> {
+    check_length(source)?;
+    let text = Text { source, is_plain: false, vocabulary, other_names, now };
     if !vocabulary.ranks_jobs() {
-        return parse_with_titles(source, &[], &[], vocabulary, now);
+        return text.parse(operators::read(lexer::tokens(source)?, source, vocabulary));
     }
-    let unmarked = jobs::without_gender_marks(source);
+    let unmarked = lexer::without_gender_marks(source);
     let (places, rest) = places::take(&unmarked, vocabulary);
-    let source = rest.as_str();
-    let mut spans = jobs::title_spans(source, vocabulary);
-    spans.retain(|span| !names::is_skill_phrase(&source[span.at..span.end()], vocabulary));
-    parse_with_titles(source, &spans, &places, vocabulary, now).or_else(|refusal| {
-        // A title is never refused for its punctuation: "OR Nurse", "(Senior) Buyer, Metals".
-        let has_syntax = source.contains(['<', '>', '=', '~', ':', '"'])
-            || source.contains(" AND")
-            || source.contains(" OR");
-        let title = Span { at: 0, length: source.trim_end().len() };
-        match !has_syntax && jobs::names_job(source.trim_end(), vocabulary) {
-            true => parse_with_titles(source, &[title], &places, vocabulary, now),
+    let tokens = operators::read(in_order(lexer::tokens(&rest)?, &places), &rest, vocabulary);
+    // That of an `OR Nurse` is an operating room.
+    let has_operator = operators::is_strict(&tokens[usize::from(rest.starts_with("OR "))..]);
+    let text = Text { is_plain: !has_operator, ..text };
+    if has_operator {
+        return text.parse(tokens);
+    }
+    let with_titles = |titles: &[Span]| {
+        let mut others = rest.clone();
+        titles.iter().for_each(|span| others.replace_range(span.at..span.end(), &" ".repeat(span.length)));
+        let mut tokens = lexer::tokens(&others)?;
+        tokens.extend(titles.iter().map(|&span| Token {
+            kind: TokenKind::Filter { key: jobs::TITLE, value: &rest[span.at..span.end()], value_span: span },
+            span,
+        }));
+        text.parse(operators::read(in_order(tokens, &places), &others, vocabulary))
+    };
+    let mut titles = jobs::title_spans(&rest, vocabulary);
+    let is_skill = |name: &str| {
+        names::is_skill_phrase(name, vocabulary)
+            || other_names(name).is_some() && !crate::titles::is_known(name)
+    };
+    titles.retain(|span| !is_skill(&rest[span.at..span.end()]));
+    with_titles(&titles).or_else(|refusal| {
+        // A title is never refused for its punctuation: "(Senior) Buyer, Metals".
+        let title = rest.trim_end();
+        match !title.contains(['<', '>', '=', '~', ':', '"']) && jobs::names_job(title, vocabulary) {
+            true => with_titles(&[Span { at: 0, length: title.len() }]),
             false => Err(refusal),
         }
     })
 }
 
-/// Reads a query in which `titles` are job titles, as widely as the limits on its size and on shards allow.
-fn parse_with_titles(
-    source: &str,
-    titles: &[Span],
-    places: &[Token<'_>],
-    vocabulary: &Vocabulary,
-    now: Timestamp,
-) -> Result<Parsed, QueryError> {
-    let mut rest = source.to_owned();
-    titles.iter().for_each(|span| rest.replace_range(span.at..span.end(), &" ".repeat(span.length)));
-    let mut tokens = lexer::tokens(&rest)?;
-    tokens.extend(titles.iter().map(|&span| Token {
-        kind: TokenKind::Filter { key: jobs::TITLE, value: &source[span.at..span.end()], value_span: span },
-        span,
-    }));
+fn in_order<'a>(mut tokens: Vec<Token<'a>>, places: &[Token<'a>]) -> Vec<Token<'a>> {
     tokens.extend(places);
     tokens.sort_by_key(|token| token.span.at);
-    let settings = Settings::take(&mut tokens, vocabulary)?;
-    let read = |room| parse_tokens(source, &tokens, &settings, room, vocabulary, now);
-    let fits = |outcome: &Result<Parsed, QueryError>| match outcome {
-        Ok(parsed) => parsed
-            .query
-            .covering_skills(|id| vocabulary.idf(id))
-            .is_none_or(|shards| shards.len() <= SEARCH_CELLS_MAX),
-        Err(refusal) => refusal.kind != QueryErrorKind::TooLarge,
-    };
-    let rooms = ROOMS.into_iter().filter(|_| settings.reads_jobs && !settings.is_exact);
-    rooms.map(read).find(fits).unwrap_or_else(|| read(0))
+    tokens
 }
 
-fn parse_tokens(
-    source: &str,
-    tokens: &[Token<'_>],
-    settings: &Settings<'_>,
-    room: usize,
-    vocabulary: &Vocabulary,
+/// A text, and what it is read with.
+#[derive(Clone, Copy)]
+struct Text<'a> {
+    source: &'a str,
+    /// Whether it has no operator, quotation mark or star.
+    is_plain: bool,
+    vocabulary: &'a Vocabulary,
+    other_names: &'a dyn Fn(&str) -> Option<SkillId>,
     now: Timestamp,
-) -> Result<Parsed, QueryError> {
-    let whole = Span { at: 0, length: source.len() };
-    let end = source.trim_end().len().max(tokens.last().map_or(0, |token| token.span.end()));
-    let mut parser = Parser {
-        tokens,
-        settings,
-        room,
-        is_negated: false,
-        used_strikes: Vec::new(),
-        next: 0,
-        end: Span { at: end, length: 0 },
-        vocabulary,
-        now,
-        terms: 0,
-        notes: Vec::new(),
-        cut: false,
-        nested_constraint: None,
-    };
-    let alternatives = parser.alternatives(0)?;
-    if let Some(token) = parser.peek() {
-        return Err(match token.kind {
-            TokenKind::Close => error(token.span, "a closing parenthesis that nothing opened", &[], ""),
-            _ => parser.unexpected(&OPERATORS),
-        });
-    }
-    if let Some((_, span)) = alternatives.iter().find(|(expr, _)| !is_positive(expr)) {
-        return Err(QueryError {
-            kind: QueryErrorKind::NothingPositive,
-            ..error(*span, "this only excludes: it would ask for everyone else", &[], "rust -java")
-        });
-    }
-    if let Some((name, span)) = settings.struck.iter().find(|(_, span)| !parser.used_strikes.contains(span)) {
-        let found = format!("`{}` is not part of a job title or advert here", shown(name));
-        return Err(error(*span, &found, &[], "a name that --explain shows; to exclude people, write -NAME"));
-    }
-    let nested_constraint = parser.nested_constraint.unwrap_or(whole);
-    let (notes, cut) = (parser.notes, parser.cut);
-    let query = Query::new(one_of(alternatives)).map_err(|illegal| match illegal {
-        IllegalQuery::BindsNothing => error(
-            nested_constraint,
-            "this binds the skills in its own parentheses, and there are none",
-            &[],
-            "rust tier:issuer, (rust issuer:A) OR (rust tier:peer), or issuer:A|B",
-        ),
-        IllegalQuery::Condition => error(
-            whole,
-            "experience, education, contract, sponsor and pay cannot be negated, by design",
-            &[],
-            "ask for what the job needs: experience:3",
-        ),
-        other => too_large(whole, other.to_string()),
-    })?;
-    Ok(Parsed { query, notes, cut })
 }
 
-const TERMS: [&str; 4] = ["a skill", "a filter such as region:DE", "text in quotation marks", "("];
-const OPERATORS: [&str; 3] = ["AND", "OR", "another term"];
+impl Text<'_> {
+    /// Reads its tokens as widely as the limits on a query's size and on shards allow.
+    fn parse(self, mut tokens: Vec<Token<'_>>) -> Result<Parsed, QueryError> {
+        let settings = Settings::take(&mut tokens, self.vocabulary)?;
+        let read = |room| self.parse_with_room(&tokens, &settings, room);
+        let fits = |outcome: &Result<Parsed, QueryError>| match outcome {
+            Ok(parsed) => parsed
+                .query
+                .covering_skills(|id| self.vocabulary.idf(id))
+                .is_none_or(|shards| shards.len() <= SEARCH_CELLS_MAX),
+            Err(refusal) => refusal.kind != QueryErrorKind::TooLarge,
+        };
+        let rooms = ROOMS.into_iter().filter(|_| settings.reads_jobs && !settings.is_exact);
+        rooms.map(read).find(fits).unwrap_or_else(|| read(0))
+    }
 
+    fn parse_with_room(
+        self,
+        tokens: &[Token<'_>],
+        settings: &Settings<'_>,
+        room: usize,
+    ) -> Result<Parsed, QueryError> {
+        let Text { source, is_plain, vocabulary, other_names, now } = self;
+        let whole = Span { at: 0, length: source.len() };
+        let mut parser = Parser {
+            source,
+            tokens,
+            settings,
+            is_plain,
+            room,
+            is_negated: false,
+            used_strikes: Vec::new(),
+            next: 0,
+            vocabulary,
+            other_names,
+            now,
+            read: ReadTerm::new("", 0, TermKind::Filter),
+            topic: None,
+            cut: false,
+            nested_constraint: None,
+        };
+        let alternatives = grammar::read(tokens, &mut |place| parser.term(place))?;
+        if let Some((_, span)) = alternatives.iter().find(|(tree, _)| !is_positive(&expression(tree))) {
+            return Err(QueryError {
+                kind: QueryErrorKind::NothingPositive,
+                ..error(*span, "this only excludes: it would ask for everyone else", &[], "rust -java")
+            });
+        }
+        if let Some((name, span)) =
+            settings.struck.iter().find(|(_, span)| !parser.used_strikes.contains(span))
+        {
+            let found = format!("`{}` is not part of a job title or advert here", shown(name));
+            return Err(error(
+                *span,
+                &found,
+                &[],
+                "a name that --explain shows; to exclude people, write -NAME",
+            ));
+        }
+        let tree = grammar::one_of(alternatives);
+        let query = Query::new(expression(&tree)).map_err(|illegal| match illegal {
+            IllegalQuery::BindsNothing => error(
+                parser.nested_constraint.unwrap_or(whole),
+                "this binds the skills in its own parentheses, and there are none",
+                &[],
+                "rust tier:issuer, (rust issuer:A) OR (rust tier:peer), or issuer:A|B",
+            ),
+            IllegalQuery::Condition => error(
+                whole,
+                "experience, education, contract, sponsor and pay cannot be negated, by design",
+                &[],
+                "ask for what the job needs: experience:3",
+            ),
+            other => too_large(whole, &other.to_string()),
+        })?;
+        Ok(Parsed { query, reading: tree.map(&|(_, read)| read.clone()), cut: parser.cut })
+    }
+}
+
+fn expression(tree: &Tree<(Expr, ReadTerm)>) -> Expr {
+    match tree {
+        Tree::All(parts) => Expr::And(parts.iter().map(expression).collect()),
+        Tree::Any(parts) => Expr::Or(parts.iter().map(expression).collect()),
+        Tree::Not(part) => Expr::Not(Box::new(expression(part))),
+        Tree::Term((expr, _)) => expr.clone(),
+    }
+}
+
+/// Reads one term after another.
 struct Parser<'a> {
+    source: &'a str,
     tokens: &'a [Token<'a>],
     settings: &'a Settings<'a>,
+    is_plain: bool,
     /// One of [`ROOMS`], or 0.
     room: usize,
     /// Whether the term at hand excludes people.
@@ -179,12 +218,13 @@ struct Parser<'a> {
     /// The `without:` terms that struck something out.
     used_strikes: Vec<Span>,
     next: usize,
-    /// The end of the text, where an error about something missing points.
-    end: Span,
     vocabulary: &'a Vocabulary,
+    other_names: &'a dyn Fn(&str) -> Option<SkillId>,
     now: Timestamp,
-    terms: usize,
-    notes: Vec<String>,
+    /// How the term at hand is read.
+    read: ReadTerm,
+    /// Words side by side that labels have together, and the index of the token after them.
+    topic: Option<(String, usize)>,
     cut: bool,
     /// The first tier or issuer in parentheses.
     nested_constraint: Option<Span>,
@@ -195,172 +235,93 @@ impl<'a> Parser<'a> {
         self.tokens.get(self.next).copied()
     }
 
-    fn advance_if(&mut self, kind: TokenKind<'_>) -> Option<Span> {
-        let token = self.peek().filter(|token| token.kind == kind)?;
-        self.next += 1;
-        Some(token.span)
+    fn has_levels(&self) -> bool {
+        matches!(self.peek().map(|token| token.kind), Some(TokenKind::Compare(_)))
     }
 
-    /// Where the next token is, or the end.
-    fn here(&self) -> Span {
-        self.peek().map_or(self.end, |token| token.span)
+    fn has_filter(&self, name: &str) -> bool {
+        self.tokens.iter().any(
+            |token| matches!(token.kind, TokenKind::Filter { key, .. } if key.eq_ignore_ascii_case(name)),
+        )
     }
 
-    fn unexpected(&self, expected: &[&str]) -> QueryError {
-        let Some(token) = self.peek() else {
-            let found = if self.tokens.is_empty() { "the query is empty" } else { "the query ends here" };
-            return error(self.end, found, expected, "rust>=3 AND kubernetes region:DE");
+    /// A term with its reading, and the index of the token after it.
+    fn term(
+        &mut self,
+        Place { token, next, is_negated, depth }: Place<'a>,
+    ) -> Result<((Expr, ReadTerm), usize), QueryError> {
+        (self.next, self.is_negated) = (next, is_negated);
+        let expr = self.meaning(token, depth)?;
+        let Span { at, length } = token.span.through(self.tokens[self.next - 1].span);
+        let typed = match token.kind {
+            TokenKind::Phrase(phrase) if self.next == next => phrase,
+            _ => self.source[at..at + length].trim(),
         };
+        let read = std::mem::replace(&mut self.read, ReadTerm::new("", 0, TermKind::Filter));
+        Ok(((expr, ReadTerm { typed: typed.to_owned(), at, length, ..read }), self.next))
+    }
+
+    fn meaning(&mut self, token: Token<'a>, depth: usize) -> Result<Expr, QueryError> {
         match token.kind {
-            TokenKind::Compare(_) if self.next == 0 => {
-                error(token.span, "a comparison without a skill before it", expected, "rust>=3")
-            }
-            TokenKind::Compare(_) => error(
-                token.span,
-                "a comparison that follows no skill",
-                expected,
-                "rust>=3, or a range: rust=2..4",
-            ),
-            TokenKind::Close => error(token.span, "a closing parenthesis", expected, ""),
-            TokenKind::And | TokenKind::Or => error(
-                token.span,
-                "an operator with nothing before it",
-                expected,
-                "rust OR go; lower case is a word",
-            ),
-            _ => error(token.span, "this does not belong here", expected, ""),
-        }
-    }
-
-    /// `conjunction { OR conjunction }`
-    fn alternatives(&mut self, depth: usize) -> Result<Vec<(Expr, Span)>, QueryError> {
-        let mut found = vec![self.conjunction(depth)?];
-        while self.advance_if(TokenKind::Or).is_some() {
-            found.push(self.conjunction(depth)?);
-        }
-        Ok(found)
-    }
-
-    /// `term { [AND] term }`
-    fn conjunction(&mut self, depth: usize) -> Result<(Expr, Span), QueryError> {
-        let start = self.here();
-        let mut parts = vec![self.term(depth)?];
-        loop {
-            let explicit = self.advance_if(TokenKind::And).is_some();
-            let ends = matches!(self.peek().map(|t| t.kind), None | Some(TokenKind::Or | TokenKind::Close));
-            let compares = matches!(self.peek().map(|t| t.kind), Some(TokenKind::Compare(_)));
-            if !explicit && ends {
-                break;
-            }
-            if !explicit && compares {
-                return Err(self.unexpected(&OPERATORS));
-            }
-            parts.push(self.term(depth)?);
-        }
-        let last = self.tokens.get(self.next.saturating_sub(1)).map_or(start, |token| token.span);
-        let expr = if parts.len() == 1 { parts.remove(0) } else { Expr::And(parts) };
-        Ok((expr, start.through(last)))
-    }
-
-    /// `{ NOT } ( parentheses | skill | text | filter )`
-    fn term(&mut self, depth: usize) -> Result<Expr, QueryError> {
-        let mut negated = false;
-        while self.advance_if(TokenKind::Not).is_some() {
-            negated = !negated;
-        }
-        self.is_negated ^= negated;
-        let expr = self.positive_term(depth)?;
-        self.is_negated ^= negated;
-        Ok(if negated { Expr::Not(Box::new(expr)) } else { expr })
-    }
-
-    fn positive_term(&mut self, depth: usize) -> Result<Expr, QueryError> {
-        let Some(token) = self.peek() else { return Err(self.unexpected(&TERMS)) };
-        self.terms += 1;
-        if self.terms > QUERY_NODES_MAX {
-            return Err(too_large(token.span, format!("more than {QUERY_NODES_MAX} terms")));
-        }
-        self.next += 1;
-        match token.kind {
-            TokenKind::Open => self.parentheses(token.span, depth + 1),
-            TokenKind::Tilde => self.expanded_skill(token.span),
-            TokenKind::Word(name) => {
-                self.credential_words(name, token.span).unwrap_or_else(|| self.words(name, token.span))
-            }
-            TokenKind::Filter { key, value, .. } if key.eq_ignore_ascii_case("credential") => {
-                self.credential(value, token.span)
-            }
-            TokenKind::Phrase(name)
-                if self.settings.reads_jobs
-                    && jobs::names_job(name, self.vocabulary)
-                    && !names::is_skill_phrase(name, self.vocabulary) =>
-            {
-                // With an issuer, a quoted name that is no occupation's is a credential's.
-                match self.has_filter("issuer") && self.vocabulary.meaning(name).is_none() {
-                    true => self.credential(name, token.span),
-                    false => self.title(name, token.span),
-                }
-            }
-            TokenKind::Filter { key, value, value_span } if key.eq_ignore_ascii_case(jobs::TITLE) => {
-                self.title(value, value_span)
-            }
-            TokenKind::Filter { key: job_term::KEY, value, value_span } if value.contains('=') => {
-                let fields = read_job(value, value_span)?;
-                let is_widened = !fields.near.is_empty();
-                let note = JobTerm::from(fields.clone()).job().describe(is_widened, self.vocabulary);
-                let (min, max) = self.noted_levels(note)?;
-                Ok(JobFields { min, max, ..fields }.into())
-            }
-            TokenKind::Phrase(name) => self.phrase(name, token.span),
+            TokenKind::Word(name) => self.words(name, token.span),
+            TokenKind::Phrase(name) => self.named(name, token.span, true),
             TokenKind::Uri(list) => {
                 let any_of = read_uris(list, token.span)?;
                 let note = self.listed(&any_of);
                 self.skill(any_of, note)
             }
-            TokenKind::Filter { key, value, value_span } if key.eq_ignore_ascii_case("near") => {
-                self.near(value, value_span)
-            }
-            TokenKind::Filter { key, value, value_span } if key.eq_ignore_ascii_case(places::WITHIN) => {
-                self.within(value, value_span)
-            }
-            TokenKind::Filter { key, value, value_span } => {
-                // Like job titles, names of countries belong to the standard vocabulary, not to the grammar.
-                let is_name = self.settings.reads_jobs
-                    && key.eq_ignore_ascii_case("region")
-                    && value.parse::<Region>().is_err();
-                let country = is_name.then(|| place::country(value).found()).flatten();
-                let value = country.as_ref().map_or(value, Region::as_str);
-                let (expr, note) = filter::read(key, value, token.span, value_span, self.now)?;
-                if depth > 0 && expr.constrains_claims() {
-                    self.nested_constraint.get_or_insert(token.span);
+            TokenKind::Filter { key, value, value_span } => match key.to_ascii_lowercase().as_str() {
+                "credential" => self.credential(value, token.span),
+                jobs::TITLE => self.title(value, value_span),
+                job_term::KEY if value.contains('=') => self.canonical_job(value, value_span),
+                super::strict::KEY => self.canonical_term(value, value_span),
+                "near" => self.near(value, value_span),
+                places::WITHIN => self.within(value, value_span),
+                _ => {
+                    if let Some(known) = self.address(token.span) {
+                        return known;
+                    }
+                    // Like job titles, names of countries belong to the standard vocabulary, not to the grammar.
+                    let is_name = self.settings.reads_jobs
+                        && key.eq_ignore_ascii_case("region")
+                        && value.parse::<Region>().is_err();
+                    let country = is_name.then(|| place::country(value).found()).flatten();
+                    let value = country.as_ref().map_or(value, Region::as_str);
+                    let (expr, note) = filter::read(key, value, token.span, value_span, self.now)?;
+                    if depth > 0 && expr.constrains_claims() {
+                        self.nested_constraint.get_or_insert(token.span);
+                    }
+                    if matches!(expr, Expr::Text(_)) {
+                        self.read.kind = TermKind::Words;
+                    }
+                    self.read.notes.push(note);
+                    Ok(expr)
                 }
-                self.notes.push(note);
-                Ok(expr)
-            }
-            TokenKind::Close | TokenKind::And | TokenKind::Or | TokenKind::Not | TokenKind::Compare(_) => {
-                self.next -= 1;
-                Err(self.unexpected(&TERMS))
-            }
+            },
+            _ => self.expanded_skill(token.span),
         }
     }
 
-    fn parentheses(&mut self, opened: Span, depth: usize) -> Result<Expr, QueryError> {
-        if depth > QUERY_DEPTH_MAX {
-            return Err(too_large(
-                opened,
-                format!("more than {QUERY_DEPTH_MAX} parentheses inside each other"),
-            ));
-        }
-        // They are no term of their own: what stands in them counts.
-        self.terms -= 1;
-        let alternatives = self.alternatives(depth)?;
-        match self.advance_if(TokenKind::Close) {
-            Some(_) => Ok(one_of(alternatives)),
-            None if self.peek().is_none() => {
-                Err(error(opened, "a parenthesis that is never closed", &[], "(rust OR go)"))
-            }
-            None => Err(self.unexpected(&OPERATORS)),
-        }
+    fn canonical_job(&mut self, value: &str, span: Span) -> Result<Expr, QueryError> {
+        let fields = read_job(value, span)?;
+        let term = JobTerm::from(fields.clone());
+        self.read_as_job(term.job());
+        let (min, max) = self.noted_levels(term.job().describe(!fields.near.is_empty(), self.vocabulary))?;
+        Ok(JobFields { min, max, ..fields }.into())
+    }
+
+    fn canonical_term(&mut self, value: &str, span: Span) -> Result<Expr, QueryError> {
+        let term = StrictTerm::read(value, self.levels()?).ok_or_else(|| QueryError {
+            kind: QueryErrorKind::Value,
+            ..error(span, "this is no term as --explain writes one", &[], "words in quotation marks")
+        })?;
+        let kind = if term.named().is_empty() { TermKind::Words } else { TermKind::Skill };
+        self.read.take_for(kind, term.named().to_vec(), self.vocabulary);
+        let words = term.words().first().map(|words| format!("\"{words}\" among their own words"));
+        let claims =
+            (!term.named().is_empty()).then(|| format!("a claim of {}", names::some_of(&self.read.names)));
+        self.read.notes.push(claims.into_iter().chain(words).collect::<Vec<_>>().join(", or "));
+        Ok(term.into())
     }
 
     /// What follows `~`: a skill and those below it.
@@ -419,6 +380,7 @@ impl<'a> Parser<'a> {
     }
 
     fn skill(&mut self, mut any_of: Vec<SkillId>, note: String) -> Result<Expr, QueryError> {
+        self.read.take_for(TermKind::Skill, any_of.iter().take(1).cloned().collect(), self.vocabulary);
         // A claim may name the skill as an earlier or a later version of its classification does.
         let same: Vec<SkillId> = any_of.iter().flat_map(|id| self.vocabulary.same(id)).cloned().collect();
         any_of.extend(same.into_iter().take(QUERY_EXPANSION_MAX.saturating_sub(any_of.len())));
@@ -434,7 +396,7 @@ impl<'a> Parser<'a> {
     /// Reads the levels of a term, and notes them with how it was understood.
     fn noted_levels(&mut self, note: String) -> Result<(Level, Level), QueryError> {
         let (min, max) = self.levels()?;
-        self.notes.push(match (min, max) {
+        self.read.notes.push(match (min, max) {
             (Level::MIN, Level::MAX) => note,
             (min, Level::MAX) => format!("{note} at level {min} or above"),
             (min, max) if min == max => format!("{note} at level {min}"),
@@ -450,7 +412,7 @@ impl<'a> Parser<'a> {
         };
         self.next += 1;
         let Some(Token { kind: TokenKind::Word(text), span: level_span }) = self.peek() else {
-            let at = if self.peek().is_some() { self.here() } else { span };
+            let at = self.peek().map_or(span, |token| token.span);
             return Err(no_level(at, "a comparison without a level"));
         };
         let range = match (comparison, text.split_once("..")) {
@@ -489,14 +451,9 @@ impl<'a> Parser<'a> {
     }
 }
 
-fn one_of(alternatives: Vec<(Expr, Span)>) -> Expr {
-    let mut parts: Vec<Expr> = alternatives.into_iter().map(|(expr, _)| expr).collect();
-    if parts.len() == 1 { parts.remove(0) } else { Expr::Or(parts) }
-}
-
 fn read_uris(list: &str, span: Span) -> Result<Vec<SkillId>, QueryError> {
     if list.split('|').count() > QUERY_EXPANSION_MAX {
-        return Err(too_large(span, format!("more than {QUERY_EXPANSION_MAX} skills in one term")));
+        return Err(too_large(span, &format!("more than {QUERY_EXPANSION_MAX} skills in one term")));
     }
     list.split('|').map(str::parse).collect::<Result<_, _>>().map_err(|e| {
         let expected = ["the URI of a skill"];
@@ -527,24 +484,9 @@ fn read_digit(text: &str) -> Option<u8> {
     }
 }
 
-fn error(span: Span, found: &str, expected: &[&str], hint: &str) -> QueryError {
-    QueryError {
-        kind: QueryErrorKind::Syntax,
-        at: span.at,
-        length: span.length,
-        found: found.into(),
-        expected: expected.iter().map(|e| (*e).to_owned()).collect(),
-        hint: hint.into(),
-    }
-}
-
 fn no_level(span: Span, found: &str) -> QueryError {
     let expected = ["a level from 1 (novice) to 5 (expert)"];
     QueryError { kind: QueryErrorKind::Value, ..error(span, found, &expected, "rust>=3, or rust=2..4") }
-}
-
-fn too_large(span: Span, found: String) -> QueryError {
-    QueryError { kind: QueryErrorKind::TooLarge, ..error(span, &found, &[], "several smaller queries") }
 }
 
 fn unknown(name: &str, span: Span, nearest: Vec<String>) -> QueryError {

@@ -67,6 +67,7 @@ fn check_lists(expr: &Expr) -> Result<(), IllegalQuery> {
         Expr::Skill(term) if term.any_of.len() > QUERY_EXPANSION_MAX => Err(IllegalQuery::TooManySkills),
         Expr::Skill(term) if term.min > term.max => Err(IllegalQuery::NoLevel),
         Expr::Job(term) if !term.fields().is_legal() => Err(IllegalQuery::Job),
+        Expr::Term(term) if !term.is_legal() => Err(IllegalQuery::Term),
         Expr::Within(within) if within.km > Within::KM_MAX => Err(IllegalQuery::Filter),
         Expr::Hours(hours) if hours.opposite().is_none() => Err(IllegalQuery::Filter),
         Expr::Issuer(issuers) if issuers.is_empty() => Err(IllegalQuery::Empty),

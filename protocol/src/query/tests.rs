@@ -95,7 +95,7 @@ impl OwnedProfile {
         });
         Profile {
             claims: claims.collect(),
-            texts: self.texts.iter().map(String::as_str).collect(),
+            texts: Texts::new(self.texts.iter().map(String::as_str).collect(), Vec::new()),
             region: self.region.as_ref(),
             languages: &self.languages,
             modes: &self.modes,
@@ -124,10 +124,13 @@ fn an_error_points_at_its_cause() {
 #[test]
 fn notes_tell_how_each_term_was_understood() {
     let parsed = read("k8s>=2 and flerbing region:de ~\"computer programming\"").unwrap();
-    assert_eq!(parsed.notes.len(), 5);
-    assert!(parsed.notes[0].contains("the skill Kubernetes") && parsed.notes[0].contains("level 2"));
-    assert!(parsed.notes[1].contains("written AND"));
-    assert!(parsed.notes[2].contains("matched as text"));
+    assert_eq!(parsed.reading.notes().len(), 5);
+    assert!(
+        parsed.reading.notes()[0].contains("the skill Kubernetes")
+            && parsed.reading.notes()[0].contains("level 2")
+    );
+    assert!(parsed.reading.notes()[1].contains("written AND"));
+    assert!(parsed.reading.notes()[2].contains("matched as text"));
     assert!(!parsed.cut);
 }
 
@@ -136,7 +139,7 @@ fn an_expansion_that_was_cut_says_so() {
     let row = |i: usize| format!("urn:s:{i}\tKNACK\ts{i}\t\t{}\t1\n", if i == 0 { "" } else { "urn:s:0" });
     let vocabulary = Vocabulary::from_tsv(&(0..=QUERY_EXPANSION_MAX).map(row).collect::<String>()).unwrap();
     let parsed = parse("~s0", &vocabulary, now()).unwrap();
-    assert!(parsed.cut && parsed.notes[0].contains("left out"));
+    assert!(parsed.cut && parsed.reading.notes()[0].contains("left out"));
     assert_eq!(parsed.query.skills().len(), QUERY_EXPANSION_MAX);
     assert!(!parse("~s1", &vocabulary, now()).unwrap().cut);
 }

@@ -42,10 +42,11 @@ use self::explanation::Scored;
 pub use crate::credential::Recognition;
 use crate::{
     credential::TrustList,
+    former,
     inquiry::Proven,
     key::Did,
     published::{ProofState, Published},
-    query::{ClaimFacts, JobTerm, Profile, Query, SkillTerm, Words},
+    query::{ClaimFacts, Finding, JobTerm, Profile, Query, SkillTerm, Texts, Words},
     skill::{Level, SkillId, Tier},
     summary::{Claim, Month, Summary, proven_level},
     time::Timestamp,
@@ -239,6 +240,20 @@ pub fn add_presented(standing: &mut Vec<Standing>, presented: &[Standing]) {
 
 /// Whether `query` holds for a summary whose claims count as `standing`.
 pub fn matches(query: &Query, summary: &Summary, standing: &[Standing], vocabulary: &Vocabulary) -> bool {
+    query.matches(&profile(query, summary, standing, vocabulary))
+}
+
+/// Which terms of `query` the same summary meets and how, and whether it is a match or only near one.
+pub fn finding(query: &Query, summary: &Summary, standing: &[Standing], vocabulary: &Vocabulary) -> Finding {
+    query.finding(&profile(query, summary, standing, vocabulary), vocabulary)
+}
+
+fn profile<'a>(
+    query: &Query,
+    summary: &'a Summary,
+    standing: &'a [Standing],
+    vocabulary: &'a Vocabulary,
+) -> Profile<'a> {
     let claims: Vec<ClaimFacts<'_>> = standing
         .iter()
         .map(|s| ClaimFacts {
@@ -249,11 +264,9 @@ pub fn matches(query: &Query, summary: &Summary, standing: &[Standing], vocabula
         })
         .collect();
     let terms = summary.content().terms();
-    // Most queries ask for skills, and every label is looked up.
-    let texts = if query.reads_texts() { texts(summary, vocabulary) } else { Vec::new() };
-    query.matches(&Profile {
+    Profile {
         claims,
-        texts,
+        texts: texts_for(query.reads_texts(), summary, vocabulary),
         region: terms.region.as_ref(),
         area: summary.content().area(),
         hours: summary.content().hours(),
@@ -261,16 +274,31 @@ pub fn matches(query: &Query, summary: &Summary, standing: &[Standing], vocabula
         modes: &terms.modes,
         available: summary.available(),
         particulars: Some(summary.content().particulars()),
-    })
+    }
 }
 
-/// The texts that words of a query are looked for in: the headline, each own word, and the label of each skill.
+/// A person's own words: each title and keyword, and each term of the word list.
+pub fn own_texts(summary: &Summary) -> impl Iterator<Item = &str> {
+    let content = summary.content();
+    content.own_words().iter().chain(content.word_list().terms())
+}
+
+/// The texts that `text:` looks in: the own words, the label of each claim, and the headline that labels make.
 pub fn texts<'a>(summary: &'a Summary, vocabulary: &'a Vocabulary) -> Vec<&'a str> {
-    let labels = summary.content().claims().iter().map(|c| vocabulary.label(c.skill()));
-    std::iter::once(summary.content().headline())
-        .chain(summary.content().own_words().iter())
-        .chain(labels)
-        .collect()
+    own_texts(summary).chain(labels(summary, vocabulary)).collect()
+}
+
+fn labels<'a>(summary: &'a Summary, vocabulary: &'a Vocabulary) -> impl Iterator<Item = &'a str> {
+    let content = summary.content();
+    content.claims().iter().map(|claim| vocabulary.label(claim.skill())).chain([content.headline()])
+}
+
+/// Every label is looked up, which a query without words is spared.
+fn texts_for<'a>(are_read: bool, summary: &'a Summary, vocabulary: &'a Vocabulary) -> Texts<'a> {
+    match are_read {
+        true => Texts::new(own_texts(summary).collect(), labels(summary, vocabulary).collect()),
+        false => Texts::default(),
+    }
 }
 
 /// One line of an explanation.
@@ -310,6 +338,9 @@ pub struct Ranker<'q> {
     jobs: Vec<PreparedJob<'q>>,
     vocabulary: &'q Vocabulary,
     now: Month,
+    reads_texts: bool,
+    /// Whether words are compared as in the statements of earlier releases.
+    is_former: bool,
 }
 
 #[derive(Debug)]
@@ -342,10 +373,17 @@ impl<'q> Ranker<'q> {
                     jobs.push(PreparedJob { term, scorer, relevances: RefCell::default() });
                 }
                 Shares::Sum(parts) | Shares::Best(parts) => open.extend(parts),
-                Shares::Skill(..) | Shares::Text(..) => {}
+                Shares::Skill(..) | Shares::Text(..) | Shares::Words(..) => {}
             }
         }
-        Ranker { shares, jobs, vocabulary, now: Month::of(now) }
+        Ranker {
+            shares,
+            jobs,
+            vocabulary,
+            now: Month::of(now),
+            reads_texts: query.reads_texts(),
+            is_former: false,
+        }
     }
 
     /// The score of a candidate whose claims count as `standing`, with its explanation.
@@ -374,16 +412,20 @@ impl<'q> Ranker<'q> {
     }
 
     fn scored(&self, summary: &Summary, standing: &[Standing], is_explained: bool) -> Scored {
-        let Ranker { jobs, vocabulary, now, .. } = self;
-        Scorer { jobs, is_explained, standing, summary, vocabulary, now: *now }.score(&self.shares)
+        let Ranker { vocabulary, now, reads_texts, is_former, .. } = *self;
+        let (jobs, texts) = (&self.jobs, texts_for(reads_texts, summary, vocabulary));
+        Scorer { jobs, is_explained, is_former, standing, summary, texts, vocabulary, now }
+            .score(&self.shares)
     }
 }
 
 struct Scorer<'a> {
     jobs: &'a [PreparedJob<'a>],
     is_explained: bool,
+    is_former: bool,
     standing: &'a [Standing],
     summary: &'a Summary,
+    texts: Texts<'a>,
     vocabulary: &'a Vocabulary,
     now: Month,
 }
@@ -414,14 +456,21 @@ impl Scorer<'_> {
             Shares::Skill(term, share) => self.skill(term, *share),
             Shares::Job(term, _) => self.job(term),
             Shares::Text(words, share) if self.vocabulary.weights() == WEIGHTS_VERSION => {
-                let mut score = Scored::default();
-                let texts = texts(self.summary, self.vocabulary);
-                if texts.iter().any(|text| words.occur_in(text)) {
-                    score.add(ScoreLine::new(words.to_string(), Reason::Text, points(*share)));
-                }
-                score
+                for_words(self.has_text(words), words, Reason::Text, *share)
             }
             Shares::Text(words, share) => self.text(words, *share),
+            Shares::Words(words, share) => {
+                for_words(self.texts.has_own(words), words, Reason::StatedText, *share)
+            }
+        }
+    }
+
+    fn has_text(&self, words: &Words) -> bool {
+        match self.is_former {
+            true => {
+                texts(self.summary, self.vocabulary).iter().any(|text| former::query::has_words(text, words))
+            }
+            false => self.texts.has(words),
         }
     }
 
@@ -449,17 +498,18 @@ impl Scorer<'_> {
 
     /// The best claim whose label has the words; where only the headline has them, they count as the holder's word does.
     fn text(&self, words: &Words, share: u64) -> Scored {
+        let is_in = |label: &str| match self.is_former {
+            true => former::query::has_words(label, words),
+            false => words.occur_in(label),
+        };
         let has_words =
-            |s: &&Standing| self.vocabulary.get(&s.skill).is_some_and(|skill| words.occur_in(&skill.label));
-        let claims = self.standing.iter().filter(has_words);
-        let mut score = self.of_claims(claims, share, Level::MIN, None, |_| 1000);
+            |s: &&Standing| self.vocabulary.get(&s.skill).is_some_and(|skill| is_in(&skill.label));
+        let score = self.of_claims(self.standing.iter().filter(has_words), share, Level::MIN, None, |_| 1000);
         let bare = share * signals::BARE_WORD / 1000;
-        let texts = texts(self.summary, self.vocabulary);
-        if score.points < points(bare) && texts.iter().any(|text| words.occur_in(text)) {
-            score = Scored::default();
-            score.add(ScoreLine::new(words.to_string(), Reason::StatedText, points(bare)));
+        match score.points < points(bare) && self.has_text(words) {
+            true => for_words(true, words, Reason::StatedText, bare),
+            false => score,
         }
-        score
     }
 
     fn of_claims<'s>(
@@ -506,6 +556,14 @@ impl Scorer<'_> {
         }
         score
     }
+}
+
+fn for_words(are_there: bool, words: &Words, reason: Reason, share: u64) -> Scored {
+    let mut score = Scored::default();
+    if are_there {
+        score.add(ScoreLine::new(words.to_string(), reason, points(share)));
+    }
+    score
 }
 
 /// Points as the explanation states them; a share is at most [`SCALE`].

@@ -2,12 +2,15 @@
 
 use std::borrow::Cow;
 
-use super::{SCALE, WEIGHTS_VERSION};
+use super::{SCALE, WEIGHTS_VERSION, signals::BARE_WORD};
 use crate::{
-    query::{Expr, JobTerm, Query, SkillTerm, Words},
+    query::{Expr, JobTerm, Query, SkillTerm, StrictTerm, Words},
     skill::SkillId,
     vocabulary::{IDF_UNKNOWN, Vocabulary},
 };
+
+/// The thousandths of a strict term's share that a near claim has to earn from. At best it stays below the bare word.
+const NEAR: u64 = 125;
 
 /// How the points of a query are shared among what it asks for: what does not depend on a candidate.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -18,6 +21,8 @@ pub enum Shares<'q> {
     Job(&'q JobTerm, u64),
     /// Words, and the points that finding them is worth.
     Text(&'q Words, u64),
+    /// Words of a strict term, and the points that a person earns whose own words have them.
+    Words(&'q Words, u64),
     /// Every part counts.
     Sum(Vec<Shares<'q>>),
     /// The part counts in which a candidate does best, the first of equals.
@@ -53,12 +58,17 @@ fn share_out<'q>(expr: &'q Expr, share: u64, vocabulary: &Vocabulary) -> Shares<
             collection(term.any_of.iter().skip(1).collect(), term, share, vocabulary)
         }
         Expr::Skill(term) => Shares::Skill(Cow::Borrowed(term), share),
+        Expr::Term(term) => strict(term, share),
         Expr::Text(words) => Shares::Text(words, share),
         Expr::And(parts) => {
             let total = weight(expr, vocabulary).max(1);
             let part = |p| share_out(p, share * weight(p, vocabulary) / total, vocabulary);
             Shares::Sum(parts.iter().map(part).collect())
         }
+        // Who meets more of its terms comes first.
+        Expr::Or(parts) if parts.iter().all(|part| matches!(part, Expr::Term(_))) => Shares::Sum(
+            parts.iter().map(|part| share_out(part, share / parts.len() as u64, vocabulary)).collect(),
+        ),
         Expr::Or(parts) => {
             let earning = parts.iter().filter(|part| !(vocabulary.ranks_jobs() && part.widens(parts)));
             let part = |part: &'q Expr| match part {
@@ -69,6 +79,28 @@ fn share_out<'q>(expr: &'q Expr, share: u64, vocabulary: &Vocabulary) -> Shares<
         }
         _ => Shares::Sum(Vec::new()),
     }
+}
+
+/// The best of a named claim, the words as the holder's bare word, and a near claim.
+fn strict(term: &StrictTerm, share: u64) -> Shares<'_> {
+    let (min, max) = term.levels();
+    let of = |any_of: Vec<SkillId>| SkillTerm { any_of, min, max };
+    let named = match term.named() {
+        [] => None,
+        [one] => Some(of(vec![one.clone()])),
+        several => Some(of(several.to_vec()).evenly()),
+    };
+    let near = match term.named().first() {
+        _ if term.near().is_empty() => None,
+        Some(asked) if !asked.is_occupation() => {
+            Some(of([std::slice::from_ref(asked), term.near()].concat()))
+        }
+        _ => Some(of(term.near().to_vec()).evenly()),
+    };
+    let named = named.map(|claims| Shares::Skill(Cow::Owned(claims), share));
+    let words = term.words().iter().map(|words| Shares::Words(words, share * BARE_WORD / 1000));
+    let near = near.map(|claims| Shares::Skill(Cow::Owned(claims), share * NEAR / 1000));
+    Shares::Best(named.into_iter().chain(words).chain(near).collect())
 }
 
 /// Weights that do not rank jobs count the skills that it names.
@@ -111,6 +143,7 @@ fn weight(expr: &Expr, vocabulary: &Vocabulary) -> u64 {
         Expr::Skill(term) => {
             term.any_of.iter().map(|s| vocabulary.idf(s)).max().unwrap_or(IDF_UNKNOWN).into()
         }
+        Expr::Term(term) => term.named().first().map_or(IDF_UNKNOWN, |asked| vocabulary.idf(asked)).into(),
         Expr::Job(_) | Expr::Text(_) => IDF_UNKNOWN.into(),
         _ => 0,
     }

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Score, Standing, Term, WEIGHTS_VERSION_2, WEIGHTS_VERSION_3, WEIGHTS_VERSION_5, WEIGHTS_VERSION_6, score,
+    Ranker, Score, Standing, Term, WEIGHTS_VERSION_2, WEIGHTS_VERSION_3, WEIGHTS_VERSION_5, WEIGHTS_VERSION_6,
 };
 use crate::{
     former::{self, Format2},
@@ -132,12 +132,17 @@ impl ScoreStatement {
         if self.summary != summary.id() {
             return Err(StatementError::Summary);
         }
-        let Score { points, terms } =
-            score(&self.query, summary.body(), &self.standing, vocabulary, self.time);
-        if u64::try_from(points) == Ok(self.points) && terms == self.terms {
+        let ranker = Ranker::new(&self.query, vocabulary, self.time);
+        let is_stated =
+            |score: &Score| u64::try_from(score.points) == Ok(self.points) && score.terms == self.terms;
+        let score = ranker.score(summary.body(), &self.standing);
+        // Releases up to 0.6.0 compared the words of a `text` letter for letter, under the same weights.
+        let may_be_former = ranker.reads_texts && summary.body().content().word_list().is_empty();
+        let former = Ranker { is_former: true, ..ranker };
+        if is_stated(&score) || may_be_former && is_stated(&former.score(summary.body(), &self.standing)) {
             Ok(Recomputed::Same)
         } else {
-            Ok(Recomputed::Different { stated: self.points, computed: points })
+            Ok(Recomputed::Different { stated: self.points, computed: score.points })
         }
     }
 }

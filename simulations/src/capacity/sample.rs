@@ -121,6 +121,6 @@ fn scorer(shares: &Shares<'_>, population: &Population) -> Option<JobScorer> {
     match shares {
         Shares::Job(term, share) => Some(JobScorer::new(term, *share, &population.vocabulary)),
         Shares::Sum(parts) | Shares::Best(parts) => parts.iter().find_map(|part| scorer(part, population)),
-        Shares::Skill(..) | Shares::Text(..) => None,
+        Shares::Skill(..) | Shares::Text(..) | Shares::Words(..) => None,
     }
 }

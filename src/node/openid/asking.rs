@@ -40,6 +40,15 @@ pub fn provable(query: &Query) -> Result<Query, Error> {
             Expr::Job(term) => occupation(term.claims())?,
             Expr::Skill(term) if term.is_collection() => occupation(term)?,
             Expr::Skill(term) if term.is_topic() => of(term, term.any_of[1..].to_vec()),
+            Expr::Term(term) if !term.named().is_empty() => {
+                let (named, (min, max)) = (term.named().iter().cloned(), term.levels());
+                let (occupations, others): (Vec<_>, Vec<_>) = named.partition(SkillId::is_occupation);
+                let (licences, skills): (Vec<_>, Vec<_>) = others.into_iter().partition(licence::is_exact);
+                // Of the occupations that a title may name, the likeliest.
+                let lists = [occupations.into_iter().take(1).collect(), skills, licences];
+                let lists = lists.into_iter().filter(|any_of: &Vec<SkillId>| !any_of.is_empty());
+                Expr::Or(lists.map(|any_of| Expr::Skill(SkillTerm { any_of, min, max })).collect())
+            }
             Expr::Skill(_) | Expr::Issuer(_) => expr.clone(),
             other => return Err(unprovable(&format!("`{}`", shown(&other.to_string())))),
         })

@@ -70,7 +70,7 @@ fn read_request(claims: &Value, signer: &SigningKey) -> Result<Request, Error> {
 
 fn provable(text: &str) -> Result<Query, Error> {
     asking::provable(
-        &query::parse(&format!("{text} match:exact"), &Vocabulary::standard(), NOW).unwrap().query,
+        &query::parse(&format!("{text} match:claims"), &Vocabulary::standard(), NOW).unwrap().query,
     )
 }
 

@@ -191,7 +191,7 @@ impl Node {
                 host: self.own.host()?,
             },
         };
-        Ok((specification, parsed.notes))
+        Ok((specification, parsed.reading.notes()))
     }
 
     /// A view's newest record in the distributed hash table.

@@ -1,12 +1,12 @@
 //! Job titles in a query. Plain words that name a person at work are one title, whatever punctuation they contain.
 
-use super::{Parser, error, filter::shown, names::misspelled};
+use super::{Parser, error, filter::shown};
 use crate::{
-    extraction::{namesakes, phrased},
+    extraction::namesakes,
     keywords::lexicon,
     limits::{QUERY_NODES_MAX, TITLE_BYTES_MAX},
     query::{
-        Expr, Job, JobWords, QueryError, QueryErrorKind, SkillTerm,
+        Expr, Job, JobWords, QueryError, QueryErrorKind, SkillTerm, TermKind, Words,
         job::NAMESAKE_SHARE,
         lexer::{self, Span, Token, TokenKind},
     },
@@ -24,31 +24,11 @@ const COMPOUND_BYTES: usize = 10;
 /// Words of a skill's name within a title.
 const NAME_WORDS: usize = 4;
 
-/// The text with spaces for the punctuation that only a title may have.
-pub(super) fn without_marks(source: &str) -> String {
-    let is_lone_dash = |at: usize| source[at + 1..].chars().next().is_none_or(char::is_whitespace);
-    let is_mark = |at: usize, c: char| matches!(c, ',' | ';') || c == '-' && is_lone_dash(at);
-    source.char_indices().map(|(at, c)| if is_mark(at, c) { ' ' } else { c }).collect()
-}
-
-/// The text with spaces for its gender marks, such as `F/H`.
-pub(super) fn without_gender_marks(source: &str) -> String {
-    let blank = |word: &str| {
-        if titles::is_gender_mark(word.trim_end()) { " ".repeat(word.len()) } else { word.to_owned() }
-    };
-    source.split_inclusive(' ').map(blank).collect()
-}
-
 /// Where the titles of a query are.
 pub(super) fn title_spans(source: &str, vocabulary: &Vocabulary) -> Vec<Span> {
-    let plain = without_marks(source);
-    let tokens = lexer::tokens(&plain).unwrap_or_default();
+    let tokens = lexer::unmarked_tokens(source);
     let text = |span: Span| &source[span.at..span.end()];
     let (mut spans, mut at) = (Vec::new(), 0);
-    // With these, words are the name of a credential, or must all be there.
-    let is_bound = tokens
-        .iter()
-        .any(|token| matches!(token.kind, TokenKind::Filter { key: "issuer" | "tier" | "match", .. }));
     while at < tokens.len().min(4 * QUERY_NODES_MAX) {
         let mut run = &tokens[at..at + plain_length(&tokens[at..])];
         let is_operand = at > 0 && matches!(tokens[at - 1].kind, TokenKind::Not | TokenKind::Tilde);
@@ -74,10 +54,9 @@ pub(super) fn title_spans(source: &str, vocabulary: &Vocabulary) -> Vec<Span> {
             }
         }
         if let (Some(first), Some(last), false) = (run.first(), run.last(), is_operand) {
-            let is_job = |span: &Span| {
-                names_job(text(*span), vocabulary) || !is_bound && has_unknown_word(text(*span), vocabulary)
-            };
-            spans.extend(Some(first.span.through(last.span)).filter(is_job));
+            spans.extend(
+                Some(first.span.through(last.span)).filter(|span| names_job(text(*span), vocabulary)),
+            );
         }
     }
     spans
@@ -86,7 +65,7 @@ pub(super) fn title_spans(source: &str, vocabulary: &Vocabulary) -> Vec<Span> {
 /// How many tokens are words, or words in parentheses after a word: `Care Assistant (nights)`.
 fn plain_length(tokens: &[Token<'_>]) -> usize {
     let is_word = |token: &&Token<'_>| match token.kind {
-        TokenKind::Word(word) => !word.ends_with('*'),
+        TokenKind::Word(_) => true,
         TokenKind::Filter { key, value: "", .. } => titles::is_title(key),
         _ => false,
     };
@@ -110,6 +89,7 @@ pub(super) fn names_job(text: &str, vocabulary: &Vocabulary) -> bool {
         return false;
     }
     match vocabulary.meaning(text) {
+        _ if is_product(text, vocabulary) => return false,
         Some(Meaning::Occupation(_) | Meaning::Occupations(_)) => return titles::is_known(text),
         Some(Meaning::Skill(skill)) => return is_rather_title(text, skill, vocabulary),
         Some(Meaning::OneOf(skills)) => {
@@ -126,7 +106,9 @@ pub(super) fn names_job(text: &str, vocabulary: &Vocabulary) -> bool {
         return true;
     }
     let has_product = pieces.iter().any(|(_, skill)| skill.is_some_and(is_proper_name));
-    if has_product && !titles::is_title(&rest) || !vocabulary.about(text).is_empty() {
+    let lists_skill =
+        text.contains([',', ';']) && text.split([',', ';']).any(|item| vocabulary.meaning(item).is_some());
+    if (has_product || lists_skill) && !titles::is_title(&rest) || !vocabulary.about(text).is_empty() {
         return false;
     }
     let reading = titles::read(text, None);
@@ -140,32 +122,28 @@ pub(super) fn names_job(text: &str, vocabulary: &Vocabulary) -> bool {
     (reading.overlap >= least || titles::is_title(text)) && vocabulary.misspelled(text).is_none()
 }
 
-/// Whether several words, which are no name together, include one that means nothing. As an AND they would find nobody.
-fn has_unknown_word(text: &str, vocabulary: &Vocabulary) -> bool {
-    let is_operator = |word: &str| matches!(word, "and" | "or" | "not");
-    text.len() <= TITLE_BYTES_MAX
-        && text.contains(' ')
-        && !text.split(' ').any(is_operator)
-        && vocabulary.meaning(text).is_none()
-        && vocabulary.about(text).is_empty()
-        && !licence::is_credential_name(text)
-        && !unknown_words(text, vocabulary).is_empty()
-        && misspelled(text, vocabulary).is_none()
+/// Whether words name a person at work, rather than only resemble a title: `Team Leader`, but not `Reporting Team`.
+pub(super) fn is_whole_title(text: &str, vocabulary: &Vocabulary) -> bool {
+    names_job(text, vocabulary) && (titles::is_known(text) || titles::has_english_head(text))
 }
 
-/// The words of a title that are in no name of a skill or an occupation, and no slips of one.
-fn unknown_words(title: &str, vocabulary: &Vocabulary) -> Vec<String> {
-    // In `Java Wizard` the second word is not meant to find the skills that have it.
-    let is_capitalised = title.split(' ').all(|word| word.starts_with(char::is_uppercase));
-    let is_unknown = |word: &String| {
-        !lexicon::terms(word).is_empty()
-            && vocabulary.meaning(word).is_none()
-            && (is_capitalised || vocabulary.about(word).is_empty())
-            && phrased(word, vocabulary).is_none()
-            && misspelled(word, vocabulary).is_none()
+/// Whether a title has a product or a seniority, which no occupation's name tells.
+pub(super) fn says_more(title: &str, vocabulary: &Vocabulary) -> bool {
+    pieces(title, vocabulary)
+        .iter()
+        .any(|(word, skill)| skill.map_or_else(|| titles::is_noise(word), is_proper_name))
+}
+
+/// Whether a word is the brand of a product and no English title. `Informatica` is also a job in Italian.
+pub(super) fn is_product(word: &str, vocabulary: &Vocabulary) -> bool {
+    let is_brand = |skill: &&Skill| {
+        skill.kind == Kind::Technology
+            && skill.label.split(' ').next().is_some_and(|first| first.eq_ignore_ascii_case(word))
     };
-    let words = pieces(title, vocabulary).into_iter().filter(|(_, skill)| skill.is_none());
-    words.map(|(word, _)| word).filter(is_unknown).collect()
+    !word.contains(' ')
+        && vocabulary.meaning(word).is_none()
+        && vocabulary.about(word).iter().any(is_brand)
+        && !titles::has_english_head(word)
 }
 
 /// Whether the name of a skill is better known as a job: a chef is a cook before it is a program, but Docker is no docker.
@@ -234,7 +212,7 @@ fn place_in<'t>(title: &'t str, vocabulary: &Vocabulary) -> Option<&'t str> {
 }
 
 /// The occupations that a title means, the skills that it names besides, and its words. `is_typed`: it follows `title:`.
-fn job_of(title: &str, is_typed: bool, vocabulary: &Vocabulary) -> Option<Job> {
+pub(super) fn job_of(title: &str, is_typed: bool, vocabulary: &Vocabulary) -> Option<Job> {
     let pieces = pieces(title, vocabulary);
     let is_known = titles::is_known(title);
     // A Rust developer is no rustproofer.
@@ -289,6 +267,13 @@ fn job_of(title: &str, is_typed: bool, vocabulary: &Vocabulary) -> Option<Job> {
     Job::new(reading.occupations, named.into_iter().map(any_of).collect(), share, words)?.titled(title, None)
 }
 
+/// A title as phrases, one for each part between its punctuation.
+fn quoted(title: &str) -> String {
+    let parts = title.split([',', ';', ':', '(', ')', '|']).flat_map(|part| part.split(" - "));
+    let parts = parts.filter(|part| part.contains(char::is_alphanumeric));
+    parts.map(|part| format!("\"{}\"", part.trim())).collect::<Vec<_>>().join(" ")
+}
+
 impl Parser<'_> {
     /// People who do the work that a title names, or hold a credential of that name.
     pub(super) fn title(&mut self, title: &str, span: Span) -> Result<Expr, QueryError> {
@@ -299,7 +284,7 @@ impl Parser<'_> {
             let hint = "a more common title, or the skills that the job needs";
             return Err(QueryError { kind: QueryErrorKind::UnknownSkill, ..error(span, &found, &[], hint) });
         };
-        let has_levels = matches!(self.peek().map(|token| token.kind), Some(TokenKind::Compare(_)));
+        let has_levels = self.has_levels();
         let is_unrecognised = job.occupations.is_empty();
         let heading = format!(
             "`{}`: {}",
@@ -307,6 +292,7 @@ impl Parser<'_> {
             if is_unrecognised { "no known job title, so any of its words counts; " } else { "" }
         );
         let mut any = vec![self.job(job, &heading, span)?];
+        self.read.exact = Some(quoted(title)).filter(|_| !has_levels);
         if is_unrecognised {
             let is_struck =
                 |word: &str| self.settings.struck.iter().any(|(name, _)| name.eq_ignore_ascii_case(word));
@@ -315,7 +301,7 @@ impl Parser<'_> {
             any.extend(words.filter_map(|term| term.word.parse().ok().map(Expr::Text)));
         }
         if let Some(place) = place_in(title, self.vocabulary) {
-            self.notes.push(format!(
+            self.read.notes.push(format!(
                 "`{}` is not searched for as a place; to search by place, add within:TOWN or region:COUNTRY",
                 shown(place)
             ));
@@ -328,9 +314,17 @@ impl Parser<'_> {
         );
         // Words that only resemble a title may be a label from a classification that this node lacks.
         if !(titles::is_title(title) || has_levels || self.has_filter("issuer") || self.has_filter("tier")) {
-            any.extend(title.parse().ok().map(Expr::Text));
+            any.extend(Words::plain(title).ok().map(Expr::Text));
         }
         Ok(Expr::Or(any))
+    }
+
+    pub(super) fn read_as_job(&mut self, job: &Job) {
+        self.read.take_for(
+            TermKind::Job,
+            job.occupations.iter().map(|(id, _)| id.clone()).collect(),
+            self.vocabulary,
+        );
     }
 
     /// A job with its levels, less what `without:` strikes out. Under a NOT and with `match:exact` nothing similar counts.
@@ -361,6 +355,7 @@ impl Parser<'_> {
         } else {
             job
         };
+        self.read_as_job(&job);
         let levels = self.noted_levels(format!("{heading}{}", job.describe(self.room() > 0, vocabulary)))?;
         Ok(job.expr(levels, self.room(), vocabulary))
     }

@@ -1,21 +1,19 @@
-//! What a name in a query means: a skill, an occupation, what a word is about, or what it was meant to be.
-//!
-//! Nothing becomes something else in silence: each reading leaves a note, and what could be several things is asked back or
-//! taken for any of them.
+//! Which words are one name, and what a name means where it is no strict term: in a table of skills, after `~` or `near:`.
 
-use super::{Parser, error, filter::shown, lexer::Span, unknown};
+use super::{Parser, credentials, error, filter::shown, jobs, lexer::Span, unknown};
 use crate::{
-    extraction::{namesakes, phrased},
+    extraction::phrased,
     limits::QUERY_EXPANSION_MAX,
     linking::occupation_number,
-    query::{Expr, Job, JobWords, QueryError, QueryErrorKind, ROLE, TOPIC, lexer::TokenKind},
+    query::{Expr, Job, JobWords, QueryError, ROLE, TOPIC, TermKind, grammar::TERMS, lexer::TokenKind},
     skill::SkillId,
     titles,
-    vocabulary::{Kind, Meaning, Occupation, Skill, Vocabulary, licence},
+    vocabulary::{Meaning, Occupation, Skill, Vocabulary},
+    wording,
 };
 
 /// Words that one name can have without quotation marks.
-const NAME_WORDS_MAX: usize = 8;
+pub(super) const NAME_WORDS_MAX: usize = 8;
 /// Kinship in thousandths from which on a skill is near another.
 const NEAR_MIN: u32 = 250;
 /// Skills that are taken for near.
@@ -26,74 +24,73 @@ const NAMED_MAX: usize = 4;
 const PREFIX_CHARS_MIN: usize = 2;
 
 impl<'a> Parser<'a> {
-    /// Words side by side: the longest run of them that is one name. Where the first is none by itself, also the longest that was
-    /// meant to be one, or that labels have. Else the first alone.
+    /// Words side by side: the longest run of them that is one name, or was meant to be one. Else the first alone.
     pub(super) fn words(&mut self, first: &str, span: Span) -> Result<Expr, QueryError> {
-        for (name, end, more) in self.runs(first) {
-            if let Some(meaning) = self.vocabulary.meaning(&name) {
-                self.next += more;
-                return self.meant(&name, span.through(end), &meaning);
-            }
-            if let Some(skill) = self.imported_as(&name).filter(|_| !self.are_names(&name)) {
-                self.next += more;
-                return self.everyday(&name, skill);
-            }
-        }
-        let is_unknown = !is_operator(first) && self.vocabulary.meaning(first).is_none();
-        for (name, end, more) in if is_unknown { self.runs(first) } else { Vec::new() } {
-            if let Some(meaning) = misspelled(&name, self.vocabulary) {
-                self.next += more;
-                return self.slipped(&name, span.through(end), &meaning);
-            }
-            let about = self.vocabulary.about(&name);
-            if !about.is_empty() {
-                self.next += more;
-                return self.about(&name, &about);
+        let vocabulary = self.vocabulary;
+        let mut runs = self.runs(first);
+        runs.retain(|(name, ..)| !name.contains('*'));
+        let credential = runs.first().filter(|(name, ..)| credentials::is_name(name, vocabulary));
+        let mut run = credential.or_else(|| runs.iter().find(|(name, ..)| self.is_name(&spelling(name))));
+        if run.is_none() && vocabulary.meaning(first).is_none() {
+            run = runs.iter().find(|(name, ..)| misspelled(name, vocabulary).is_some());
+            let topic = runs.iter().find(|(name, ..)| run.is_none() && !vocabulary.about(name).is_empty());
+            if let Some((name, _, more)) = topic {
+                let after = self.tokens.get(self.next + more).map(|token| token.kind);
+                // Only claims can meet these words, and a claim has them together.
+                let is_one = matches!(after, Some(TokenKind::Compare(_))) || self.asks_for_claims();
+                (run, self.topic) = (topic.filter(|_| is_one), Some((name.clone(), self.next + more)));
             }
         }
-        self.named(first, span)
-    }
-
-    /// The skill that an imported CV with these words claims.
-    fn imported_as(&self, name: &str) -> Option<&'a Skill> {
-        self.vocabulary.ranks_jobs().then(|| phrased(name, self.vocabulary))?
-    }
-
-    /// Whether each word names a product of its own.
-    fn are_names(&self, words: &str) -> bool {
-        words.split(' ').all(|word| matches!(self.vocabulary.meaning(word), Some(Meaning::Skill(skill)) if skill.label.starts_with(char::is_uppercase)))
-    }
-
-    /// The skill of an everyday phrase, and any whose label has its words.
-    fn everyday(&mut self, name: &str, skill: &Skill) -> Result<Expr, QueryError> {
-        let about = self.vocabulary.about(name);
-        if about.iter().any(|other| other.id != skill.id) {
-            return self.about(name, &about);
+        let (name, end, more) = run.cloned().unwrap_or_else(|| (first.to_owned(), span, 0));
+        let is_word =
+            |at: Option<usize>| at.and_then(|at| self.tokens.get(at)).is_some_and(|t| t.kind.is_word());
+        let is_alone =
+            self.is_plain && !is_word(self.next.checked_sub(2)) && !is_word(Some(self.next + more));
+        self.next += more;
+        let span = span.through(end);
+        // The titles of imported classifications are found only here.
+        let occupations = match vocabulary.meaning(&name).filter(|_| is_alone) {
+            Some(Meaning::Occupation(one)) => vec![one],
+            Some(Meaning::Occupations(all)) => all,
+            _ => return self.named(&name, span, false),
+        };
+        match occupations.as_slice() {
+            all if all.iter().all(|one| self.ranks_as_job(one)) => self.any_occupation(&name, span, all),
+            [one] => self.occupation(&name, one),
+            _ => self.named(&name, span, false),
         }
-        self.with_related(vec![skill.id.clone()], format!("`{}`: the skill {}", shown(name), skill.label))
     }
 
-    /// A slip of the pen, which is said.
-    fn slipped(&mut self, name: &str, span: Span, meaning: &Meaning<'_>) -> Result<Expr, QueryError> {
-        self.notes.push(format!(
-            "`{}` is read as a slip of the pen; for the words themselves write text:\"...\"",
-            shown(name)
-        ));
-        self.meant(name, span, meaning)
+    /// Whether several words are one name. `Java developer` is none: both words are asked for, wherever they stand.
+    fn is_name(&self, name: &str) -> bool {
+        let vocabulary = self.vocabulary;
+        let is_product = |word: &str| matches!(vocabulary.meaning(word), Some(Meaning::Skill(skill)) if skill.label.starts_with(char::is_uppercase));
+        match vocabulary.meaning(name) {
+            Some(Meaning::Skill(_) | Meaning::OneOf(_)) => true,
+            _ if !self.settings.reads_jobs => false,
+            Some(_) => self.is_plain || !jobs::says_more(name, vocabulary),
+            None if self.is_other_name(name) => true,
+            None if phrased(name, vocabulary).is_some() => !name.split(' ').all(is_product),
+            None => {
+                titles::ends_in_person(name) && titles::is_known(name) && !jobs::says_more(name, vocabulary)
+            }
+        }
     }
 
-    /// Any skill whose label has the words.
-    fn about(&mut self, name: &str, skills: &[&Skill]) -> Result<Expr, QueryError> {
-        let note = format!("`{}`: no skill has just this name, so any skill about it counts", shown(name));
-        let is_bare = !matches!(self.peek().map(|token| token.kind), Some(TokenKind::Compare(_)))
-            && !self.has_filter("issuer")
-            && !self.has_filter("tier");
-        // A product's short name is also a keyword. Other words would find every label that has them.
-        let is_product =
-            name.contains(char::is_uppercase) || skills.iter().all(|skill| skill.kind == Kind::Technology);
-        let keyword = name.parse().ok().filter(|_| is_bare && is_product && self.room() > 0).map(Expr::Text);
-        let topic = self.topic(name, skills, &note)?;
-        Ok(Expr::Or([topic].into_iter().chain(keyword).collect()))
+    /// Whether only the caller knows it as a skill's name.
+    pub(super) fn is_other_name(&self, name: &str) -> bool {
+        self.vocabulary.meaning(name).is_none() && (self.other_names)(name).is_some()
+    }
+
+    /// A pasted URI without its angle brackets, if the vocabulary has it.
+    pub(super) fn address(&mut self, span: Span) -> Option<Result<Expr, QueryError>> {
+        let text = Some(&self.source[span.at..span.end()]).filter(|text| text.contains("://"))?;
+        let (vocabulary, id) = (self.vocabulary, text.parse::<SkillId>().ok()?);
+        if let Some(occupation) = vocabulary.occupation(&id).filter(|one| self.ranks_as_job(one)) {
+            return Some(self.any_occupation(&occupation.label, span, &[occupation]));
+        }
+        let note = format!("the skill {}", vocabulary.get(&id)?.label);
+        Some(self.skill(vec![id], note))
     }
 
     /// The word with those that follow it, the longest run first, without the word alone: name, last word's place, and how many
@@ -112,91 +109,52 @@ impl<'a> Parser<'a> {
         runs
     }
 
-    /// A word or a phrase by itself.
-    pub(super) fn named(&mut self, name: &str, span: Span) -> Result<Expr, QueryError> {
-        if let Some(meaning) = self.vocabulary.meaning(name) {
-            return self.meant(name, span, &meaning);
+    /// A name or a phrase. In a table of skills, which says nothing of people's words, it is a skill or else text.
+    pub(super) fn named(&mut self, name: &str, span: Span, is_quoted: bool) -> Result<Expr, QueryError> {
+        if self.settings.reads_jobs {
+            return self.strict(name, span, is_quoted);
         }
-        if let Some(beginning) = name.strip_suffix('*') {
-            return self.beginning(beginning, span);
+        match self.vocabulary.meaning(&spelling(name)) {
+            Some(Meaning::Skill(skill)) => {
+                return self
+                    .skill(vec![skill.id.clone()], format!("`{}`: the skill {}", shown(name), skill.label));
+            }
+            Some(Meaning::OneOf(skills)) => {
+                let ids: Vec<SkillId> = skills.iter().map(|skill| skill.id.clone()).collect();
+                return Err(self.ambiguous(name, span, &ids));
+            }
+            _ => {}
         }
-        if let Some(skill) = self.imported_as(name) {
-            return self.everyday(name, skill);
-        }
-        let about = if is_operator(name) { Vec::new() } else { self.vocabulary.about(name) };
-        if !about.is_empty() {
-            return self.about(name, &about);
-        }
-        if !is_operator(name)
-            && let Some(meaning) = misspelled(name, self.vocabulary)
-        {
-            return self.slipped(name, span, &meaning);
+        let found = self.beginning_with(name);
+        if !found.is_empty() {
+            let labels: Vec<String> = found.iter().map(|skill| skill.label.clone()).collect();
+            let note =
+                format!("`{}`: any skill with a word that begins so: {}", shown(name), some_of(&labels));
+            self.cut |= found.len() >= QUERY_EXPANSION_MAX;
+            let head = SkillId::known(format!("{TOPIC}{}", slug(name.trim_end_matches('*'))));
+            let ids = found.iter().take(QUERY_EXPANSION_MAX - 1).map(|skill| skill.id.clone());
+            return self.skill(std::iter::once(head).chain(ids).collect(), note);
         }
         let nearest = self.vocabulary.similar(name);
-        if matches!(self.peek().map(|t| t.kind), Some(TokenKind::Compare(_))) {
+        if self.has_levels() {
             return Err(unknown(name, span, nearest));
         }
         let words = name
             .parse()
-            .map_err(|e| error(span, &format!("{e}"), &super::TERMS, "AND, OR and NOT are the operators"))?;
-        self.notes.push(match name {
-            "and" | "or" | "not" => {
-                format!("`{name}` is matched as a word; the operator is written {}", name.to_uppercase())
-            }
-            _ if nearest.is_empty() => format!("`{}`: no known skill, so matched as text", shown(name)),
-            _ => format!(
-                "`{}`: no known skill, so matched as text; similar: {}",
-                shown(name),
-                nearest.join(", ")
-            ),
-        });
+            .map_err(|e| error(span, &format!("{e}"), &TERMS, "AND, OR and NOT are the operators"))?;
+        let similar =
+            if nearest.is_empty() { String::new() } else { format!("; similar: {}", nearest.join(", ")) };
+        self.read.kind = TermKind::Words;
+        self.read.notes.push(format!("`{}`: no known skill, so matched as text{similar}", shown(name)));
         Ok(Expr::Text(words))
     }
 
-    fn meant(&mut self, name: &str, span: Span, meaning: &Meaning<'_>) -> Result<Expr, QueryError> {
-        match meaning {
-            Meaning::Skill(skill) if licence::is_exact(&skill.id) => self.holders(name, &skill.id),
-            Meaning::Skill(skill) => {
-                let mut note = format!("`{}`: the skill {}", shown(name), skill.label);
-                let mut any_of = vec![skill.id.clone()];
-                if let Some(other) =
-                    self.imported_as(name).filter(|other| other.id != skill.id && self.room() > 0)
-                {
-                    note = format!("{note}, or {}", other.label);
-                    any_of.push(other.id.clone());
-                }
-                for other in namesakes(&skill.id, self.vocabulary).into_iter().filter(|_| self.room() > 0) {
-                    note = format!("{note}, or {}", self.vocabulary.label(&other));
-                    any_of.push(other);
-                }
-                self.with_related(any_of, note).and_then(|skill| self.or_certificate(name, skill))
-            }
-            // A table without occupations does not say what belongs together.
-            Meaning::OneOf(skills) if self.vocabulary.occupations().is_empty() => {
-                let ids: Vec<SkillId> = skills.iter().map(|skill| skill.id.clone()).collect();
-                Err(self.ambiguous(name, span, &ids))
-            }
-            Meaning::OneOf(skills) => {
-                let note = format!("`{}`: another name of several skills, any of which counts", shown(name));
-                self.topic(name, skills, &note)
-            }
-            Meaning::Occupation(occupation) if self.ranks_as_job(occupation) => {
-                self.any_occupation(name, span, &[occupation])
-            }
-            Meaning::Occupations(all) if all.iter().all(|one| self.ranks_as_job(one)) => {
-                self.any_occupation(name, span, all)
-            }
-            Meaning::Occupation(occupation) => self.occupation(name, occupation),
-            Meaning::Occupations(occupations) => {
-                let choices = occupations.iter().take(Vocabulary::NEAREST_MAX);
-                let found = format!("`{}` is the name of {} occupations", shown(name), occupations.len());
-                Err(QueryError {
-                    kind: QueryErrorKind::AmbiguousSkill,
-                    expected: choices.map(|occupation| format!("\"{}\"", occupation.label)).collect(),
-                    ..error(span, &found, &[], "one of these")
-                })
-            }
-        }
+    /// For `kube*`, the skills that have a word which begins so.
+    pub(super) fn beginning_with(&self, starred: &str) -> Vec<&'a Skill> {
+        let is_beginning =
+            |start: &&str| start.chars().count() >= PREFIX_CHARS_MIN && !start.contains(['*', ' ']);
+        let start = starred.strip_suffix('*').filter(is_beginning);
+        start.map(|start| self.vocabulary.beginning_with(start)).unwrap_or_default()
     }
 
     /// Occupations of imported classifications have no embedding, and are asked for by their skills.
@@ -221,31 +179,25 @@ impl<'a> Parser<'a> {
         self.job(job, &format!("`{}`: ", shown(name)), span)
     }
 
+    /// The skills that can stand in for one, the closest first. An exclusion and `match:exact` have none.
+    pub(super) fn related(&self, asked: &SkillId) -> Vec<SkillId> {
+        let related = if self.room() > 0 { self.vocabulary.counting_for(asked) } else { Vec::new() };
+        related.into_iter().filter(|(_, relation)| relation.is_substitute()).map(|(id, _)| id).collect()
+    }
+
     /// Skills, and those that count for the first of them.
     pub(super) fn with_related(
         &mut self,
         mut any_of: Vec<SkillId>,
         mut note: String,
     ) -> Result<Expr, QueryError> {
-        let vocabulary = self.vocabulary;
-        let room = (self.room() / 4).min(QUERY_EXPANSION_MAX.saturating_sub(any_of.len()));
-        let related = any_of.first().filter(|_| room > 0).map(|asked| vocabulary.counting_for(asked));
-        let related = related
-            .into_iter()
-            .flatten()
-            .filter(|(id, relation)| relation.is_substitute() && !any_of.contains(id));
-        let related: Vec<SkillId> = related.map(|(id, _)| id).collect();
+        let mut related = any_of.first().map(|asked| self.related(asked)).unwrap_or_default();
+        related.retain(|id| !any_of.contains(id));
+        related.truncate((self.room() / 4).min(QUERY_EXPANSION_MAX.saturating_sub(any_of.len())));
         if let Some(first) = related.first() {
-            let (count, such) = (related.len(), vocabulary.label(first));
-            note += &match count {
-                1 => format!(" (or, for less, {such})"),
-                _ if count > room => {
-                    format!(" (or, for less, the closest {room} of {count} related skills, such as {such})")
-                }
-                _ => format!(" (or, for less, {count} related skills such as {such})"),
-            };
+            note += &format!(" (or, for less, {} and the like)", self.vocabulary.label(first));
         }
-        any_of.extend(related.into_iter().take(room));
+        any_of.extend(related);
         self.skill(any_of, note)
     }
 
@@ -270,23 +222,6 @@ impl<'a> Parser<'a> {
         self.skill(std::iter::once(occupation.id.clone()).chain(ids).collect(), note)
     }
 
-    /// Any of several skills, none above the others.
-    fn topic(&mut self, name: &str, skills: &[&Skill], note: &str) -> Result<Expr, QueryError> {
-        let imported = self.imported_as(name);
-        let others = skills.iter().copied().filter(|skill| imported.is_none_or(|first| first.id != skill.id));
-        let skills: Vec<&Skill> = imported.into_iter().chain(others).collect();
-        let labels: Vec<&str> = skills.iter().take(NAMED_MAX).map(|skill| skill.label.as_str()).collect();
-        let more = match skills.len().saturating_sub(NAMED_MAX) {
-            0 => String::new(),
-            more => format!(" and {more} more"),
-        };
-        self.cut |= skills.len() >= QUERY_EXPANSION_MAX;
-        let note = format!("{note}: {}{more}", labels.join(", "));
-        let head = SkillId::known(format!("{TOPIC}{}", slug(name)));
-        let ids = skills.iter().take(QUERY_EXPANSION_MAX - 1).map(|skill| skill.id.clone());
-        self.skill(std::iter::once(head).chain(ids).collect(), note)
-    }
-
     /// What a list of URIs asks for.
     pub(super) fn listed(&self, ids: &[SkillId]) -> String {
         let labels = |ids: &[SkillId]| {
@@ -304,22 +239,6 @@ impl<'a> Parser<'a> {
             }
             more => format!("one of {} skills", more.len()),
         }
-    }
-
-    /// `kube*`: skills that have a word which begins so.
-    fn beginning(&mut self, beginning: &str, span: Span) -> Result<Expr, QueryError> {
-        let found = if beginning.chars().count() < PREFIX_CHARS_MIN {
-            Vec::new()
-        } else {
-            self.vocabulary.beginning_with(beginning)
-        };
-        if found.is_empty() {
-            let found = format!("no skill has a word that begins with `{}`", shown(beginning));
-            let hint = "two letters or more of a skill's name, and *";
-            return Err(QueryError { kind: QueryErrorKind::UnknownSkill, ..error(span, &found, &[], hint) });
-        }
-        let note = format!("`{}*`: any skill with a word that begins so", shown(beginning));
-        self.topic(beginning, &found, &note)
     }
 
     /// `near:skill`: the skill, those below it, and those that the same occupations need.
@@ -358,9 +277,24 @@ pub(super) fn misspelled<'v>(name: &str, vocabulary: &'v Vocabulary) -> Option<M
     (!name.split(' ').any(is_code)).then(|| vocabulary.misspelled(name))?
 }
 
-/// Whether a word would be an operator in capitals.
-fn is_operator(word: &str) -> bool {
-    matches!(word, "and" | "or" | "not")
+/// A name as tables spell it: `health & safety`, `R & D` and `Kafka.` are `health and safety`, `R&D` and `Kafka`.
+pub(super) fn spelling(name: &str) -> String {
+    let name = name.split_whitespace().collect::<Vec<_>>().join(" ");
+    let name = name.strip_suffix('.').filter(|rest| !rest.contains('.')).unwrap_or(&name);
+    name.replace(" & ", if wording::words(name).count() == 1 { "&" } else { " and " })
+}
+
+/// A label without what follows it in parentheses.
+pub(super) fn unqualified(label: &str) -> &str {
+    label.split_once(" (").map_or(label, |(name, _)| name)
+}
+
+/// The first few of some names, for a note.
+pub(super) fn some_of(names: &[String]) -> String {
+    match names.split_at(names.len().min(NAMED_MAX)) {
+        (all, []) => all.join(", "),
+        (first, more) => format!("{} and {} more", first.join(", "), more.len()),
+    }
 }
 
 /// A name as the last part of a URI.

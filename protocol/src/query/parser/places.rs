@@ -1,6 +1,6 @@
 //! Places in the text of a query: `within:"Bremen + 30 km"`, and a town at the end of plain words, with or without a distance.
 
-use super::{Parser, error, filter::shown, jobs};
+use super::{Parser, error, filter::shown};
 use crate::{
     limits::QUERY_NODES_MAX,
     place::{self, Distance, Lookup, Radius, Town, Within},
@@ -31,8 +31,11 @@ const CITIES: &str = "Accra|Austin|Bologna|Boston|Bradford|Graz|Hagen|Hamm|Londo
 
 /// The places of a query as tokens, and its text with spaces for them, so that no job title includes one.
 pub(super) fn take<'s>(source: &'s str, vocabulary: &Vocabulary) -> (Vec<Token<'s>>, String) {
-    let plain = jobs::without_marks(source);
-    let mut tokens = lexer::tokens(&plain).unwrap_or_default();
+    let mut tokens = lexer::unmarked_tokens(source);
+    // Other words that spell an operator may belong to a place: `Brighton and Hove + 10 miles`.
+    for token in tokens.iter_mut().filter(|token| token.kind.spelled() == Some(TokenKind::Not)) {
+        token.kind = TokenKind::Not;
+    }
     if tokens.len() > 4 * QUERY_NODES_MAX {
         tokens.clear();
     }
@@ -205,7 +208,7 @@ impl Parser<'_> {
                 ));
             }
         };
-        self.notes.push(format!(
+        self.read.notes.push(format!(
             "lives within about {distance} of {town}; people who publish no area are left out"
         ));
         Ok(Expr::Within(Within::new(town, distance.km)))

@@ -1,4 +1,4 @@
-//! Terms that change how the rest of a query is read, wherever they stand: `match:exact` and `without:NAME`.
+//! Terms that change how the rest of a query is read, wherever they stand: `match:` and `without:NAME`.
 
 use super::error;
 use crate::{
@@ -14,6 +14,8 @@ pub(super) struct Settings<'a> {
     pub reads_jobs: bool,
     /// Whether related skills and similar occupations are left out.
     pub is_exact: bool,
+    /// Whether own words are left out too.
+    pub are_claims_only: bool,
     /// Occupations and skills to strike out of every job.
     pub struck: Vec<(&'a str, Span)>,
 }
@@ -21,15 +23,26 @@ pub(super) struct Settings<'a> {
 impl<'a> Settings<'a> {
     /// Takes these terms out of `tokens`.
     pub fn take(tokens: &mut Vec<Token<'a>>, vocabulary: &Vocabulary) -> Result<Self, QueryError> {
-        let mut settings =
-            Settings { reads_jobs: vocabulary.ranks_jobs(), is_exact: false, struck: Vec::new() };
+        let mut settings = Settings {
+            reads_jobs: vocabulary.ranks_jobs(),
+            is_exact: false,
+            are_claims_only: false,
+            struck: Vec::new(),
+        };
         for token in std::mem::take(tokens) {
             match token.kind {
                 TokenKind::Filter { key, value, value_span } if key.eq_ignore_ascii_case("match") => {
-                    if !value.eq_ignore_ascii_case("exact") {
-                        return Err(error(value_span, "an unknown way to match", &["exact"], "match:exact"));
+                    let is_claims = value.eq_ignore_ascii_case("claims");
+                    if !is_claims && !value.eq_ignore_ascii_case("exact") {
+                        return Err(error(
+                            value_span,
+                            "an unknown way to match",
+                            &["exact", "claims"],
+                            "match:exact",
+                        ));
                     }
                     settings.is_exact = true;
+                    settings.are_claims_only |= is_claims;
                 }
                 TokenKind::Filter { key, value, value_span } if key.eq_ignore_ascii_case("without") => {
                     settings.struck.push((value, value_span));

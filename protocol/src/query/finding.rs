@@ -1,0 +1,153 @@
+//! Which terms of a query a person meets, and how.
+//!
+//! Specification: `spec/query.md`, "Strict terms".
+
+use serde::{Deserialize, Serialize};
+
+use super::{Expr, Profile, Query, SkillTerm, StrictTerm, matching::Scope};
+use crate::{
+    skill::{Level, SkillId},
+    vocabulary::{Vocabulary, licence},
+};
+
+/// How a person whom a query finds meets it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Finding {
+    /// False for somebody who is found only through a claim near a term. How near a job is, its band says.
+    pub is_match: bool,
+    /// The words and skills that are asked for, in order; no jobs, filters or exclusions.
+    pub terms: Vec<TermMet>,
+}
+
+/// One term, and what meets it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct TermMet {
+    /// Its words in lower case, or the name of the skill that it asks for.
+    pub term: String,
+    /// `None` if the person has nothing for it.
+    pub by: Option<MetBy>,
+}
+
+/// What a person has for a term.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "kind", rename_all = "snake_case")]
+pub enum MetBy {
+    /// A claim of which the term is a name.
+    Claim {
+        /// What is claimed.
+        skill: SkillId,
+        /// Its name.
+        label: String,
+    },
+    /// Own words.
+    Words {
+        /// The title, keyword or term that has them.
+        text: String,
+    },
+    /// Own words that name a licence, which the person does not claim.
+    UnstatedLicence {
+        /// The title, keyword or term that has them.
+        text: String,
+    },
+    /// A related skill or a similar occupation. It does not meet the term.
+    Related {
+        /// What is claimed.
+        skill: SkillId,
+        /// Its name.
+        label: String,
+    },
+}
+
+impl Finding {
+    /// How many of the terms are met.
+    pub fn met(&self) -> usize {
+        self.terms.iter().filter(|term| !matches!(term.by, None | Some(MetBy::Related { .. }))).count()
+    }
+}
+
+impl Query {
+    /// Which terms the person meets, and how.
+    pub fn finding(&self, profile: &Profile<'_>, vocabulary: &Vocabulary) -> Finding {
+        let mut finder = Finder { profile, vocabulary, terms: Vec::new() };
+        finder.add(&self.0, &Scope::default());
+        let is_near = finder.terms.iter().any(|term| matches!(term.by, Some(MetBy::Related { .. })));
+        let is_match = if is_near { self.without_near().matches(profile) } else { self.matches(profile) };
+        Finding { is_match, terms: finder.terms }
+    }
+}
+
+struct Finder<'a> {
+    profile: &'a Profile<'a>,
+    vocabulary: &'a Vocabulary,
+    terms: Vec<TermMet>,
+}
+
+impl Finder<'_> {
+    fn add<'q>(&mut self, expr: &'q Expr, scope: &Scope<'q>) {
+        let (term, by) = match expr {
+            Expr::And(parts) => {
+                let scope = scope.narrowed_by(parts);
+                return parts.iter().for_each(|part| self.add(part, &scope));
+            }
+            // What stands beside a job here is another reading of its title.
+            Expr::Or(parts) => {
+                let has_job = parts.iter().any(|part| matches!(part, Expr::Job(_)));
+                let parts = parts.iter().filter(|part| !has_job || part.has_strict_term());
+                return parts.for_each(|part| self.add(part, scope));
+            }
+            Expr::Term(term) => {
+                let name = term.words().first().map(ToString::to_string);
+                (name.unwrap_or_else(|| self.name(term.named())), self.strict(term, scope))
+            }
+            Expr::Skill(term) if !term.is_collection() => {
+                let SkillTerm { any_of, min, max } = term;
+                let ids = &any_of[usize::from(term.is_topic())..];
+                let claim = self.claim(ids, (*min, *max), scope);
+                (self.name(any_of), claim.map(|(skill, label)| MetBy::Claim { skill, label }))
+            }
+            Expr::Text(words) => {
+                let texts = &self.profile.texts;
+                (words.to_string(), texts.has(words).then(|| MetBy::Words { text: texts.quote(words) }))
+            }
+            _ => return,
+        };
+        let met = TermMet { term, by };
+        if !self.terms.contains(&met) {
+            self.terms.push(met);
+        }
+    }
+
+    fn strict(&self, term: &StrictTerm, scope: &Scope<'_>) -> Option<MetBy> {
+        if let Some((skill, label)) = self.claim(term.named(), term.levels(), scope) {
+            return Some(MetBy::Claim { skill, label });
+        }
+        let texts = &self.profile.texts;
+        if let Some(words) = term.words().iter().find(|words| texts.has_own(words)) {
+            let text = texts.quote(words);
+            let is_licence = |id: &SkillId| licence::is_exact(id) && !licence::is_named_credential(id);
+            return Some(match term.named().first().is_some_and(is_licence) {
+                true => MetBy::UnstatedLicence { text },
+                false => MetBy::Words { text },
+            });
+        }
+        self.claim(term.near(), term.levels(), scope).map(|(skill, label)| MetBy::Related { skill, label })
+    }
+
+    /// The first of `ids` of which a claim counts, with its name.
+    fn claim(
+        &self,
+        ids: &[SkillId],
+        (min, max): (Level, Level),
+        scope: &Scope<'_>,
+    ) -> Option<(SkillId, String)> {
+        let claims = &self.profile.claims;
+        let id = ids.iter().find(|id| {
+            claims.iter().any(|c| c.skill == *id && Level::is_within(c.level, min, max) && scope.admits(c))
+        })?;
+        Some((id.clone(), self.vocabulary.display_name(id).into_owned()))
+    }
+
+    fn name(&self, ids: &[SkillId]) -> String {
+        ids.first().map(|id| self.vocabulary.display_name(id).into_owned()).unwrap_or_default()
+    }
+}
