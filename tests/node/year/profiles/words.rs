@@ -1,7 +1,7 @@
 //! The words of a member's CV reach those whom she chose, and name nothing that she hides.
 
 use knackmesh::Client;
-use knackmesh_node::api::{hub::Renew, publication::SetWordList};
+use knackmesh_node::api::publication::SetWordList;
 use serde_json::json;
 
 use super::*;
@@ -30,7 +30,7 @@ fn words_are_published_by_her_press_for_employers_and_by_her_tick_for_everybody(
     let published = || lacking(&ada.status()["published"]);
     let renew = || {
         let client = Client::open(ada.home()).expect("a home");
-        assert!(world::block_on(client.call(Renew {})).expect("renewed"));
+        assert!(world::block_on(client.publication().renew()).expect("renewed"));
     };
     keep_words(&ada);
     renew();
