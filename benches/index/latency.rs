@@ -10,11 +10,12 @@ use knackmesh_protocol::{
     limits::SEARCH_LEADS_MAX,
     query::{Expr, Query},
     skill::Level,
+    wording::Key,
 };
 use tantivy::{
-    Index, Searcher,
+    Index, Searcher, Term,
     collector::{Count, TopDocs},
-    query::{BooleanQuery, ConstScoreQuery, PhraseQuery, Query as Search, TermQuery},
+    query::{BooleanQuery, ConstScoreQuery, Query as Search, TermQuery},
     schema::IndexRecordOption,
 };
 
@@ -135,10 +136,15 @@ impl Raw {
                     BooleanQuery::union(within.areas().map(|area| term(self.fields.area(area))).collect());
                 Some(Box::new(ConstScoreQuery::new(Box::new(areas), 0.0)))
             }
-            Expr::Text(words) => match self.fields.words(words).as_slice() {
-                [word] => Some(term(word.clone())),
-                words => Some(Box::new(PhraseQuery::new(words.to_vec()))),
-            },
+            Expr::Text(words) => {
+                let either = |key: &Key| {
+                    let key = key.prefix();
+                    let terms = [self.fields.own, self.fields.labels]
+                        .map(|of| Term::from_field_text(of.of(key), key));
+                    Box::new(BooleanQuery::union(terms.map(term).into())) as Box<dyn Search>
+                };
+                Some(Box::new(BooleanQuery::intersection(words.keys().iter().map(either).collect())))
+            }
             _ => None,
         }
     }

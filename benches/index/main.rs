@@ -1,9 +1,10 @@
 //! What the index costs: throughput and latency by kind of query, each against raw tantivy.
 //!
-//! `cargo bench --bench index [-- SUMMARIES] [occupations] [backed=PERCENT] [only=KIND] [keep=DIR]`
+//! `cargo bench --bench index [-- SUMMARIES] [occupations | words] [backed=PERCENT] [only=KIND] [keep=DIR]`
 //!
 //! - With `occupations`, people state some of ESCO's 3,007 occupations, their skills and a town, and queries ask for
 //!   these. Without, 508 skills are drawn one by one.
+//! - With `words`, these people also have word lists, and strict searches are compared with those among a tenth of them.
 //! - `backed` is the share of claims that an issuer backs; 60 by default.
 //! - `keep` leaves the index in a folder, and a later run with it measures queries alone.
 //!
@@ -19,6 +20,7 @@ mod population;
 #[allow(dead_code)]
 #[path = "../../src/index/schema.rs"]
 mod schema;
+mod strict;
 
 use std::{
     fs,
@@ -44,7 +46,8 @@ const UNCOMMITTED: usize = 500;
 fn main() {
     let option = |name: &str| std::env::args().find_map(|a| Some(a.strip_prefix(name)?.to_owned()));
     let summaries = std::env::args().skip(1).find_map(|a| a.parse().ok()).unwrap_or(SUMMARIES);
-    let by_occupation = std::env::args().any(|a| a == "occupations");
+    let has_words = std::env::args().any(|a| a == "words");
+    let by_occupation = has_words || std::env::args().any(|a| a == "occupations");
     let backed = option("backed=").map_or(60, |percent| percent.parse().unwrap());
     let vocabulary = Arc::new(if by_occupation { Vocabulary::standard() } else { Vocabulary::sample() });
     let mut population = Population::new(&vocabulary, backed);
@@ -54,6 +57,9 @@ fn main() {
     );
     let temporary = tempfile::tempdir().unwrap();
     let dir = option("keep=").map_or(temporary.path().to_owned(), Into::into);
+    if has_words {
+        return strict::measure(&dir, summaries, &mut population, &option("only=").unwrap_or_default());
+    }
     if SummaryIndex::open(&dir, vocabulary.clone()).unwrap().summaries() == 0 {
         if option("only=").is_none() {
             let some: Vec<Summary> = (0..RAW.min(summaries)).map(|_| population.summary()).collect();
@@ -61,10 +67,10 @@ fn main() {
         }
         fill(&dir, summaries, &mut population);
     }
-    let size: u64 = fs::read_dir(&dir).unwrap().map(|e| e.unwrap().metadata().unwrap().len()).sum();
+    let size = megabytes(&dir);
     let start = Instant::now();
     let mut index = SummaryIndex::open(&dir, vocabulary).unwrap();
-    println!("  size                        {:>9.1} MB", size as f64 / 1e6);
+    println!("  size                        {size:>9.1} MB");
     println!("  opened, checksums compared  {:>9.1} ms", start.elapsed().as_secs_f64() * 1e3);
     for view in views(summaries).skip(1).step_by(summaries.div_ceil(UNCOMMITTED)) {
         index.put(&population.of_view(view), index.serial() + 1).unwrap();
@@ -74,6 +80,10 @@ fn main() {
 
 fn views(count: usize) -> impl Iterator<Item = PublicKey> {
     (0..count).map(|n| PublicKey::from_bytes(knackmesh_protocol::id::Id::of(&n.to_le_bytes()).0))
+}
+
+fn megabytes(dir: &Path) -> f64 {
+    fs::read_dir(dir).unwrap().map(|e| e.unwrap().metadata().unwrap().len()).sum::<u64>() as f64 / 1e6
 }
 
 fn now() -> Timestamp {
@@ -95,8 +105,7 @@ fn throughput(summaries: &[Summary], vocabulary: &Arc<Vocabulary>) {
         let fields = schema::Fields::new();
         let settings =
             IndexSettings { docstore_compress_dedicated_thread: false, ..IndexSettings::default() };
-        let mut index = Index::create(RamDirectory::create(), fields.schema.clone(), settings).unwrap();
-        index.set_tokenizers(schema::Fields::tokenizers());
+        let index = Index::create(RamDirectory::create(), fields.schema.clone(), settings).unwrap();
         let options = IndexWriterOptions::builder().num_worker_threads(1).num_merge_threads(1).build();
         let mut writer = index.writer_with_options(options).unwrap();
         let documents: Vec<_> = summaries.iter().map(|s| fields.document(s, None, vocabulary)).collect();
@@ -166,7 +175,11 @@ fn fill(dir: &Path, summaries: usize, population: &mut Population) {
     );
     commits("one put and its commit", &mut index, population);
     assert_eq!(index.summaries(), summaries + COMMITS);
-    // A node is not filled in one go, so its merges keep up. One that runs writes to the folder.
+    wait_for_merges(dir);
+}
+
+/// A node is not filled in one go, so its merges keep up. One that runs writes to the folder.
+fn wait_for_merges(dir: &Path) {
     let written =
         || fs::read_dir(dir).unwrap().filter_map(|e| e.ok()?.metadata().ok()?.modified().ok()).max();
     let mut last = None;

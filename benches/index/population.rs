@@ -3,19 +3,21 @@
 use std::{collections::BTreeMap, sync::Arc};
 
 use knackmesh_protocol::{
-    consent::Present,
+    consent::{Consent, Present},
     former::Format2,
     id::{Id, NodeId},
-    key::{Did, PublicKey},
+    key::{Did, PublicKey, SecretKey},
     limits::{LEASE_DEFAULT_MS, QUERY_EXPANSION_MAX, SUMMARY_BYTES_MAX},
     place::{Town, Within},
     query::{Expr, Job, Query, SkillTerm, parse},
+    signed::Signed,
     skill::{Level, SkillId, Tier},
-    summary::{Backing, Month, Reach, Summary, Terms},
+    summary::{Backing, Content, Month, Reach, Summary, Terms},
     terms::WorkMode,
     time::Day,
     vocabulary::Vocabulary,
     wire,
+    wording::WordList,
 };
 
 use super::{
@@ -30,7 +32,7 @@ const COMMON: usize = 200;
 const TOWNS: usize = 300;
 
 /// SplitMix64 (Steele, Lea, Flood 2014).
-struct Random(u64);
+pub struct Random(pub u64);
 
 impl Random {
     fn next(&mut self) -> u64 {
@@ -40,8 +42,13 @@ impl Random {
         n ^ n >> 31
     }
 
-    fn below(&mut self, n: usize) -> usize {
+    pub fn below(&mut self, n: usize) -> usize {
         (self.next() % n as u64) as usize
+    }
+
+    /// From 0 to below 1.
+    pub fn fraction(&mut self) -> f64 {
+        (self.next() >> 11) as f64 / (1u64 << 53) as f64
     }
 }
 
@@ -62,7 +69,7 @@ impl Zipf {
     }
 
     fn draw(&self, random: &mut Random) -> usize {
-        let at = (random.next() >> 11) as f64 / (1u64 << 53) as f64 * self.0[self.0.len() - 1];
+        let at = random.fraction() * self.0[self.0.len() - 1];
         self.0.partition_point(|sum| *sum <= at)
     }
 }
@@ -166,6 +173,18 @@ impl Population {
             consent: Id([0; 32]),
         };
         wire::decode(&wire::encode(&draft), SUMMARY_BYTES_MAX).unwrap()
+    }
+
+    /// A person with the list of words that `list` makes from the labels of her claims.
+    pub fn with_words(&mut self, number: usize, list: impl FnOnce(&[&str]) -> WordList) -> Summary {
+        let content: Content = wire::decode(&wire::encode(&self.content()), SUMMARY_BYTES_MAX).unwrap();
+        let list =
+            list(&Vec::from_iter(content.claims().iter().map(|claim| self.vocabulary.label(claim.skill()))));
+        let key = SecretKey::from_seed(Id::of(&number.to_le_bytes()).0);
+        let content = content.with_word_list(list);
+        let consent = Consent::give(key.public(), content, Present::Ask, now(), LEASE_DEFAULT_MS).unwrap();
+        Summary::new(&Signed::sign(consent, &key), 1, Reach::Direct(NodeId::of(&key.public())), now())
+            .unwrap()
     }
 
     fn content(&mut self) -> ContentDraft {
@@ -285,7 +304,7 @@ impl Population {
     pub fn occupation(&mut self) -> String {
         loop {
             self.change_occupation();
-            let name = format!("\"{}\"", self.vocabulary.occupations()[self.order[self.at_hand]].label);
+            let name = format!("title:\"{}\"", self.vocabulary.occupations()[self.order[self.at_hand]].label);
             // A few are also the name of a skill.
             if self.parsed(&name).skills().iter().any(|id| id.is_occupation()) {
                 return name;
@@ -326,6 +345,13 @@ impl Population {
                     .unwrap();
             }
         }
+    }
+
+    /// The label of a skill, as often as people claim it.
+    pub fn name_of_skill(&mut self) -> String {
+        self.change_occupation();
+        let skill = if self.random.below(8) == 0 { self.common_skill() } else { self.skill() };
+        self.vocabulary.label(&skill).to_owned()
     }
 
     /// Consecutive words of a skill's label.

@@ -1,31 +1,8 @@
-//! The best matches of a query, with exact scores for as few as possible.
-//!
-//! Every match comes with a ceiling of its score. Matches wait in a batch, of which the highest ceilings are scored first,
-//! until the next one is below the worst of the best. The result is that of scoring everybody.
+//! The best matches of a query so far. A match is scored only if its ceiling lets it be among them.
 
-use std::{cmp::Reverse, collections::BinaryHeap};
+use std::{cell::OnceCell, cmp::Reverse, collections::BinaryHeap};
 
-use knackmesh_protocol::key::PublicKey;
-
-use super::schema::prefix_of;
-
-/// Matches that wait at least. Each batch raises the floor for the next.
-const BATCH: usize = if cfg!(test) { 8 } else { 1024 };
-
-/// An order of equals, by a keyed hash of the view, so that no one is always last.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Shuffle(pub(super) u64);
-
-impl Shuffle {
-    /// Where a view stands among its equals: before those with more.
-    pub fn place(self, view: &PublicKey) -> u64 {
-        self.of(prefix_of(view))
-    }
-
-    fn of(self, prefix: u64) -> u64 {
-        mixed(prefix ^ self.0)
-    }
-}
+use super::Shuffle;
 
 /// A document that matches.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -34,18 +11,17 @@ pub(super) struct Match {
     pub ceiling: u32,
     pub segment: u32,
     pub document: u32,
-    /// Which of the query's phrases it has, a bit each.
-    pub texts: u64,
 }
 
 /// The best documents so far.
 pub(super) struct Best {
     limit: usize,
     shuffle: Shuffle,
-    waiting: Vec<Match>,
+    lots: OnceCell<Vec<(u64, u8)>>,
     /// The worst on top.
     entries: BinaryHeap<Entry>,
-    floor: u64,
+    /// The score and the place of the worst, once there are `limit` of them.
+    worst: (Reverse<u64>, u64),
 }
 
 /// By score, then by the shuffle, then by segment and document.
@@ -54,50 +30,48 @@ type Entry = (Reverse<u64>, u64, u32, u32);
 impl Best {
     /// Keeps at most `limit` of them.
     pub fn new(limit: usize, shuffle: Shuffle) -> Self {
-        Best { limit, shuffle, waiting: Vec::new(), entries: BinaryHeap::new(), floor: 0 }
+        Best {
+            limit,
+            shuffle,
+            lots: OnceCell::new(),
+            entries: BinaryHeap::new(),
+            worst: (Reverse(0), u64::MAX),
+        }
     }
 
     pub fn limit(&self) -> usize {
         self.limit
     }
 
+    pub fn shuffle(&self) -> Shuffle {
+        self.shuffle
+    }
+
+    /// The lot whose turn it is: see [`Shuffle::lots`].
+    pub fn lot(&self, turn: usize) -> Option<(u64, u8)> {
+        self.lots.get_or_init(|| self.shuffle.lots()).get(turn).copied()
+    }
+
     /// A score below this cannot be among the best.
     #[inline]
     pub fn floor(&self) -> u64 {
-        self.floor
+        self.worst.0.0
     }
 
-    pub fn offer(&mut self, found: Match) {
-        self.waiting.push(found);
+    /// Whether somebody with this score and this place among equals can be among the best.
+    pub fn may_take(&self, points: u64, place: u64) -> bool {
+        (Reverse(points), place) <= self.worst
     }
 
-    /// Whether enough matches wait for [`Best::settle`].
-    pub fn is_due(&self) -> bool {
-        self.waiting.len() >= BATCH.max(8 * self.limit)
-    }
-
-    /// Scores those that wait, as far as they can be among the best. `score` is told the floor, and gives the score with
-    /// the first bytes of the view, or `None` below the floor.
-    pub fn settle(
-        &mut self,
-        mut score: impl FnMut(Match, u64) -> tantivy::Result<Option<(u64, u64)>>,
-    ) -> tantivy::Result<()> {
-        let mut waiting = BinaryHeap::from(std::mem::take(&mut self.waiting));
-        while let Some(next) = waiting.pop().filter(|next| u64::from(next.ceiling) >= self.floor) {
-            let Some((points, prefix)) = score(next, self.floor)? else { continue };
-            self.entries.push((Reverse(points), self.shuffle.of(prefix), next.segment, next.document));
-            if self.entries.len() > self.limit {
-                self.entries.pop();
-            }
-            if let Some((Reverse(worst), ..)) =
-                self.entries.peek().filter(|_| self.entries.len() == self.limit)
-            {
-                self.floor = *worst;
-            }
+    /// Takes a match with its score and the first bytes of its view.
+    pub fn add(&mut self, found: Match, points: u64, prefix: u64) {
+        self.entries.push((Reverse(points), self.shuffle.of(prefix), found.segment, found.document));
+        if self.entries.len() > self.limit {
+            self.entries.pop();
         }
-        waiting.clear();
-        self.waiting = waiting.into_vec();
-        Ok(())
+        if let Some((points, place, ..)) = self.entries.peek().filter(|_| self.entries.len() == self.limit) {
+            self.worst = (*points, *place);
+        }
     }
 
     /// Segment, document and score of each, best first.
@@ -107,11 +81,4 @@ impl Best {
             .into_iter()
             .map(|(Reverse(points), _, segment, document)| (segment, document, points))
     }
-}
-
-/// The finaliser of SplitMix64 (Steele, Lea, Flood 2014): every bit of the input changes half of the output.
-fn mixed(n: u64) -> u64 {
-    let n = (n ^ n >> 30).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-    let n = (n ^ n >> 27).wrapping_mul(0x94d0_49bb_1331_11eb);
-    n ^ n >> 31
 }

@@ -68,9 +68,9 @@ impl<'q> Ceilings<'q> {
         ceiling
     }
 
-    /// What the claims must earn for a score of `floor`, even with every phrase.
+    /// What the claims must earn for a score of `floor`, even with every text.
     pub fn floor_of_claims(&self, floor: f32) -> f32 {
-        let texts = self.with_texts(0.0, u64::MAX);
+        let texts = self.with_texts(0.0, |_| true);
         match self.is_choice {
             true if texts < floor => floor,
             true => 0.0,
@@ -78,10 +78,10 @@ impl<'q> Ceilings<'q> {
         }
     }
 
-    /// A ceiling of the claims, with the phrases whose bits are set in `texts`.
+    /// A ceiling of the claims, with those of [`Request::texts`] that a person has.
     #[inline]
-    pub fn with_texts(&self, of_claims: f32, texts: u64) -> f32 {
-        let found = self.request.texts.iter().enumerate().filter(|(at, _)| texts >> at & 1 == 1);
+    pub fn with_texts(&self, of_claims: f32, has_text: impl Fn(usize) -> bool) -> f32 {
+        let found = self.request.texts.iter().enumerate().filter(|(at, _)| has_text(*at));
         found.fold(of_claims, |sum, (_, (_, share))| join(sum, *share as f32 * MARGIN, self.is_choice))
     }
 }

@@ -3,20 +3,18 @@
 //! Only what the vocabulary knows gets a number of its own: made-up URIs cannot grow the table.
 
 use std::{
-    collections::HashMap,
+    collections::{BTreeMap, BTreeSet, HashMap},
+    ops::Bound,
     sync::{Arc, Mutex, OnceLock, PoisonError},
 };
 
 use knackmesh_protocol::{
-    query::Words,
     ranking::{Concept, Focus, Hint, PackedConcept, WEIGHTS_VERSION_4, WorkRole},
     skill::SkillId,
     summary::Summary,
     vocabulary::Vocabulary,
+    wording::{self, Key, Words},
 };
-use tantivy::tokenizer::{TokenStream, Tokenizer};
-
-use super::schema::WordsTokenizer;
 
 /// The number that everything shares which the vocabulary does not know.
 pub(super) const UNKNOWN: u32 = 0;
@@ -31,8 +29,8 @@ pub(super) struct Concepts {
     packed: Mutex<Arc<Vec<PackedConcept>>>,
     /// Ascending.
     hinting: Vec<u32>,
-    /// The numbers whose labels have a word, ascending; as far as `worded` of them.
-    by_word: HashMap<String, Vec<u32>>,
+    /// The numbers whose labels yield a key, ascending; as far as `worded` of them.
+    by_key: BTreeMap<String, Vec<u32>>,
     worded: usize,
 }
 
@@ -44,7 +42,7 @@ impl Concepts {
             known: Vec::new(),
             packed: Mutex::default(),
             hinting: Vec::new(),
-            by_word: HashMap::new(),
+            by_key: BTreeMap::new(),
             worded: 0,
         }
     }
@@ -131,8 +129,8 @@ impl Concepts {
     pub fn read_labels(&mut self) {
         for (number, (id, _)) in (1..).zip(&self.known).skip(self.worded) {
             let Some(skill) = self.vocabulary.get(id) else { continue };
-            WordsTokenizer.token_stream(&skill.label).process(&mut |word| {
-                let numbers = self.by_word.entry(word.text.clone()).or_default();
+            wording::for_each_key(&skill.label, |key| {
+                let numbers = self.by_key.entry(key.to_owned()).or_default();
                 if numbers.last() != Some(&number) {
                     numbers.push(number);
                 }
@@ -143,11 +141,12 @@ impl Concepts {
 
     /// The skills in whose labels the words occur.
     pub fn labelled(&self, words: &Words) -> Vec<&SkillId> {
-        let with_word = |word| self.by_word.get(word).map_or(&[][..], Vec::as_slice);
-        let lists: Vec<&[u32]> = words.as_str().split(' ').map(with_word).collect();
-        let rarest = lists.iter().copied().min_by_key(|list| list.len()).unwrap_or_default();
-        let has_all = |number: &&u32| lists.iter().all(|list| list.binary_search(number).is_ok());
-        let is_in_order = |id: &&SkillId| lists.len() == 1 || words.occur_in(self.vocabulary.label(id));
-        rarest.iter().filter(has_all).filter_map(|number| self.id(*number)).filter(is_in_order).collect()
+        let meeting = |key: &Key| -> BTreeSet<u32> {
+            let from = self.by_key.range::<str, _>((Bound::Included(key.prefix()), Bound::Unbounded));
+            let near = from.take_while(|(own, _)| own.starts_with(key.prefix()));
+            near.filter(|(own, _)| key.is_met_by(own)).flat_map(|(_, numbers)| numbers).copied().collect()
+        };
+        let all = words.keys().iter().map(meeting).reduce(|all, next| &all & &next);
+        all.into_iter().flatten().filter_map(|number| self.id(number)).collect()
     }
 }

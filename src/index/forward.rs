@@ -13,10 +13,12 @@ use tantivy::{Searcher, SegmentReader, TantivyError, index::SegmentId};
 
 use super::{
     concepts::Concepts,
+    keys::Dictionaries,
     phrases::{Lexicon, Phrases},
     postings::{Entry, Posting, Postings},
     request::{Levels, Signals},
     schema::{ClaimColumns, Facts, Views, focus_column},
+    shuffle::Lots,
 };
 
 /// Ages in months that a class tells apart. An older award counts as the oldest of these, which is never less.
@@ -44,10 +46,12 @@ pub(super) struct Forward {
     segments: BTreeMap<SegmentId, Option<Arc<Claims>>>,
     /// That of the latest searcher. An older one may still be searched, and must not drop the newer segments.
     generation: u64,
+    /// That of the lots.
+    salt: u64,
 }
 
 impl Forward {
-    pub fn new(vocabulary: Arc<Vocabulary>) -> Self {
+    pub fn new(vocabulary: Arc<Vocabulary>, salt: u64) -> Self {
         Forward {
             concepts: Concepts::new(vocabulary),
             lexicon: Lexicon::default(),
@@ -55,6 +59,7 @@ impl Forward {
             weights: Vec::new(),
             segments: BTreeMap::new(),
             generation: 0,
+            salt,
         }
     }
 
@@ -114,6 +119,8 @@ pub(super) struct Claims {
     pub views: Views,
     pub phrases: Option<Phrases>,
     pub postings: Postings,
+    pub lots: Lots,
+    pub dictionaries: Dictionaries,
     /// These three by document, apart because most matches need only one of them. `spans` has one more, to end the last.
     strongest: Vec<f32>,
     outlines: Vec<(Outline, Work)>,
@@ -180,7 +187,7 @@ impl Class {
 impl Claims {
     fn read(
         segment: &SegmentReader,
-        Forward { concepts, lexicon, weights, .. }: &mut Forward,
+        Forward { concepts, lexicon, weights, salt, .. }: &mut Forward,
         signals: &mut Signals,
     ) -> tantivy::Result<Option<Claims>> {
         let Some((views, columns)) = Views::open(segment)?.zip(ClaimColumns::open(segment)?) else {
@@ -204,7 +211,7 @@ impl Claims {
         let people = segment.max_doc() as usize;
         let (mut strongest, mut outlines) = (Vec::with_capacity(people), Vec::with_capacity(people));
         let (mut spans, mut rows) = (Vec::with_capacity(people + 1), Vec::with_capacity(columns.row_count()));
-        let (mut numbers, mut weighed) = (Vec::new(), Vec::new());
+        let (mut numbers, mut weighed, mut bare) = (Vec::new(), Vec::new(), Vec::new());
         for document in 0..segment.max_doc() {
             let focus = stored.as_ref().and_then(|column| u32::try_from(column.first(document)?).ok());
             let focus = focus.map_or(Focus::UNKNOWN, Focus::from_bits);
@@ -215,7 +222,9 @@ impl Claims {
             weighed.clear();
             for (row, claimed) in range.zip(numbers.iter().map(skill)) {
                 let role = WorkRole::of(claimed.is_occupation, has_occupation);
-                let class = Class::of(columns.facts(row), role, month);
+                let facts = columns.facts(row);
+                let class = Class::of(facts, role, month);
+                bare.push(facts.awarded.is_none() && facts.tier == Tier::Claimed as u8);
                 if weights[class.0].is_pending() {
                     weights[class.0] = class.weights((Level::MIN, Level::MAX), signals);
                 }
@@ -227,18 +236,20 @@ impl Claims {
             outlines.push((outline, work(numbers.iter().map(skill)).unwrap_or(TOO_MUCH_WORK)));
         }
         spans.push(Span { first_row: rows.len() as u32, focus: Focus::UNKNOWN });
-        let weights = &*weights;
+        let (weights, claims, bare) = (&*weights, &rows, &bare);
         let entries = (0..).zip(spans.windows(2)).flat_map(|(document, span)| {
-            rows[span[0].first_row as usize..span[1].first_row as usize].iter().map(move |row| Entry {
+            (span[0].first_row as usize..span[1].first_row as usize).map(move |row| Entry {
                 document,
-                concept: row.concept(),
-                // A claim without a level is found where the lowest is asked for.
-                level: Level::try_from(row.class().facts(month).level).unwrap_or(Level::MIN).get(),
-                strength: weights[row.class().0].strength(),
+                concept: claims[row].concept(),
+                level: claims[row].class().facts(month).level,
+                is_bare: bare[row],
+                strength: weights[claims[row].class().0].strength(),
             })
         });
         Ok(Some(Claims {
             postings: Postings::new(concepts.count(), entries),
+            lots: Lots::new((0..segment.max_doc()).map(|document| views.prefix(document)), *salt),
+            dictionaries: Dictionaries::default(),
             columns,
             views,
             phrases: Phrases::open(segment, lexicon)?,

@@ -1,4 +1,4 @@
-//! The index of admitted summaries: full text and skills in one, the only place that knows tantivy.
+//! The index of admitted summaries: words and skills in one, the only place that knows tantivy.
 //!
 //! It nominates and the peer decides. What it finds is what `Query::matches` finds among claims as stated, and its order
 //! is that of `ranking::score` for a seeker who recognises every issuer: an upper bound for every other seeker.
@@ -12,24 +12,27 @@
 #![allow(missing_docs, reason = "only the re-exported items need them")]
 
 mod best;
+mod bits;
 mod ceiling;
 mod concepts;
 mod directory;
 mod files;
 mod forward;
+mod keys;
 mod matching;
 mod phrases;
-mod plan;
 mod postings;
 mod request;
 mod rough;
 mod schema;
 mod score;
 mod search;
+mod shuffle;
 mod snapshot;
+mod strata;
+mod terms;
 #[cfg(test)]
 mod tests;
-mod union;
 mod whole_texts;
 
 use std::{
@@ -50,12 +53,12 @@ use tantivy::{
     schema::IndexRecordOption,
 };
 
+use self::{concepts::Concepts, forward::Forward, schema::Fields};
 pub use self::{
-    best::Shuffle,
+    shuffle::Shuffle,
     snapshot::{Scored, Snapshot},
     whole_texts::WholeTexts,
 };
-use self::{concepts::Concepts, forward::Forward, schema::Fields};
 
 /// The share of deleted summaries at which a part of the index is rewritten without them. Leases end, so all of it is
 /// replaced within days.
@@ -164,20 +167,21 @@ impl SummaryIndex {
     }
 
     fn over(
-        mut index: Index,
+        index: Index,
         committed: u64,
         place: String,
         fields: Fields,
         vocabulary: Arc<Vocabulary>,
         lock: Option<DirectoryLock>,
     ) -> Result<SummaryIndex, IndexError> {
-        index.set_tokenizers(Fields::tokenizers());
         let reader = index.reader_builder().reload_policy(ReloadPolicy::Manual).try_into();
         let reader = reader.map_err(|e| storage(&place, "read", &e))?;
         let writer = Some(write(&index).map_err(|e| storage(&place, "written", &e))?);
+        // Without randomness of the system the order can be foreseen, which costs an honest holder nothing.
+        let salt = getrandom::u64().unwrap_or_default();
         Ok(SummaryIndex {
             place,
-            forward: Arc::new(RwLock::new(Forward::new(vocabulary.clone()))),
+            forward: Arc::new(RwLock::new(Forward::new(vocabulary.clone(), salt))),
             written: Concepts::new(vocabulary.clone()),
             vocabulary,
             fields,
@@ -190,8 +194,7 @@ impl SummaryIndex {
             committed,
             highest: committed,
             lossy: false,
-            // Without randomness of the system the order can be foreseen, which costs an honest holder nothing.
-            salt: getrandom::u64().unwrap_or_default(),
+            salt,
             _lock: lock,
         })
     }

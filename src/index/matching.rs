@@ -1,125 +1,255 @@
-//! The matches of a query in a segment. A job's union of skills is read from the lists in memory; tantivy does the rest.
+//! From a query to the summaries of one segment that match it as stated: every term of the language is exact here, so that
+//! nothing need be left out of a NOT.
+//!
+//! The recursion is as deep as the query, hence at most `QUERY_DEPTH_MAX`.
+
+use std::{
+    collections::{BTreeMap, btree_map::Entry},
+    ops::RangeInclusive,
+};
 
 use knackmesh_protocol::{
-    query::{Expr, Query, SkillTerm},
+    key::Did,
+    query::{Condition, Expr, Query, SkillTerm},
     ranking::Concept,
-    skill::Level,
+    skill::{Level, SkillId, Tier},
 };
-use tantivy::{
-    Searcher, SegmentReader, TERMINATED, Term,
-    query::{BooleanQuery, EnableScoring, Query as Search, Weight},
+use tantivy::{SegmentReader, Term};
+
+use super::{
+    bits::Bits,
+    concepts::Concepts,
+    forward::Claims,
+    keys::{Dictionaries, Sought},
+    schema::{ClaimColumns, Fields, available_column},
+    terms,
 };
 
-use super::{concepts::Concepts, plan, postings::Postings, schema::Fields, union::each_block};
-
-/// How one query's matches are found.
-pub(super) struct Matcher {
-    /// A match has one of these, if there is such a part.
-    skills: Option<Skills>,
-    /// And it matches this, if there is such a part.
-    rest: Option<Box<dyn Weight>>,
+/// Finds the matches in one segment.
+pub(super) struct Matcher<'a> {
+    segment: &'a SegmentReader,
+    fields: &'a Fields,
+    /// Its part of the forward index, whose lists are quicker to read than tantivy's.
+    forward: Option<(&'a Concepts, &'a Claims)>,
+    /// Where there is no forward index to keep them.
+    dictionaries: Dictionaries,
+    /// The words that came up, and whose texts have them.
+    texts: BTreeMap<Sought<'a>, Bits>,
 }
 
-struct Skills {
-    /// The number of each, with the least level that counts.
-    numbered: Vec<(u32, Level)>,
-    /// The terms of what the vocabulary does not know.
-    others: Vec<Term>,
+/// Which claims count: the meaning of `tier:` and `issuer:`, as `Query::matches` defines it.
+#[derive(Clone, Default)]
+struct Scope<'q> {
+    tier: Option<Tier>,
+    /// Those that every list in force names.
+    issuers: Option<Vec<&'q Did>>,
 }
 
-impl Matcher {
-    pub fn new(
-        query: &Query,
-        concepts: &Concepts,
-        fields: &Fields,
-        searcher: &Searcher,
-    ) -> tantivy::Result<Self> {
-        let weight = |search: &dyn Search| search.weight(EnableScoring::disabled_from_searcher(searcher));
-        let parts = match query.expr() {
-            Expr::And(parts) => parts.as_slice(),
-            other => std::slice::from_ref(other),
-        };
-        // These narrow which claims count for the other parts.
-        let is_scoped = parts.iter().any(|part| matches!(part, Expr::Tier(_) | Expr::Issuer(_)));
-        let unions = parts.iter().enumerate().filter_map(|(at, part)| Some((at, alternatives(part)?)));
-        let widest =
-            unions.max_by_key(|(_, terms)| terms.iter().map(|term| term.any_of.len()).sum::<usize>());
-        let Some((at, terms)) = widest.filter(|_| !is_scoped) else {
-            return Ok(Matcher { skills: None, rest: Some(weight(&*plan::search(query, fields))?) });
-        };
-        let mut skills = Skills { numbered: Vec::new(), others: Vec::new() };
-        for (id, min) in terms.iter().flat_map(|term| term.any_of.iter().map(|id| (id, term.min))) {
-            match concepts.number(id) {
-                Some(number) => skills.numbered.push((number, min)),
-                None if Concept::is_known(id, concepts.vocabulary()) => {}
-                None => skills.others.push(fields.grade(id, min)),
-            }
-        }
-        let rest = parts.iter().enumerate().filter(|(other, _)| *other != at);
-        let rest: Vec<_> = rest.map(|(_, part)| plan::part(part, fields)).collect();
-        let rest = (!rest.is_empty()).then(|| weight(&BooleanQuery::intersection(rest))).transpose()?;
-        Ok(Matcher { skills: Some(skills), rest })
-    }
-
-    /// The documents of a segment that match, ascending, deleted ones included.
-    pub fn documents(&self, segment: &SegmentReader, postings: &Postings) -> tantivy::Result<Vec<u32>> {
-        let Some(skills) = &self.skills else {
-            return self.rest.as_ref().map_or(Ok(Vec::new()), |rest| all_of(&**rest, segment));
-        };
-        let mut bits = vec![0_u64; segment.max_doc().div_ceil(64) as usize];
-        for (number, min) in &skills.numbered {
-            for posting in postings.of(*number) {
-                bits[posting.doc_id() as usize / 64] |=
-                    u64::from(posting.reaches(*min)) << (posting.doc_id() % 64);
-            }
-        }
-        each_block(segment, skills.others.iter(), |_, block| {
-            block.iter().for_each(|document| bits[*document as usize / 64] |= 1 << (document % 64));
-        })?;
-        let mut documents = Vec::with_capacity(bits.iter().map(|word| word.count_ones() as usize).sum());
-        let Some(rest) = &self.rest else {
-            for (first, mut word) in (0..).step_by(64).zip(bits) {
-                while word != 0 {
-                    documents.push(first + word.trailing_zeros());
-                    word &= word - 1;
+impl<'q> Scope<'q> {
+    fn narrowed_by(&self, parts: &'q [Expr]) -> Self {
+        let mut scope = self.clone();
+        for part in parts {
+            match part {
+                Expr::Tier(tier) => scope.tier = scope.tier.max(Some(*tier)),
+                Expr::Issuer(list) => {
+                    let admitted =
+                        |did: &&Did| scope.issuers.as_ref().is_none_or(|known| known.contains(did));
+                    scope.issuers = Some(list.iter().filter(admitted).collect());
                 }
+                _ => {}
             }
-            return Ok(documents);
-        };
-        let mut rest = rest.scorer(segment, 1.0)?;
-        let mut document = rest.doc();
-        while document != TERMINATED
-            && let Some(next) = first_from(&bits, document)
-        {
-            if next == document {
-                documents.push(document);
-            }
-            document = if next == document { rest.advance() } else { rest.seek(next) };
         }
-        Ok(documents)
+        scope
+    }
+
+    fn is_empty(&self) -> bool {
+        self.tier.is_none() && self.issuers.is_none()
     }
 }
 
-/// The documents of a segment that a search finds, ascending.
-pub(super) fn all_of(weight: &dyn Weight, segment: &SegmentReader) -> tantivy::Result<Vec<u32>> {
-    let mut documents = Vec::new();
-    weight.for_each_no_score(segment, &mut |block| documents.extend_from_slice(block))?;
-    Ok(documents)
-}
+impl<'a> Matcher<'a> {
+    pub fn new(
+        segment: &'a SegmentReader,
+        fields: &'a Fields,
+        forward: Option<(&'a Concepts, &'a Claims)>,
+    ) -> Self {
+        Matcher { segment, fields, forward, dictionaries: Dictionaries::default(), texts: BTreeMap::new() }
+    }
 
-/// The skill terms of which `expr` asks for any, if it is no more than that.
-fn alternatives(expr: &Expr) -> Option<Vec<&SkillTerm>> {
-    match expr {
-        Expr::Or(parts) => Some(parts.iter().map(alternatives).collect::<Option<Vec<_>>>()?.concat()),
-        _ => expr.claims().filter(|term| term.max == Level::MAX).map(|term| vec![term]),
+    /// Those of `among` that match.
+    pub fn matches(&mut self, query: &'a Query, among: Bits) -> tantivy::Result<Bits> {
+        self.find(query.expr(), &Scope::default(), among)
+    }
+
+    /// The documents in whose texts any of these words occur, deleted ones included.
+    pub fn having_any(&mut self, any: impl Iterator<Item = Sought<'a>>) -> tantivy::Result<Bits> {
+        let mut found = Bits::none(self.segment.max_doc());
+        for sought in any {
+            found.add(self.having(sought)?);
+        }
+        Ok(found)
+    }
+
+    fn having(&mut self, sought: Sought<'a>) -> tantivy::Result<&Bits> {
+        let dictionaries = self.forward.map_or(&self.dictionaries, |(_, claims)| &claims.dictionaries);
+        Ok(match self.texts.entry(sought) {
+            Entry::Occupied(known) => known.into_mut(),
+            Entry::Vacant(new) => new.insert(dictionaries.having(sought, self.segment, self.fields)?),
+        })
+    }
+
+    fn find(&mut self, expr: &'a Expr, scope: &Scope<'a>, among: Bits) -> tantivy::Result<Bits> {
+        if among.is_empty() {
+            return Ok(among);
+        }
+        let (segment, fields) = (self.segment, self.fields);
+        let any_of = |terms: &[Term]| terms::any_of(segment, terms);
+        Ok(match expr {
+            Expr::And(parts) => self.all_of(expr, parts, scope, among)?,
+            Expr::Or(parts) => {
+                let mut found = Bits::none(segment.max_doc());
+                for part in parts {
+                    found.add(&self.find(part, scope, among.clone())?);
+                }
+                found
+            }
+            Expr::Not(part) => {
+                let excluded = self.find(part, &Scope::default(), among.clone())?;
+                among.without(&excluded)
+            }
+            Expr::Skill(term) => self.claiming(term, scope, among)?,
+            Expr::Job(term) => self.claiming(term.claims(), scope, among)?,
+            Expr::Term(term) => {
+                let mut found =
+                    self.having_any(term.words().iter().map(|words| Sought { words, in_labels: false }))?;
+                if let Some(claims) = term.claims() {
+                    found.add(&self.claiming(claims, scope, among.clone())?);
+                }
+                among.and(&found)
+            }
+            Expr::Text(words) => among.and(self.having(Sought { words, in_labels: true })?),
+            Expr::NoArea => among.without(&terms::any_between(segment, &fields.areas())?),
+            Expr::Area(area) => among.and(&any_of(&[fields.area(*area)])?),
+            Expr::Within(within) => among.and(&any_of(&fields.near(*within))?),
+            Expr::Condition(Condition::Pay(most)) => {
+                among.without(&terms::any_between(segment, &fields.wishing_more(most))?)
+            }
+            Expr::Condition(condition) => among.without(&any_of(&[fields.failing(condition)])?),
+            Expr::Hours(hours) => {
+                among.without(&any_of(hours.opposite().map(|other| fields.hours(other)).as_slice())?)
+            }
+            Expr::Tier(_) | Expr::Issuer(_) => {
+                self.with_any_claim(&scope.narrowed_by(std::slice::from_ref(expr)), among)?
+            }
+            Expr::Region(region) => among.and(&any_of(&[fields.region(region.as_str())])?),
+            Expr::Language(language) => among.and(&any_of(&[fields.language(language.as_str())])?),
+            Expr::Mode(mode) => among.and(&any_of(&[fields.mode(mode.name())])?),
+            Expr::Available(day) => {
+                let days = available_column(segment)?;
+                let first = |document| days.as_ref()?.first(document);
+                among.filter(|document| first(document).is_some_and(|first| first <= u64::from(day.days())))
+            }
+        })
+    }
+
+    fn all_of(
+        &mut self,
+        expr: &'a Expr,
+        parts: &'a [Expr],
+        scope: &Scope<'a>,
+        mut among: Bits,
+    ) -> tantivy::Result<Bits> {
+        let scope = scope.narrowed_by(parts);
+        let (constraints, mut parts): (Vec<&Expr>, Vec<&Expr>) =
+            parts.iter().partition(|part| matches!(part, Expr::Tier(_) | Expr::Issuer(_)));
+        // It reads a column for everybody who is left.
+        parts.sort_by_key(|part| matches!(part, Expr::Available(_)));
+        for part in parts {
+            among = self.find(part, &scope, among)?;
+        }
+        if constraints.is_empty() || expr.asks_for_skill() {
+            Ok(among)
+        } else {
+            self.with_any_claim(&scope, among)
+        }
+    }
+
+    fn claiming(&self, term: &SkillTerm, scope: &Scope<'_>, among: Bits) -> tantivy::Result<Bits> {
+        let (mut claimants, mut others) = (Bits::none(self.segment.max_doc()), Vec::new());
+        for id in &term.any_of {
+            match self.forward.map(|(concepts, claims)| (concepts.number(id), concepts, claims)) {
+                Some((Some(number), _, claims)) => {
+                    for posting in claims.postings.of(number) {
+                        claimants.insert_if(posting.doc_id(), posting.reaches(term.min));
+                    }
+                }
+                // Nobody claims it, or it would have a number.
+                Some((None, concepts, _)) if Concept::is_known(id, concepts.vocabulary()) => {}
+                _ => others.push(self.fields.grade(id, term.min)),
+            }
+        }
+        if !others.is_empty() {
+            claimants.add(&terms::any_of(self.segment, &others)?);
+        }
+        let among = among.and(&claimants);
+        if scope.is_empty() && term.max == Level::MAX {
+            return Ok(among);
+        }
+        let is_any = Level::is_within(None, term.min, term.max);
+        let levels = if is_any { 0..=u8::MAX } else { term.min.get()..=term.max.get() };
+        self.bound(Some(&term.any_of), levels, scope, among)
+    }
+
+    /// Those with a claim of whatever skill.
+    fn with_any_claim(&self, scope: &Scope<'_>, mut among: Bits) -> tantivy::Result<Bits> {
+        if let Some(tier) = scope.tier {
+            among = among.and(&terms::any_of(self.segment, &[self.fields.tier(tier)])?);
+        }
+        let Some(dids) = &scope.issuers else { return Ok(among) };
+        let issuers = Vec::from_iter(dids.iter().map(|did| self.fields.issuer(did.as_str())));
+        let among = among.and(&terms::any_of(self.segment, &issuers)?);
+        if scope.tier.is_some() { self.bound(None, 0..=u8::MAX, scope, among) } else { Ok(among) }
+    }
+
+    /// Those with one claim that satisfies everything at once: skill (`None` for any), levels, tier and issuer.
+    fn bound(
+        &self,
+        skills: Option<&[SkillId]>,
+        levels: RangeInclusive<u8>,
+        scope: &Scope<'_>,
+        among: Bits,
+    ) -> tantivy::Result<Bits> {
+        let Some(columns) = ClaimColumns::open(self.segment)? else {
+            return Ok(Bits::none(self.segment.max_doc()));
+        };
+        let skills = numbers(skills, |skill| columns.number_of_skill(skill))?;
+        let issuers = numbers(scope.issuers.as_deref(), |did| columns.number_of_issuer(did.as_str()))?;
+        let is_in =
+            |set: &Option<Vec<u64>>, n: u64| set.as_ref().is_none_or(|set| set.binary_search(&n).is_ok());
+        let (tier, mut claimed) = (scope.tier.unwrap_or(Tier::Claimed) as u8, Vec::new());
+        Ok(among.filter(|document| {
+            let rows = columns.rows(document);
+            columns.skills(rows.clone(), &mut claimed);
+            rows.zip(&claimed).any(|(row, skill)| {
+                is_in(&skills, *skill) && {
+                    let facts = columns.facts(row);
+                    levels.contains(&facts.level)
+                        && facts.tier >= tier
+                        && (issuers.is_none() || is_in(&issuers, columns.issuer(row)))
+                }
+            })
+        }))
     }
 }
 
-/// The first bit that is set, from `from` on.
-fn first_from(bits: &[u64], from: u32) -> Option<u32> {
-    let mut words = (from / 64..).zip(bits.get(from as usize / 64..)?);
-    words.find_map(|(at, word)| {
-        let word = if at == from / 64 { word & u64::MAX << (from % 64) } else { *word };
-        (word != 0).then(|| at * 64 + word.trailing_zeros())
-    })
+/// The numbers that stand for `values` in a segment, ascending; `None` for any.
+fn numbers<T>(
+    values: Option<&[T]>,
+    number: impl Fn(&T) -> tantivy::Result<Option<u64>>,
+) -> tantivy::Result<Option<Vec<u64>>> {
+    let Some(values) = values else { return Ok(None) };
+    let found: tantivy::Result<Vec<Option<u64>>> = values.iter().map(number).collect();
+    let mut found: Vec<u64> = found?.into_iter().flatten().collect();
+    found.sort_unstable();
+    Ok(Some(found))
 }

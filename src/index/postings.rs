@@ -5,19 +5,21 @@
 
 use knackmesh_protocol::skill::Level;
 
-/// Steps in which a strength is rounded up.
-pub(super) const STEPS: u32 = 31;
+/// Steps in which the strength of a backed claim is rounded up.
+const STEPS: u32 = 31;
+/// All grades are below this.
+pub(super) const GRADES: usize = 256;
 
 /// The claims of one segment, by skill.
 pub(super) struct Postings {
     /// By the number of a skill, with one more to end the last.
     starts: Vec<u32>,
     postings: Vec<Posting>,
-    /// The strength of [`STEPS`] steps, as a factor.
-    pub strongest: f32,
+    /// By grade: that of its strongest claim, as a factor.
+    strengths: [f32; GRADES],
 }
 
-/// A document, then three bits of level and five of strength.
+/// A document, then its grade: three bits of level, and five of strength that are zero for a bare claim.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Posting(u32);
 
@@ -31,13 +33,25 @@ impl Posting {
     }
 
     #[inline]
-    pub fn reaches(self, least: Level) -> bool {
-        self.0 >> 5 & 7 >= u32::from(least.get())
+    pub fn grade(self) -> usize {
+        self.0 as usize % GRADES
     }
 
+    /// As in `Facts`.
     #[inline]
-    pub fn steps(self) -> u32 {
-        self.0 & STEPS
+    pub fn level(self) -> u8 {
+        (self.0 >> 5 & 7) as u8
+    }
+
+    /// A claim without a level is found where the lowest is asked for.
+    #[inline]
+    pub fn reaches(self, least: Level) -> bool {
+        (least == Level::MIN) | (least.get()..=Level::MAX.get()).contains(&self.level())
+    }
+
+    /// Whether it is the holder's word alone.
+    pub fn is_bare(self) -> bool {
+        self.0 & STEPS == 0
     }
 }
 
@@ -46,6 +60,7 @@ pub(super) struct Entry {
     pub document: u32,
     pub concept: u32,
     pub level: u8,
+    pub is_bare: bool,
     pub strength: f32,
 }
 
@@ -59,13 +74,17 @@ impl Postings {
         }
         (1..=concepts).for_each(|at| starts[at] += starts[at - 1]);
         let (mut next, mut postings) = (starts.clone(), vec![Posting::default(); starts[concepts] as usize]);
+        let mut strengths = [0.0_f32; GRADES];
         for claim in claims {
             let steps = ((claim.strength / strongest * STEPS as f32) as u32 + 1).min(STEPS);
+            let steps = if claim.is_bare { 0 } else { steps };
+            let posting = Posting(claim.document << 8 | u32::from(claim.level) << 5 | steps);
+            strengths[posting.grade()] = strengths[posting.grade()].max(claim.strength);
             let at = &mut next[claim.concept as usize];
-            postings[*at as usize] = Posting(claim.document << 8 | u32::from(claim.level) << 5 | steps);
+            postings[*at as usize] = posting;
             *at += 1;
         }
-        Postings { starts, postings, strongest }
+        Postings { starts, postings, strengths }
     }
 
     /// The claims of a skill, by ascending document.
@@ -75,5 +94,11 @@ impl Postings {
             Some([start, end]) => &self.postings[*start as usize..*end as usize],
             _ => &[],
         }
+    }
+
+    /// At least the strength of one of its claims, as a factor.
+    #[inline]
+    pub fn strength(&self, posting: Posting) -> f32 {
+        self.strengths[posting.grade()]
     }
 }

@@ -4,11 +4,8 @@ use std::collections::HashMap;
 
 use knackmesh_protocol::{
     key::PublicKey,
-    query::{Query, Words},
-    ranking::{
-        Award, Concept, Evidence, JobScorer, Recognition, Shares, Standing, WEIGHTS_VERSION, likeness,
-        signals,
-    },
+    query::Query,
+    ranking::{Award, Concept, JobScorer, Recognition, Shares, Standing, WEIGHTS_VERSION, likeness, signals},
     skill::{Level, SkillId, Tier},
     summary::Month,
     time::Timestamp,
@@ -17,6 +14,7 @@ use knackmesh_protocol::{
 
 use super::{
     concepts::{Concepts, UNKNOWN},
+    keys::Sought,
     phrases::Lexicon,
     schema::{Facts, months_since_epoch},
 };
@@ -33,7 +31,8 @@ pub(super) struct Request<'q> {
     pub skills: Vec<(Levels, u64)>,
     /// By the number of a skill: the terms that it meets.
     pub meetings: HashMap<u32, Vec<Meeting>>,
-    pub texts: Vec<(&'q Words, u64)>,
+    /// Words of which any earns the share.
+    pub texts: Vec<(Vec<Sought<'q>>, u64)>,
     pub jobs: Vec<(Levels, JobScorer)>,
     /// What is asked for and unknown to the vocabulary. These have the numbers after those of `concepts`.
     pub unknown: Vec<SkillId>,
@@ -60,9 +59,9 @@ pub(super) enum Shape {
 }
 
 impl Shape {
-    pub fn score(&self, skills: &[Evidence<u64>], texts: &[u64], jobs: &[u64]) -> u64 {
+    pub fn score(&self, skills: &[u64], texts: &[u64], jobs: &[u64]) -> u64 {
         match self {
-            Shape::Skill(at) => skills.get(*at).map_or(0, Evidence::points),
+            Shape::Skill(at) => skills.get(*at).copied().unwrap_or(0),
             Shape::Text(at) => texts.get(*at).copied().unwrap_or(0),
             Shape::Job(at) => jobs.get(*at).copied().unwrap_or(0),
             Shape::Sum(parts) => parts.iter().map(|p| p.score(skills, texts, jobs)).sum(),
@@ -139,18 +138,34 @@ impl<'q> Request<'q> {
                     |skill: &SkillId| if is_first { 1000 } else { likeness(&term, skill, vocabulary) };
                 self.skill(levels, share, term.any_of.iter(), factor)
             }
-            Shares::Text(words, share) if is_first => self.text(words, share),
+            Shares::Words(words, share) => self.text(Sought { words, in_labels: false }, share),
+            Shares::Text(words, share) if is_first => self.text(Sought { words, in_labels: true }, share),
             Shares::Text(words, share) => {
                 // A claim whose label has the words counts as one that was asked for; the headline as the holder's word.
                 let labelled = concepts.labelled(words).into_iter();
                 let claims = self.skill((Level::MIN, Level::MAX), share, labelled, |_| 1000);
-                Shape::Best(vec![claims, self.text(words, share * signals::BARE_WORD / 1000)])
+                let bare = self.text(Sought { words, in_labels: true }, share * signals::BARE_WORD / 1000);
+                Shape::Best(vec![claims, bare])
             }
             Shares::Sum(parts) => {
                 let is_empty = |part: &Shares<'_>| matches!(part, Shares::Sum(parts) if parts.is_empty());
                 Shape::Sum(parts.into_iter().filter(|p| !is_empty(p)).map(|p| self.shape(p)).collect())
             }
-            Shares::Best(parts) => Shape::Best(parts.into_iter().map(|p| self.shape(p)).collect()),
+            Shares::Best(parts) => {
+                let mut shapes: Vec<Shape> = Vec::new();
+                for part in parts {
+                    match (part, shapes.last()) {
+                        // The many names of a licence are one text.
+                        (Shares::Words(words, share), Some(Shape::Text(at)))
+                            if self.texts[*at].1 == share =>
+                        {
+                            self.texts[*at].0.push(Sought { words, in_labels: false });
+                        }
+                        (part, _) => shapes.push(self.shape(part)),
+                    }
+                }
+                Shape::Best(shapes)
+            }
         }
     }
 
@@ -171,8 +186,8 @@ impl<'q> Request<'q> {
         Shape::Skill(term)
     }
 
-    fn text(&mut self, words: &'q Words, share: u64) -> Shape {
-        self.texts.push((words, share));
+    fn text(&mut self, sought: Sought<'q>, share: u64) -> Shape {
+        self.texts.push((vec![sought], share));
         Shape::Text(self.texts.len() - 1)
     }
 }

@@ -15,7 +15,6 @@ use super::{
     ceiling::{MARGIN, join},
     concepts::UNKNOWN,
     forward::Claims,
-    postings::STEPS,
     request::Request,
 };
 
@@ -98,10 +97,11 @@ impl<'q> Rough<'q> {
         self.sums.clear();
         self.sums.resize(*last as usize + 1, 0.0);
         for ((number, min), points) in &self.terms {
-            let step = *points as f32 * claims.postings.strongest / STEPS as f32 * MARGIN;
+            let full = *points as f32 * MARGIN;
             for posting in claims.postings.of(*number) {
                 let Some(sum) = self.sums.get_mut(posting.doc_id() as usize) else { break };
-                *sum += step * (posting.steps() * u32::from(posting.reaches(*min))) as i32 as f32;
+                *sum +=
+                    full * claims.postings.strength(*posting) * f32::from(u8::from(posting.reaches(*min)));
             }
         }
         for (ceiling, document) in ceilings.iter_mut().zip(documents) {

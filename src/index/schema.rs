@@ -10,12 +10,13 @@ use knackmesh_protocol::{
     id::Id,
     key::PublicKey,
     place::{Area, Hours, Within},
-    query::{Condition, NotWords, Words},
+    query::Condition,
     ranking::{self, Focus, Phrase},
     skill::{Level, SkillId, Tier},
     summary::{Claim, Month, Particulars, PayWish, Summary},
     time::Timestamp,
     vocabulary::Vocabulary,
+    wording,
 };
 use tantivy::{
     SegmentReader, TantivyDocument, Term,
@@ -23,14 +24,11 @@ use tantivy::{
     schema::{
         BytesOptions, FAST, Field, IndexRecordOption, NumericOptions, Schema, TextFieldIndexing, TextOptions,
     },
-    tokenizer::{Token, TokenStream, Tokenizer, TokenizerManager},
 };
 
 /// Grows with every change of what is kept, so that an index of an earlier form is made anew.
-pub(super) const VERSION: u32 = 7;
+pub(super) const VERSION: u32 = 8;
 
-/// The name under which [`WordsTokenizer`] is registered.
-const WORDS: &str = "words";
 /// The name of the tokenizer that leaves a text whole.
 const WHOLE: &str = "raw";
 /// What the column `issuer` holds for a claim without one; no DID.
@@ -42,6 +40,7 @@ const SKILL: &str = "skill";
 const FACTS: &str = "facts";
 const ISSUER: &str = "issuer";
 const FOCUS: &str = "focus";
+const AVAILABLE: &str = "available";
 pub(super) const PHRASE: &str = "phrase";
 pub(super) const PHRASE_WEIGHT: &str = "phrase_weight";
 
@@ -69,8 +68,10 @@ pub(super) struct Fields {
     grade: Field,
     /// Terms: each tier up to the best of the claims.
     tier: Field,
-    /// Words of the headline, of own words and of each skill's label, with positions that do not run on from text to text.
-    text: Field,
+    /// The keys of the person's own texts.
+    pub own: KeyFields,
+    /// The keys of the labels of the claimed skills, and of the headline that these make.
+    pub labels: KeyFields,
     /// Terms: the region, and the country that it lies in.
     region: Field,
     /// Terms: languages.
@@ -91,13 +92,31 @@ pub(super) struct Fields {
     available: Field,
 }
 
+/// The two fields for the keys of some texts, as `wording` makes them.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct KeyFields {
+    /// Terms: the keys of single words.
+    pub word: Field,
+    /// Terms: the keys of two words in a row. They are many more, and a star seldom has to read them.
+    pair: Field,
+}
+
+impl KeyFields {
+    /// The field that holds a key.
+    pub fn of(self, key: &str) -> Field {
+        if key.contains(' ') { self.pair } else { self.word }
+    }
+
+    fn add(self, text: &str, document: &mut TantivyDocument) {
+        wording::for_each_key(text, |key| document.add_text(self.of(key), key));
+    }
+}
+
 impl Fields {
     pub fn new() -> Self {
-        let indexed = |tokenizer, record| {
-            let indexing = TextFieldIndexing::default().set_tokenizer(tokenizer).set_index_option(record);
-            TextOptions::default().set_indexing_options(indexing.set_fieldnorms(false))
-        };
-        let terms = indexed(WHOLE, IndexRecordOption::Basic);
+        let indexing = TextFieldIndexing::default().set_tokenizer(WHOLE).set_fieldnorms(false);
+        let terms =
+            TextOptions::default().set_indexing_options(indexing.set_index_option(IndexRecordOption::Basic));
         let mut schema = Schema::builder();
         Fields {
             key: schema.add_bytes_field("key", BytesOptions::default().set_indexed()),
@@ -110,7 +129,14 @@ impl Fields {
             phrase_weight: schema.add_u64_field(PHRASE_WEIGHT, FAST),
             grade: schema.add_bytes_field("grade", BytesOptions::default().set_indexed()),
             tier: schema.add_text_field("tier", terms.clone()),
-            text: schema.add_text_field("text", indexed(WORDS, IndexRecordOption::WithFreqsAndPositions)),
+            own: KeyFields {
+                word: schema.add_text_field("word", terms.clone()),
+                pair: schema.add_text_field("pair", terms.clone()),
+            },
+            labels: KeyFields {
+                word: schema.add_text_field("label_word", terms.clone()),
+                pair: schema.add_text_field("label_pair", terms.clone()),
+            },
             region: schema.add_text_field("region", terms.clone()),
             language: schema.add_text_field("language", terms.clone()),
             area: schema.add_text_field("area", terms.clone()),
@@ -119,16 +145,9 @@ impl Fields {
             hours: schema.add_text_field("hours", terms.clone()),
             kind: schema.add_text_field("kind", terms.clone()),
             mode: schema.add_text_field("mode", terms),
-            available: schema.add_u64_field("available", NumericOptions::default().set_fast()),
+            available: schema.add_u64_field(AVAILABLE, NumericOptions::default().set_fast()),
             schema: schema.build(),
         }
-    }
-
-    /// The tokenizers that the schema names.
-    pub fn tokenizers() -> TokenizerManager {
-        let tokenizers = TokenizerManager::default();
-        tokenizers.register(WORDS, WordsTokenizer);
-        tokenizers
     }
 
     /// What is kept of `summary`. It has a `focus` under a ranking with jobs.
@@ -165,6 +184,7 @@ impl Fields {
             for level in Level::MIN.get()..=claim.level().unwrap_or(Level::MIN).get() {
                 document.add_bytes(self.grade, &grade(skill, level));
             }
+            self.labels.add(vocabulary.label(claim.skill()), &mut document);
             best = best.max(claim.tier());
         }
         if let Some(area) = content.area() {
@@ -193,8 +213,9 @@ impl Fields {
         for tier in Tier::ALL.into_iter().filter(|tier| *tier <= best) {
             document.add_text(self.tier, tier.name());
         }
-        for text in ranking::texts(summary, vocabulary) {
-            document.add_text(self.text, text);
+        self.labels.add(content.headline(), &mut document);
+        for text in ranking::own_texts(summary) {
+            self.own.add(text, &mut document);
         }
         let terms = content.terms();
         if let Some(region) = &terms.region {
@@ -240,11 +261,6 @@ impl Fields {
         Term::from_field_text(self.issuer, issuer)
     }
 
-    /// The terms of the words, in order.
-    pub fn words(&self, words: &Words) -> Vec<Term> {
-        words.as_str().split(' ').map(|word| Term::from_field_text(self.text, word)).collect()
-    }
-
     /// The term of everyone who lives in the region.
     pub fn region(&self, code: &str) -> Term {
         Term::from_field_text(self.region, code)
@@ -255,9 +271,9 @@ impl Fields {
         Term::from_field_text(self.language, code)
     }
 
-    /// A term that sorts before those of all areas.
-    pub fn least_area(&self) -> Term {
-        Term::from_field_text(self.area, "")
+    /// Two terms between which those of all areas sort.
+    pub fn areas(&self) -> [Term; 2] {
+        ["", "\u{10ffff}"].map(|bound| Term::from_field_text(self.area, bound))
     }
 
     /// The term of everyone who has published the area.
@@ -294,11 +310,6 @@ impl Fields {
     /// The term of everyone who works in the mode.
     pub fn mode(&self, name: &str) -> Term {
         Term::from_field_text(self.mode, name)
-    }
-
-    /// The value of a day of availability.
-    pub fn available(&self, days: u32) -> Term {
-        Term::from_field_u64(self.available, u64::from(days))
     }
 }
 
@@ -455,6 +466,11 @@ pub(super) fn focus_column(segment: &SegmentReader) -> tantivy::Result<Option<Co
     segment.fast_fields().column_opt(FOCUS)
 }
 
+/// The column of a segment that holds each person's first day of availability; `None` if nobody states one.
+pub(super) fn available_column(segment: &SegmentReader) -> tantivy::Result<Option<Column<u64>>> {
+    segment.fast_fields().column_opt(AVAILABLE)
+}
+
 /// The column of a segment that holds whose summaries they are.
 pub(super) struct Views(Column<u64>);
 
@@ -481,53 +497,5 @@ impl Views {
             chunk.copy_from_slice(&number.to_be_bytes());
         }
         PublicKey::from_bytes(bytes)
-    }
-}
-
-/// Cuts a text into words exactly as the protocol does, by having it read each one.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct WordsTokenizer;
-
-/// The words of one text.
-pub(super) struct WordsOf<'a> {
-    rest: std::str::Split<'a, fn(char) -> bool>,
-    token: Token,
-}
-
-impl Tokenizer for WordsTokenizer {
-    type TokenStream<'a> = WordsOf<'a>;
-
-    fn token_stream<'a>(&'a mut self, text: &'a str) -> WordsOf<'a> {
-        let separates: fn(char) -> bool = |c| !c.is_alphanumeric();
-        WordsOf { rest: text.split(separates), token: Token::default() }
-    }
-}
-
-impl TokenStream for WordsOf<'_> {
-    fn advance(&mut self) -> bool {
-        for word in self.rest.by_ref() {
-            match word.parse::<Words>() {
-                Ok(words) => {
-                    self.token.position = self.token.position.wrapping_add(1);
-                    self.token.text.clear();
-                    self.token.text.push_str(words.as_str());
-                    return true;
-                }
-                // No query can ask for it, but it stands between its neighbours.
-                Err(NotWords::TooLong) => {
-                    self.token.position = self.token.position.wrapping_add(1);
-                }
-                Err(NotWords::Empty | NotWords::Star) => {}
-            }
-        }
-        false
-    }
-
-    fn token(&self) -> &Token {
-        &self.token
-    }
-
-    fn token_mut(&mut self) -> &mut Token {
-        &mut self.token
     }
 }

@@ -19,6 +19,7 @@ use super::{
     phrases::Wording,
     request::{Request, Signals},
     schema::ClaimColumns,
+    search::Matches,
 };
 
 /// Scores the matches of one query.
@@ -32,7 +33,8 @@ pub(super) struct Scoring<'q> {
     unknown: HashMap<u32, Vec<Option<u64>>>,
     // Of the document at hand:
     stated: Vec<Stated>,
-    skills: Vec<Evidence<u64>>,
+    evidence: Vec<Evidence<u64>>,
+    skills: Vec<u64>,
     texts: Vec<u64>,
 }
 
@@ -55,7 +57,8 @@ impl<'q> Scoring<'q> {
             relevances: vec![HashMap::new(); request.jobs.len()],
             unknown: HashMap::new(),
             stated: Vec::new(),
-            skills: vec![Evidence::default(); request.skills.len()],
+            evidence: vec![Evidence::default(); request.skills.len()],
+            skills: Vec::new(),
             texts: Vec::new(),
         }
     }
@@ -65,18 +68,20 @@ impl<'q> Scoring<'q> {
         &mut self,
         found: Match,
         floor: u64,
-        claims: &Claims,
+        matches: &Matches<'_>,
         ceilings: &mut Ceilings<'_>,
         signals: &mut Signals,
     ) -> tantivy::Result<Option<u64>> {
-        let request = self.request;
-        let text = |(at, (_, share)): (usize, &(_, u64))| share * (found.texts >> at & 1);
+        let (request, claims) = (self.request, matches.claims);
+        let has = matches.texts.iter().map(|people| u64::from(people.contains(found.document)));
         self.texts.clear();
-        self.texts.extend(request.texts.iter().enumerate().map(text));
-        self.skills.fill(Evidence::default());
+        self.texts.extend(request.texts.iter().zip(has).map(|((_, share), has)| share * has));
+        self.evidence.fill(Evidence::default());
         let columns = &claims.columns;
         self.read(found, claims)?;
         self.score_skills(columns, signals);
+        self.skills.clear();
+        self.skills.extend(self.evidence.iter().map(Evidence::points));
         self.learn_relevances();
         let held: Vec<Vec<JobClaim<'_>>> =
             (0..request.jobs.len()).map(|job| self.job_claims(job, columns, signals)).collect();
@@ -132,7 +137,7 @@ impl<'q> Scoring<'q> {
             for met in request.meetings.get(number).into_iter().flatten() {
                 let (levels, share) = request.skills[met.term];
                 let points = signals.apply(share, levels, facts, request.id(*number));
-                self.skills[met.term].add(points * met.factor / 1000, issuer);
+                self.evidence[met.term].add(points * met.factor / 1000, issuer);
             }
         }
     }

@@ -1,25 +1,25 @@
-//! One query over all segments: `matching` finds the matches, `rough` and `ceiling` bound their scores, and `score` scores
-//! the few that can be among the `best`.
+//! One query over all segments: `matching` finds the matches, `strata` or else `rough` and `ceiling` bound their scores, and
+//! `score` scores the few that can be among the `best`.
 
-use std::{collections::BTreeSet, sync::Arc};
-
-use knackmesh_protocol::{key::PublicKey, limits::QUERY_NODES_MAX, query::Query};
-use tantivy::{
-    BitSet, SegmentReader,
-    query::{EnableScoring, Scorer, Weight},
+use std::{
+    collections::{BTreeSet, BinaryHeap},
+    sync::Arc,
 };
+
+use knackmesh_protocol::{key::PublicKey, query::Query};
+use tantivy::{BitSet, SegmentReader};
 
 use super::{
     Scored, Snapshot,
     best::{Best, Match},
+    bits::Bits,
     ceiling::Ceilings,
     forward::{Claims, Forward},
-    matching::{Matcher, all_of},
-    plan,
+    matching::Matcher,
     request::{Request, Signals},
     rough::Rough,
     score::Scoring,
-    union::each_block,
+    strata, terms,
 };
 
 /// For each result that is wanted, the matches that are looked at first.
@@ -28,9 +28,8 @@ const PROMISING: usize = if cfg!(test) { 2 } else { 16 };
 const SAMPLED: usize = if cfg!(test) { 2 } else { 16 };
 /// Matches that are compared with one floor.
 const CHUNK: usize = if cfg!(test) { 4 } else { 512 };
-
-// A match has a bit for each phrase.
-const _: () = assert!(QUERY_NODES_MAX <= u64::BITS as usize);
+/// Matches that wait to be scored, at least. Each batch raises the floor for the next.
+const BATCH: usize = if cfg!(test) { 8 } else { 1024 };
 
 /// Which summaries a search is among.
 #[derive(Clone, Copy)]
@@ -41,14 +40,13 @@ pub(super) enum Among<'a> {
 }
 
 impl Snapshot {
-    /// How many profiles match.
+    /// How many profiles match. It needs no forward index.
     pub(super) fn count(&self, query: &Query) -> tantivy::Result<usize> {
-        let weight = self.weight(&*plan::search(query, &self.fields))?;
-        self.searcher
-            .segment_readers()
-            .iter()
-            .map(|segment| Ok(self.current(all_of(&*weight, segment)?, segment, false)?.len()))
-            .sum()
+        let count = |segment: &SegmentReader| -> tantivy::Result<usize> {
+            let current = self.current(segment, false)?;
+            Ok(Matcher::new(segment, &self.fields, None).matches(query, current)?.count())
+        };
+        self.searcher.segment_readers().iter().map(count).sum()
     }
 
     /// The best matches, for which `best` has room for at least one, and how many match.
@@ -61,98 +59,72 @@ impl Snapshot {
         forward: &Forward,
         segments: &[Option<Arc<Claims>>],
     ) -> tantivy::Result<Scored> {
-        let request = Request::new(query, &forward.concepts, &forward.lexicon);
-        let matcher = Matcher::new(query, &forward.concepts, &self.fields, &self.searcher)?;
-        let texts = request.texts.iter().map(|(words, _)| self.weight(&*plan::text(words, &self.fields)));
-        let texts: Vec<Box<dyn Weight>> = texts.collect::<tantivy::Result<_>>()?;
-        let (mut rough, mut found) = (Rough::new(&request), Vec::new());
+        let (request, mut found) = (Request::new(query, &forward.concepts, &forward.lexicon), Vec::new());
         for ((ordinal, reader), claims) in (0..).zip(self.searcher.segment_readers()).zip(segments) {
-            let Some(claims) = claims else { continue };
-            let documents = matcher.documents(reader, &claims.postings)?;
-            let mut documents = self.current(documents, reader, matches!(among, Among::Cards))?;
-            if let Among::Profiles(unseen) = among
-                && !unseen.is_empty()
-            {
-                keep(&mut documents, |document| !unseen.contains(&claims.views.key(document)));
+            let Some(claims) = claims.as_deref() else { continue };
+            let mut current = self.current(reader, matches!(among, Among::Cards))?;
+            if let Among::Profiles(unseen) = among {
+                current = current.without(&self.documents_of(unseen, reader)?);
             }
-            let ceilings = rough.of(claims, &documents);
-            found.push(Matches { ordinal, reader, claims, documents, ceilings });
+            let mut matcher = Matcher::new(reader, &self.fields, Some((&forward.concepts, claims)));
+            let documents = matcher.matches(query, current)?;
+            if !documents.is_empty() {
+                let texts =
+                    request.texts.iter().map(|(sought, _)| matcher.having_any(sought.iter().copied()));
+                let texts = texts.collect::<tantivy::Result<_>>()?;
+                found.push(Matches { ordinal, reader, claims, documents, texts });
+            }
         }
-        let mut selection = Selection {
-            segments,
-            texts,
-            ceilings: Ceilings::new(&request),
-            scoring: Scoring::new(&request),
-            signals,
-            best,
-        };
-        let matched = found.iter().map(|matches| matches.documents.len()).sum();
-        selection.ceilings.prepare(matched);
-        // The most promising first: the floor that they set rules out most others by their rough ceilings.
-        let promising = threshold(&found, PROMISING * selection.best.limit());
-        selection.consider(&found, |rough| rough >= promising)?;
-        selection.consider(&found, |rough| rough < promising)?;
+        let matched = found.iter().map(|matches| matches.documents.count()).sum();
+        let (ceilings, scoring) = (Ceilings::new(&request), Scoring::new(&request));
+        let mut selection = Selection { request: &request, ceilings, scoring, signals, best };
+        if strata::suit(&request) {
+            found.iter().try_for_each(|matches| strata::select(&mut selection, matches))?;
+        } else {
+            selection.ceilings.prepare(matched);
+            selection.by_ceilings(&found)?;
+        }
         let view = |(segment, document, points): (u32, u32, u64)| {
             Some((segments.get(segment as usize)?.as_ref()?.views.key(document), points))
         };
         Ok(Scored { best: selection.best.into_sorted().filter_map(view).collect(), matched })
     }
 
-    fn weight(&self, search: &dyn tantivy::query::Query) -> tantivy::Result<Box<dyn Weight>> {
-        search.weight(EnableScoring::disabled_from_searcher(&self.searcher))
-    }
-
     /// Those of a segment's documents that were neither replaced nor removed: the cards, or all others.
-    fn current(
-        &self,
-        mut documents: Vec<u32>,
-        segment: &SegmentReader,
-        are_cards: bool,
-    ) -> tantivy::Result<Vec<u32>> {
-        let mut cards: Option<BitSet> = None;
-        each_block(segment, [self.fields.card()].iter(), |_, block| {
-            let cards = cards.get_or_insert_with(|| BitSet::with_max_value(segment.max_doc()));
-            for document in block {
-                cards.insert(*document);
-            }
-        })?;
-        match cards {
-            Some(cards) => keep(&mut documents, |document| cards.contains(document) == are_cards),
-            None if are_cards => documents.clear(),
-            None => {}
+    fn current(&self, segment: &SegmentReader, are_cards: bool) -> tantivy::Result<Bits> {
+        let mut alive = BitSet::with_max_value_and_full(segment.max_doc());
+        if let Some(undeleted) = segment.alive_bitset() {
+            alive.intersect_update(undeleted.bitset());
         }
-        if let Some(alive) = segment.alive_bitset() {
-            keep(&mut documents, |document| alive.is_alive(document));
-        }
-        if let Some(outdated) = self.outdated.get(&segment.segment_id()) {
-            keep(&mut documents, |document| !outdated.contains(document));
-        }
-        Ok(documents)
+        let (alive, cards) = (Bits::of(&alive), terms::any_of(segment, &[self.fields.card()])?);
+        let current = if are_cards { alive.and(&cards) } else { alive.without(&cards) };
+        Ok(match self.outdated.get(&segment.segment_id()) {
+            Some(outdated) => current.without(&Bits::of(outdated)),
+            None => current,
+        })
+    }
+
+    fn documents_of(&self, views: &BTreeSet<PublicKey>, segment: &SegmentReader) -> tantivy::Result<Bits> {
+        terms::any_of(segment, &Vec::from_iter(views.iter().map(|view| self.fields.key(view))))
     }
 }
 
-/// `Vec::retain` without a branch that depends on the answer.
-fn keep(documents: &mut Vec<u32>, is_kept: impl Fn(u32) -> bool) {
-    let mut kept = 0;
-    for at in 0..documents.len() {
-        documents[kept] = documents[at];
-        kept += usize::from(is_kept(documents[at]));
-    }
-    documents.truncate(kept);
+/// The matches of one segment.
+pub(super) struct Matches<'s> {
+    pub ordinal: u32,
+    pub reader: &'s SegmentReader,
+    pub claims: &'s Claims,
+    pub documents: Bits,
+    /// For each of [`Request::texts`], whose texts have its words.
+    pub texts: Vec<Bits>,
 }
 
-/// The matches of one segment, each with its rough ceiling.
-struct Matches<'s> {
-    ordinal: u32,
-    reader: &'s SegmentReader,
-    claims: &'s Claims,
-    documents: Vec<u32>,
-    ceilings: Vec<f32>,
-}
+/// The same in ascending order, each with its rough ceiling.
+type Listed<'s> = (&'s Matches<'s>, Vec<u32>, Vec<f32>);
 
 /// A ceiling that about `count` matches reach, from a sample.
-fn threshold(found: &[Matches<'_>], count: usize) -> f32 {
-    let sample = found.iter().flat_map(|matches| matches.ceilings.iter().step_by(SAMPLED));
+fn threshold(listed: &[Listed<'_>], count: usize) -> f32 {
+    let sample = listed.iter().flat_map(|(.., ceilings)| ceilings.iter().step_by(SAMPLED));
     let mut sample: Vec<f32> = sample.copied().filter(|ceiling| ceiling.is_finite()).collect();
     match count / SAMPLED {
         at if at < sample.len() => *sample.select_nth_unstable_by(at, |a, b| b.total_cmp(a)).1,
@@ -161,23 +133,46 @@ fn threshold(found: &[Matches<'_>], count: usize) -> f32 {
 }
 
 /// The state of one query.
-struct Selection<'q> {
-    segments: &'q [Option<Arc<Claims>>],
-    /// The search for each phrase.
-    texts: Vec<Box<dyn Weight>>,
+pub(super) struct Selection<'q> {
+    pub request: &'q Request<'q>,
     ceilings: Ceilings<'q>,
     scoring: Scoring<'q>,
-    signals: Signals,
-    best: Best,
+    pub signals: Signals,
+    pub best: Best,
 }
 
 impl Selection<'_> {
-    /// Takes the matches into account whose rough ceilings are `chosen`.
-    fn consider(&mut self, found: &[Matches<'_>], is_chosen: impl Fn(f32) -> bool) -> tantivy::Result<()> {
-        let mut reaching = [0; CHUNK];
+    /// Scores one of `matches`, and keeps it if it is among the best.
+    pub fn score(&mut self, found: Match, matches: &Matches<'_>) -> tantivy::Result<()> {
+        let floor = self.best.floor();
+        if let Some(points) =
+            self.scoring.score(found, floor, matches, &mut self.ceilings, &mut self.signals)?
+        {
+            debug_assert!(points <= u64::from(found.ceiling), "{found:?}: {points}");
+            self.best.add(found, points, matches.claims.views.prefix(found.document));
+        }
+        Ok(())
+    }
+
+    /// Gives every match a ceiling of its own.
+    fn by_ceilings(&mut self, found: &[Matches<'_>]) -> tantivy::Result<()> {
+        let (mut rough, mut listed) = (Rough::new(self.request), Vec::new());
         for matches in found {
-            let mut texts = Vec::new();
-            for (documents, ceilings) in matches.documents.chunks(CHUNK).zip(matches.ceilings.chunks(CHUNK)) {
+            let documents = matches.documents.documents();
+            let ceilings = rough.of(matches.claims, &documents);
+            listed.push((matches, documents, ceilings));
+        }
+        // The most promising first: the floor that they set rules out most others by their rough ceilings.
+        let promising = threshold(&listed, PROMISING * self.best.limit());
+        self.consider(&listed, |rough| rough >= promising)?;
+        self.consider(&listed, |rough| rough < promising)
+    }
+
+    /// Takes the matches into account whose rough ceilings are `chosen`.
+    fn consider(&mut self, listed: &[Listed<'_>], is_chosen: impl Fn(f32) -> bool) -> tantivy::Result<()> {
+        let (mut reaching, mut waiting) = ([0; CHUNK], Vec::new());
+        for (at, (matches, documents, ceilings)) in listed.iter().enumerate() {
+            for (documents, ceilings) in documents.chunks(CHUNK).zip(ceilings.chunks(CHUNK)) {
                 let floor = self.ceilings.floor_of_claims(self.best.floor() as f32);
                 // Without a branch that depends on the ceiling.
                 let mut count = 0;
@@ -189,41 +184,27 @@ impl Selection<'_> {
                 for document in reaching[..count].iter().copied() {
                     let of_claims = self.ceilings.close(matches.claims, document, floor, &mut self.signals);
                     if of_claims >= floor {
-                        let texts = self.texts_of(document, matches.reader, &mut texts)?;
-                        let ceiling = self.ceilings.with_texts(of_claims, texts) as u32;
-                        self.best.offer(Match { ceiling, segment: matches.ordinal, document, texts });
+                        let has_text = |text: usize| matches.texts[text].contains(document);
+                        let ceiling = self.ceilings.with_texts(of_claims, has_text) as u32;
+                        waiting.push((Match { ceiling, segment: matches.ordinal, document }, at));
                     }
                 }
-                if self.best.is_due() {
-                    self.settle()?;
+                if waiting.len() >= BATCH.max(8 * self.best.limit()) {
+                    self.settle(std::mem::take(&mut waiting), listed)?;
                 }
             }
         }
-        self.settle()
+        self.settle(waiting, listed)
     }
 
-    /// A bit for each phrase that a document has. `scorers` serve one segment, in ascending order of its documents.
-    fn texts_of(
-        &self,
-        document: u32,
-        segment: &SegmentReader,
-        scorers: &mut Vec<Box<dyn Scorer>>,
-    ) -> tantivy::Result<u64> {
-        for text in &self.texts[scorers.len()..] {
-            scorers.push(text.scorer(segment, 1.0)?);
+    /// Scores the highest ceilings first, until the next is below the worst of the best. Each has its place in `listed`.
+    fn settle(&mut self, waiting: Vec<(Match, usize)>, listed: &[Listed<'_>]) -> tantivy::Result<()> {
+        let mut waiting = BinaryHeap::from(waiting);
+        while let Some((next, at)) = waiting.pop()
+            && u64::from(next.ceiling) >= self.best.floor()
+        {
+            self.score(next, listed[at].0)?;
         }
-        Ok((0..).zip(scorers).map(|(at, text)| u64::from(plan::holds(text, document)) << at).sum())
-    }
-
-    fn settle(&mut self) -> tantivy::Result<()> {
-        self.best.settle(|found, floor| {
-            let Some(Some(claims)) = self.segments.get(found.segment as usize) else { return Ok(None) };
-            let points = self.scoring.score(found, floor, claims, &mut self.ceilings, &mut self.signals)?;
-            debug_assert!(
-                points.is_none_or(|points| points <= u64::from(found.ceiling)),
-                "{found:?}: {points:?}"
-            );
-            Ok(points.map(|points| (points, claims.views.prefix(found.document))))
-        })
+        Ok(())
     }
 }

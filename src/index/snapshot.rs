@@ -79,7 +79,8 @@ impl Snapshot {
     pub fn shuffle(&self, query: &Query, now: Timestamp) -> Shuffle {
         let day = now.unix_ms() / DAY_MS;
         let Id(hash) = Id::of(format!("{query} {day} {}", self.salt).as_bytes());
-        Shuffle(hash.iter().take(8).fold(0, |seed, byte| seed << 8 | u64::from(*byte)))
+        let seed = hash.iter().take(8).fold(0, |seed, byte| seed << 8 | u64::from(*byte));
+        Shuffle { salt: self.salt, seed }
     }
 
     /// Searches share the forward index. Only one that has to read a segment into it has it to itself.

@@ -19,6 +19,7 @@ use knackmesh_protocol::{
     time::Timestamp,
     vocabulary::Vocabulary,
     wire,
+    wording::WordList,
 };
 use serde::Serialize;
 
@@ -59,6 +60,8 @@ struct ContentDraft {
     titles: Vec<&'static str>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     keywords: Vec<&'static str>,
+    #[serde(skip)]
+    words: Vec<String>,
 }
 
 /// The summary of the view `seed`, as a peer could send it.
@@ -76,8 +79,9 @@ fn summary_with(seed: u8, claims: Vec<Stated>, rest: ContentDraft) -> Summary {
         ClaimDraft { skill, level, tier, backing }
     };
     let claims = claims.into_iter().map(claim).collect();
+    let words = WordList::new(&rest.words).unwrap();
     let bytes = wire::encode(&ContentDraft { claims, ..rest });
-    let content: Content = wire::decode(&bytes, SUMMARY_BYTES_MAX).unwrap();
+    let content = wire::decode::<Content>(&bytes, SUMMARY_BYTES_MAX).unwrap().with_word_list(words);
     let key = SecretKey::from_seed([seed; 32]);
     let consent = Consent::give(key.public(), content, Present::Anyone, now(), LEASE_DEFAULT_MS).unwrap();
     let node = NodeId::from_bytes(vec![0; 34]).unwrap();

@@ -130,6 +130,18 @@ fn the_other_replica_group_is_asked_where_one_is_gone() {
 }
 
 #[test]
+fn a_strict_term_reaches_the_shards_of_its_claims_and_says_that_words_have_none() {
+    let mut network = Network::new(&PEOPLE, |_| Conduct::Honest);
+    let name = format!("\"{}\"", VOCABULARY.label(&skills_of(electrician())[0]));
+    for text in [name.clone(), format!("{name} OR moorepay")] {
+        let coverage = find_the_best(&mut network, &text, 3).outcome.coverage;
+        let cells = coverage.cells.as_ref().unwrap();
+        assert!(cells.answered > 0 && cells.unreached.is_empty() && cells.lacks_words, "{coverage:?}");
+        assert_eq!((coverage.is_complete(), cells.missing), (false, None));
+    }
+}
+
+#[test]
 fn the_words_of_an_unknown_title_are_in_no_shard() {
     let mut network = Network::new(&PEOPLE, |_| Conduct::Honest);
     let searched = network.search(&query("lighthouse night shifts"), 10);

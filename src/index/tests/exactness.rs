@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use knackmesh_protocol::{
     credential::{TrustEntry, TrustList},
     key::PublicKey,
-    query::{Expr, SkillTerm},
+    query::{Expr, SkillTerm, StrictTerm, Words},
     ranking,
     terms::{Language, Region, WorkMode},
     time::Day,
@@ -25,6 +25,35 @@ const ISSUERS: [&str; 3] = ["did:web:a.example", "did:web:b.example", "did:key:z
 const MONTHS: [&str; 6] = ["1970-01", "2020-05", "2025-12", "2026-10", "2026-11", "2031-02"];
 const WORDS: [&str; 8] =
     ["distributed", "systems", "Engineering", "c", "STRASSE", "i̇stanbul", "design", "straße"];
+/// Terms of word lists.
+const LISTED: [&str; 9] = [
+    "design",
+    "design systems",
+    "designers",
+    "front-end design",
+    "Finanzbuchhaltung",
+    "Bücher",
+    "c++",
+    "sales",
+    "policies of design",
+];
+/// Words that only some of those have, and stars.
+const ASKED: [&str; 14] = [
+    "frontend",
+    "front end",
+    "buecher",
+    "c++",
+    "policy",
+    "design of systems",
+    "design*",
+    "sales*",
+    "policies*",
+    "design sys*",
+    "*buchhalt*",
+    "*sign*",
+    "*ies*",
+    "*stem*",
+];
 const DAYS: [u32; 3] = [0, 20_000, 20_001];
 
 fn skill_id() -> impl Strategy<Value = SkillId> {
@@ -54,10 +83,14 @@ fn day() -> impl Strategy<Value = Day> {
     select(&DAYS[..]).prop_map(|d| d.try_into().unwrap())
 }
 
-fn content() -> impl Strategy<Value = (Vec<Stated>, String, Terms)> {
+/// Claims, headline, terms and word list.
+type Drawn = (Vec<Stated>, String, Terms, Vec<&'static str>);
+
+fn content() -> impl Strategy<Value = Drawn> {
     let award = (select(&ISSUERS[..]), select(&MONTHS[..]))
         .prop_map(|(i, m)| (i.parse().unwrap(), m.parse().unwrap()));
-    let claim = (level(), select(&Tier::ALL[..]), award, any::<bool>());
+    let tier = prop_oneof![Just(Tier::Claimed), select(&Tier::ALL[..])];
+    let claim = (level(), tier, award, any::<bool>());
     let claims = btree_map(skill_id(), claim, 1..6).prop_map(|claims| {
         let stated = |(skill, (level, tier, award, backed))| {
             let backed = backed || tier > Tier::Claimed;
@@ -67,7 +100,7 @@ fn content() -> impl Strategy<Value = (Vec<Stated>, String, Terms)> {
     });
     let headline = vec((select(&WORDS[..]), select(&[" ", ", ", "-"][..])), 0..6)
         .prop_map(|words| words.into_iter().flat_map(|(word, gap)| [word, gap]).collect());
-    (claims, headline, terms())
+    (claims, headline, terms(), subsequence(LISTED.to_vec(), 0..6))
 }
 
 fn skill_term() -> impl Strategy<Value = Expr> {
@@ -76,14 +109,29 @@ fn skill_term() -> impl Strategy<Value = Expr> {
     })
 }
 
+fn words() -> impl Strategy<Value = Words> {
+    let phrase = vec(select(&WORDS[..]), 1..4).prop_map(|words| words.join(" "));
+    prop_oneof![phrase, select(&ASKED[..]).prop_map(str::to_owned)].prop_map(|text| text.parse().unwrap())
+}
+
+fn strict_term() -> impl Strategy<Value = Expr> {
+    let skills = (subsequence(SKILLS.to_vec(), 0..5).prop_shuffle(), 0..3_usize);
+    let least = prop_oneof![3 => Just(Level::MIN), 1 => level()];
+    (vec(words(), 1..3), skills, least).prop_map(|(words, (skills, count), min)| {
+        let mut named: Vec<SkillId> = skills.iter().map(|id| id.parse().unwrap()).collect();
+        let near = named.split_off(count.min(named.len()));
+        Expr::from(StrictTerm::new(words, named, near, (min, Level::MAX)))
+    })
+}
+
 fn expr() -> impl Strategy<Value = Expr> {
-    let words = vec(select(&WORDS[..]), 1..4).prop_map(|words| words.join(" ").parse().unwrap());
     let issuers =
         vec(select(&ISSUERS[..]), 1..3).prop_map(|dids| dids.iter().map(|d| d.parse().unwrap()).collect());
     let language = select(&["de", "fil"][..]).prop_map(|l| l.parse::<Language>().unwrap());
     let leaf = prop_oneof![
         4 => skill_term(),
-        2 => words.prop_map(Expr::Text),
+        5 => strict_term(),
+        2 => words().prop_map(Expr::Text),
         1 => region().prop_map(Expr::Region),
         1 => language.prop_map(Expr::Language),
         1 => select(&Tier::ALL[..]).prop_map(Expr::Tier),
@@ -150,7 +198,7 @@ fn check_at(
 /// A change to the index, by view.
 #[derive(Clone, Debug)]
 enum Change {
-    Put(u8, (Vec<Stated>, String, Terms)),
+    Put(u8, Drawn),
     Remove(u8),
     Commit,
 }
@@ -176,8 +224,10 @@ proptest! {
         let mut held = BTreeMap::new();
         for (serial, change) in (1..).zip(changes) {
             match change {
-                Change::Put(view, (claims, headline, terms)) => {
-                    let summary = summary(view, claims, &headline, terms);
+                Change::Put(view, (claims, headline, terms, words)) => {
+                    let words = words.into_iter().map(str::to_owned).collect();
+                    let rest = ContentDraft { headline, terms, words, ..ContentDraft::default() };
+                    let summary = summary_with(view, claims, rest);
                     index.put(&summary, serial).unwrap();
                     held.insert(summary.view(), summary);
                 }
@@ -219,7 +269,7 @@ fn words_are_cut_as_the_protocol_cuts_them() {
         let held = index.nominate(&query("<urn:x:zz>"), 1, now()).unwrap();
         assert_eq!(held.matched, 1);
         for wanted in texts.iter().copied().chain(["a b", "b", "te", "e", "1", "i", "rust c", "東京"]) {
-            let Ok(words) = wanted.parse::<knackmesh_protocol::query::Words>() else { continue };
+            let Ok(words) = wanted.parse::<Words>() else { continue };
             let expected = usize::from(words.occur_in(text));
             let asked = Query::new(Expr::Text(words)).unwrap();
             assert_eq!(index.nominate(&asked, 1, now()).unwrap().matched, expected, "{wanted:?} in {text:?}");
@@ -228,7 +278,7 @@ fn words_are_cut_as_the_protocol_cuts_them() {
 }
 
 #[test]
-fn a_phrase_does_not_run_on_from_label_to_label() {
+fn two_words_do_not_run_on_from_label_to_label() {
     let mut index = SummaryIndex::in_memory(vocabulary()).unwrap();
     let claim = |skill: &str| (skill.parse().unwrap(), Level::MIN, Tier::Claimed, None);
     index.put(&summary(1, vec![claim("urn:s:a"), claim("urn:s:b")], "", Terms::default()), 1).unwrap();
@@ -236,7 +286,45 @@ fn a_phrase_does_not_run_on_from_label_to_label() {
     let matched = |source: &str| index.nominate(&query(source), 9, now()).unwrap().matched;
     assert_eq!(matched("text:\"distributed systems\""), 1);
     assert_eq!(matched("text:\"systems systems\""), 0);
-    assert_eq!(matched("text:\"distributed systems engineering\""), 0);
+    // A longer phrase asks for each two of its words.
+    assert_eq!(matched("text:\"distributed systems engineering\""), 1);
+    assert_eq!(matched("text:\"systems engineering distributed\""), 0);
+}
+
+/// Each person has a word of her own that the stars meet, and most people are equals.
+#[test]
+fn a_star_meets_any_number_of_words_also_under_a_not() {
+    let vocabulary = vocabulary();
+    let (mut index, mut held) = (SummaryIndex::in_memory(vocabulary.clone()).unwrap(), BTreeMap::new());
+    for view in 0..200_u8 {
+        let own = if view < 150 { format!("ledger{view}x") } else { format!("payroll{view}") };
+        let claim = (SKILLS[usize::from(view % 3)].parse().unwrap(), Level::MAX, Tier::Claimed, None);
+        let rest = ContentDraft { words: vec![own, "accounts".to_owned()], ..ContentDraft::default() };
+        let summary = summary_with(view, vec![claim], rest);
+        index.put(&summary, 1).unwrap();
+        held.insert(summary.view(), summary);
+        if view % 100 == 99 {
+            index.commit().unwrap();
+        }
+    }
+    let term = |text: &str| Expr::from(StrictTerm::of_words(vec![text.parse().unwrap()]));
+    let without = |text: &str| Expr::And(vec![term("account"), Expr::Not(Box::new(term(text)))]);
+    let named = vec![SKILLS[0].parse().unwrap()];
+    let claimed =
+        StrictTerm::new(vec!["payroll*".parse().unwrap()], named, Vec::new(), (Level::MIN, Level::MAX));
+    for (expr, matched) in [
+        (term("ledger*"), 150),
+        (term("*edge*"), 150),
+        (without("ledger*"), 50),
+        (without("*roll*"), 150),
+        (Expr::from(claimed), 100),
+        // Only the label of a claim has it.
+        (term("engineering"), 0),
+    ] {
+        let query = Query::new(expr).unwrap();
+        assert_eq!(index.nominate(&query, 0, now()).unwrap().matched, matched, "{query}");
+        check(&index, &held, &query, &vocabulary);
+    }
 }
 
 #[test]
@@ -393,8 +481,9 @@ fn the_best_for_any_job_are_those_of_exhaustive_scoring() {
         "{} AND <urn:x:own>",
         "{} text:\"patient\"",
         "text:\"nursing care\" OR text:licence OR {}",
+        "{} OR pastr* OR \"wound care\"",
     ];
-    for (round, pattern) in (0..).zip(patterns.iter().cycle().take(24)) {
+    for (round, pattern) in (0..).zip(patterns.iter().cycle().take(27)) {
         let mut source = (*pattern).to_owned();
         while source.contains("{}") {
             source = source.replacen("{}", &job(&mut runner), 1);

@@ -56,6 +56,7 @@ fn absent_levels_wishes_and_conditions_are_found_as_they_match() {
         "nurse>=2",
         "SQL",
         "SQL>=3",
+        "SQL OR \"midwife\"",
         "SQL<=3",
         "SQL tier:claimed",
         "nurse within:\"Sheffield, GB + 5 km\"",
