@@ -50,6 +50,7 @@ pub mod recall;
 pub mod retention;
 
 pub mod growth;
+pub mod job_search;
 pub mod posting;
 
 pub mod promise;

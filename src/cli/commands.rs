@@ -222,6 +222,7 @@ commands! {
                 "move" (job::hiring::Move, async home),
                 "turn-down" (job::hiring::TurnDown, async home),
                 "fill" (job::hiring::Fill, async home),
+                "search" (job::search::Args, async home),
                 "matches" (job::matches::Args, async home),
                 "invitations" (job::invitations::Invitations, async home),
                 "apply" (job::apply::Args, async home),

@@ -11,6 +11,7 @@ pub(super) mod invitations;
 pub(super) mod matches;
 pub(super) mod path;
 pub(super) mod review;
+pub(super) mod search;
 pub(super) mod settle;
 
 use std::{path::PathBuf, process::ExitCode};

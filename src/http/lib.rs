@@ -11,6 +11,7 @@
 )]
 
 mod advert_markup;
+mod job_reading;
 mod keeper;
 mod links;
 pub mod page;

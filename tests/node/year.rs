@@ -33,6 +33,7 @@ mod hiding;
 mod hiring;
 mod hubs;
 mod integrations;
+mod job_search;
 mod jumps;
 mod keys;
 mod licensing;

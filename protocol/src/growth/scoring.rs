@@ -28,7 +28,8 @@ pub struct NeedTerm {
     pub skill: usize,
     level: Level,
     tier: Tier,
-    is_alternative: bool,
+    /// Whether it stands in for the skill before it.
+    pub is_alternative: bool,
 }
 
 /// How ready somebody is for a job, without the reasons.

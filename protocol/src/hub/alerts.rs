@@ -16,6 +16,8 @@ pub enum JobRequest {
     Requiring(Vec<SkillId>),
     /// Asks for the newest jobs that fit the signer's published profile or alert. Answered by `Postings`.
     Suggestions,
+    /// Signed by any key: asks what the adverts that the hub has change about a [search](crate::job_search). Answered by `ByText`.
+    Search(String),
     /// Asks for the jobs for which the signer's card was invited, the newest invitation first. Answered by `Postings`.
     Invitations,
     /// Asks for the signer's alert. Answered by `Alert` or `Absent`.
@@ -39,7 +41,7 @@ pub enum JobRequest {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Alert {
-    /// Words of a job's title or employer. Without any, jobs are matched with the published profile.
+    /// A [search](crate::job_search). Without one, jobs are matched with the published profile.
     pub words: String,
     /// A GeoNames id. Without one, matches for a profile are measured from its published area.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -75,6 +77,9 @@ pub struct Subscription {
     /// Hashes of what its e-mails have reported, the latest first.
     pub reported: Vec<u64>,
     pub due: Timestamp,
+    /// False for words that were saved up to 0.6.0.
+    #[serde(default)]
+    pub is_search: bool,
 }
 
 /// What a weekly e-mail reports.

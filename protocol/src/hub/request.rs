@@ -326,6 +326,8 @@ pub enum Response {
     },
     /// A page of the keys of the hub's own jobs on its board. One that is not full is the last.
     Board(Vec<PublicKey>),
+    /// What adverts change about a search for jobs.
+    ByText(crate::job_search::ByText),
     /// The organisations that have received the signer's profile, the latest first.
     SeenBy(Vec<super::audience::Sighting>),
     /// What a member can expect of publishing here.

@@ -29,8 +29,12 @@ limits! {
     WORDING_BYTES_MAX: usize = 60;
     /// Bytes of the pay as an advert words it.
     PAY_WORDING_BYTES_MAX: usize = 80;
-    /// Bytes of an advert's distinct words that a job board searches.
-    BOARD_WORDS_BYTES_MAX: usize = 16_384;
+    /// The text of a search for jobs.
+    JOB_SEARCH_BYTES_MAX: usize = 256;
+    /// How far a job may be from a town that such a search names.
+    JOB_SEARCH_TOWN_KM: u32 = 15;
+    /// Jobs in each list of a hub's answer to such a search.
+    JOB_SEARCH_MARKS_MAX: usize = 20_000;
     /// Views that a job board remembers, so that a reload does not count. It then forgets them all.
     BOARD_VIEWS_REMEMBERED_MAX: usize = 100_000;
     /// Texts of others' postings that a home keeps. The oldest makes room.

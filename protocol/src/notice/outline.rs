@@ -5,6 +5,7 @@
 
 use crate::{
     former,
+    id::Id,
     limits::CLOCK_SKEW_MAX_MS,
     money::{Pay, Per},
     place::Hours,
@@ -35,6 +36,8 @@ pub struct Outline<'b> {
     pub posted: Option<Timestamp>,
     /// Likewise.
     pub hours: Option<Hours>,
+    /// Likewise.
+    pub text: Option<Id>,
     /// What a role pays.
     pub pay: Option<Pay>,
     /// The region of its terms.
@@ -110,6 +113,7 @@ impl<'b> Outline<'b> {
             town_id: details.town_id,
             posted: details.posted,
             hours: details.hours,
+            text: details.text,
             ..self
         }
     }
@@ -120,6 +124,7 @@ impl<'b> Outline<'b> {
                 b"organisation" => self.organisation = Some(cursor.text()?.to_owned()),
                 b"town" => self.town_id = u32::try_from(cursor.number()?).ok(),
                 b"hours" => self.hours = cursor.text()?.parse().ok(),
+                b"text" => self.text = cursor.bytes()?.try_into().ok().map(Id),
                 b"posted" => self.posted = Some(Timestamp::from_unix_ms(cursor.number()?)),
                 _ => cursor.skip()?,
             }
@@ -190,7 +195,6 @@ mod tests {
 
     use super::*;
     use crate::{
-        id::Id,
         key::SecretKey,
         notice::{Announced, Notice, NoticeItem, Posting},
         posting::Details,
@@ -227,7 +231,7 @@ mod tests {
                 json!({ "offer": { "title": title, "gains": gains, "needs": needs[..1], "cost": cost, "days": 5, "terms": terms, "register": page } })
             };
             let key = SecretKey::from_seed([1; 32]);
-            let details = Details { organisation, town_id, hours: Some(Hours::PartTime), posted: Some(NOW), quotations: vec![0..0, 3..9], ..Details::default() };
+            let details = Details { organisation, town_id, hours: Some(Hours::PartTime), posted: Some(NOW), text: Some(Id::of(b"advert")), quotations: vec![0..0, 3..9], ..Details::default() };
             let posting = Posting { content: serde_json::from_value(content).unwrap(), details: details.clone() };
             let signed = Notice::sign(posting, &key, &key, 1, 1000, NOW).unwrap();
             let (notice, item) = (signed.body(), NoticeItem::Notice(signed.clone()).encode());
@@ -244,7 +248,7 @@ mod tests {
             prop_assert_eq!((&outline.organisation, outline.town_id, outline.posted), (&details.organisation, town_id, Some(NOW)));
             prop_assert_eq!((&outline.region, outline.is_remote), (&terms.region, modes.contains(&WorkMode::Remote)));
             let pay = if let Announced::Role(role) = notice.content() { role.pay() } else { None };
-            prop_assert_eq!((outline.hours, outline.pay.as_ref()), (details.hours, pay));
+            prop_assert_eq!((outline.hours, outline.text, outline.pay.as_ref()), (details.hours, details.text, pay));
             let read: Vec<_> = outline.must().map(|(skills, level, tier)| (skills.to_vec(), level, tier)).collect();
             let decoded = must.iter().map(|need| {
                 (need.any_of().iter().map(|skill| skill.as_str()).collect::<Vec<_>>(), need.level(), need.tier())

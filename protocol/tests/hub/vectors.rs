@@ -488,9 +488,14 @@ fn every_wire_type_is_as_the_schema_says() {
         confirmed_by: "Sample Guild".to_owned(),
         day,
     };
-    for response in
-        [Response::SeenBy(vec![sighting]), Response::Outlook { employers: 2, own_employers: 1, pay: None }]
-    {
+    for response in [
+        Response::SeenBy(vec![sighting]),
+        Response::Outlook { employers: 2, own_employers: 1, pay: None },
+        Response::ByText(knackmesh_protocol::job_search::ByText {
+            found: vec![1, u64::MAX],
+            excluded: vec![2],
+        }),
+    ] {
         samples.push(("hub-response", wire::encode(&response)));
     }
     samples.push(("pickup-voucher", wire::encode(voucher().body())));
@@ -503,6 +508,7 @@ fn every_wire_type_is_as_the_schema_says() {
         Action::Issuers,
         Action::Erase { holder: id },
         Action::Vouch(id),
+        Action::Jobs(JobRequest::Search("nurse -night".to_owned())),
         Action::Hide(hidden.clone()),
         Action::SeenBy,
         Action::Outlook { occupation: "urn:a".parse().ok() },

@@ -24,7 +24,7 @@ pub struct Args {
     #[arg(long)]
     on: bool,
 
-    /// Words that a job's title or employer must have
+    /// A search, as for `knack job search`
     #[arg(long, value_name = "TEXT")]
     words: Option<String>,
 

@@ -17,11 +17,11 @@ use crate::{
     api::{
         Code, Error, Exit,
         hub::{
-            ListDueAlerts, ListMemberships, SettleAlert,
+            ListDueAlerts, ListMemberships, ReadAdverts, SettleAlert,
             membership::Membership,
             site::{JOBS_PATH, job_code},
         },
-        jobs::alerts::STOP_ALERT_PATH,
+        jobs::{alerts::STOP_ALERT_PATH, selection::JobFilter},
         place::GetPlace,
     },
     duties::Pass,
@@ -49,7 +49,7 @@ impl Hubs<'_> {
     /// Asks that hub for a weekly e-mail about new jobs, in place of any earlier alert.
     ///
     /// # Errors
-    /// Without a confirmed e-mail address; without words while no profile is published; as for [`Hubs::end_job_alert`].
+    /// For words that are no search; without a confirmed e-mail address; without words while no profile is published; as for [`Hubs::end_job_alert`].
     pub async fn set_job_alert(&self, alert: &Alert) -> Result<(), Error> {
         if !alert.is_legal() {
             let message = format!(
@@ -58,6 +58,7 @@ impl Hubs<'_> {
             );
             return Err(Error::new(Exit::Usage, message, "ask for less"));
         }
+        JobFilter::checked(&alert.words)?;
         if !self.alerting_hub().await?.mail_confirmed {
             let hint = "name one: `knack hub use HUB --mail ADDRESS`";
             return Err(Error::new(Exit::Usage, "your hub has no confirmed e-mail address of yours", hint));
@@ -100,6 +101,7 @@ impl Hubs<'_> {
                 pass.again_at(due.next);
                 return Ok(());
             }
+            while !self.client.call(ReadAdverts {}).await? {}
             for (member, language) in due.members {
                 let language = Language::of_tag(&language).unwrap_or_default();
                 let endings = pass.or_retry(self.client.lifetimes().lines_for_member(member, language).await);

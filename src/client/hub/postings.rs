@@ -10,6 +10,7 @@ use knackmesh_protocol::{
         alerts::JobRequest,
         request::{Action, Response},
     },
+    job_search::ByText,
     key::{PublicKey, SecretKey},
     limits::{OWN_NOTICES_MAX, SUGGESTED_JOBS_MAX, SUGGESTED_OCCUPATIONS_MAX},
     terms::Region,
@@ -55,6 +56,9 @@ const LIST_AGAIN_MS: u64 = 86_400_000;
 const LIST_PATIENCE: Duration = Duration::from_secs(10);
 /// Pages in one reading, so that a hub cannot keep a client busy.
 const LIST_PAGES_MAX: usize = 1000;
+/// How long a search waits for the adverts' part in it, and how long before it asks a busy hub again.
+const SEARCH_PATIENCE: Duration = Duration::from_secs(4);
+const SEARCH_PAUSE: Duration = Duration::from_millis(100);
 /// Connected nodes that are asked whether they are hubs.
 const NEIGHBOURS_ASKED: usize = 8;
 
@@ -167,6 +171,26 @@ impl Hubs<'_> {
             pass.again_at(ends.filter(|end| now() < *end).chain([now().plus_ms(LIST_EVERY_MS)]).min());
         }
         Ok(())
+    }
+
+    /// What the adverts at the first hub that answers change about a search. A new key signs, so the request names no member.
+    pub(crate) async fn search_adverts(&self, text: &str) -> Result<Option<ByText>, Error> {
+        let (hubs, key) = (self.reading_hubs().await?, SecretKey::from_seed(random()?));
+        let asking = Box::pin(async {
+            for hub in &hubs {
+                loop {
+                    let action = Action::Jobs(JobRequest::Search(text.to_owned()));
+                    match self.order(&hub.address, &key, action).await {
+                        Ok(Response::ByText(by_text)) => return Some(by_text),
+                        // It is reading new adverts, a step for each request.
+                        Err(error) if error.code == Code::HUB_BUSY => tokio::time::sleep(SEARCH_PAUSE).await,
+                        _ => break,
+                    }
+                }
+            }
+            None
+        });
+        Ok(tokio::time::timeout(SEARCH_PATIENCE, asking).await.ok().flatten())
     }
 
     /// An advert from one of the home's hubs.

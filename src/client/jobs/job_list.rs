@@ -1,10 +1,11 @@
 //! Posted jobs as a list for the holder: near ones first, with the requirements that she meets.
 
-use std::cmp::Reverse;
+use std::{cmp::Reverse, collections::BTreeMap};
 
 use knackmesh_protocol::{
-    growth::{Coverage, Holding, State},
+    growth::{Coverage, Holding, Need, State},
     hub::alerts::Alert,
+    job_search::{JobFacts, JobKeys},
     place::Within,
     summary::{Particulars, Wishes},
     terms::{Region, WorkMode},
@@ -18,7 +19,7 @@ use crate::{
         Error,
         jobs::{
             alerts::radius,
-            selection::{Seeker, Selection, Words},
+            selection::{JobFilter, Seeker, Selection},
         },
         place::{GetPlace, Place},
     },
@@ -55,27 +56,43 @@ impl Jobs<'_> {
     /// # Errors
     /// When the home cannot be read.
     pub async fn list(&self, region: Option<&Region>, vocabulary: &Vocabulary) -> Result<Vec<JobRow>, Error> {
-        Ok(self.list_part((region, &Words::default()), 0, usize::MAX, vocabulary).await?.rows)
+        Ok(self.list_part((region, &JobFilter::default()), 0, usize::MAX, vocabulary).await?.rows)
     }
 
-    /// A part of the list of the jobs that have the words.
+    /// A search as [`Jobs::list_part`] takes it. Only hubs have the adverts' texts, so the home's hub is asked what they add.
+    #[doc(hidden)]
+    pub async fn filter(&self, text: &str) -> Result<JobFilter, Error> {
+        self.with_texts(JobFilter::checked(text)?).await
+    }
+
+    async fn with_texts(&self, mut filter: JobFilter) -> Result<JobFilter, Error> {
+        // The hub must not learn what a discreet profile looks for.
+        if !filter.search().is_empty()
+            && !self.client.is_home_missing()
+            && !self.client.privacy().is_discreet().await?
+        {
+            filter.by_text = self.client.hub().search_adverts(&filter.text).await?;
+        }
+        Ok(filter)
+    }
+
+    /// A part of the list of the jobs that meet a search.
     #[doc(hidden)]
     pub async fn list_part(
         &self,
-        (region, words): (Option<&Region>, &Words),
+        (region, filter): (Option<&Region>, &JobFilter),
         skip: usize,
         most: usize,
         vocabulary: &Vocabulary,
     ) -> Result<ListPart, Error> {
         let mut market = self.market().await?;
         let seeker = market.board.seeker(region, &market.holdings, vocabulary);
-        let selection = Selection::Listed { seeker, within: market.place.within(), words: words.clone() };
+        let selection = Selection::Listed { seeker, within: market.place.within(), filter: filter.clone() };
         let total = self.select_for(&mut market, selection, skip, most).await?;
-        let mut rows = market.rows(region, vocabulary);
+        let rows = market.searched(region, filter, vocabulary);
         if let Some(total) = total {
             return Ok(ListPart { rows, total, market });
         }
-        rows.retain(|row| has_words(row, words));
         let total = rows.len();
         Ok(ListPart { rows: rows.into_iter().skip(skip).take(most).collect(), total, market })
     }
@@ -97,7 +114,7 @@ impl Jobs<'_> {
         Ok(market.newest(most, vocabulary))
     }
 
-    /// The newest jobs that have the words of an alert.
+    /// The newest jobs that meet the search of an alert.
     #[doc(hidden)]
     pub async fn newest_for_alert(
         &self,
@@ -106,9 +123,10 @@ impl Jobs<'_> {
         vocabulary: &Vocabulary,
     ) -> Result<Vec<JobRow>, Error> {
         let mut market = self.market().await?;
-        let selection = Selection::Searched { words: alert.words.clone(), within: radius(alert) };
+        let filter = self.with_texts(JobFilter::new(&alert.words)).await?;
+        let selection = Selection::Searched { filter: filter.clone(), within: radius(alert) };
         self.select_for(&mut market, selection, 0, most.saturating_mul(20)).await?;
-        let mut rows = market.rows(None, vocabulary);
+        let mut rows = market.searched(None, &filter, vocabulary);
         rows.retain(|row| !row.own && !row.party.is_apart);
         rows.sort_by_key(|row| Reverse(row.posted));
         rows.truncate(most);
@@ -140,14 +158,6 @@ impl Jobs<'_> {
     }
 }
 
-pub fn has_words(job: &JobRow, words: &Words) -> bool {
-    let town = job.town.map(|town| town.name(words.german));
-    [Some(job.title.as_str()), job.organisation.as_deref(), town]
-        .into_iter()
-        .flatten()
-        .any(|text| words.occur_in(text))
-}
-
 impl Market {
     fn wishes(&self) -> Wishes {
         Wishes { particulars: self.particulars.clone(), hours: self.place.hours }
@@ -170,6 +180,38 @@ impl Market {
         };
         let mut rows: Vec<(JobRow, usize)> = ranked.into_iter().filter_map(with_share).collect();
         rows.sort_by_key(|(row, share)| (!row.is_near, !row.is_own_occupation, Reverse(*share)));
+        rows.into_iter().map(|(row, _)| row).collect()
+    }
+
+    /// Those of the [rows](Market::rows) that meet a search. Among near jobs and among far ones, a title comes before a text.
+    pub fn searched(
+        &self,
+        region: Option<&Region>,
+        filter: &JobFilter,
+        vocabulary: &Vocabulary,
+    ) -> Vec<JobRow> {
+        let (rows, search) = (self.rows(region, vocabulary), filter.search());
+        if search.is_empty() {
+            return rows;
+        }
+        let jobs = self.board.jobs(region).into_iter();
+        let roles = BTreeMap::from_iter(jobs.filter_map(|job| Some((self.board.key(job.notice)?, job.role))));
+        let with_place = |row: JobRow| {
+            let role = roles.get(&row.key)?;
+            let facts = JobFacts {
+                title: &row.title,
+                employer: [row.organisation.as_deref(), row.party.name.as_deref()],
+                town: row.town,
+                region: role.terms().region.as_ref(),
+                hours: row.hours,
+                is_remote: row.is_remote,
+                skills: role.must().iter().map(Need::skill).collect(),
+            };
+            let met = filter.correct(&row.key, search.met_by(&JobKeys::new(&facts, vocabulary), None))?;
+            Some((row, met))
+        };
+        let mut rows = Vec::from_iter(rows.into_iter().filter_map(with_place));
+        rows.sort_by_key(|(row, met)| (!row.is_near, *met));
         rows.into_iter().map(|(row, _)| row).collect()
     }
 

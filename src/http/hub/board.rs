@@ -2,8 +2,6 @@
 //!
 //! Strangers wrote all of it. Their texts stay text, and their links say so.
 
-use std::sync::LazyLock;
-
 use axum::{
     Router,
     extract::{self, Path},
@@ -20,7 +18,6 @@ use knackmesh_protocol::{
     text::shown,
     time::Timestamp,
     vault::APP_PATH,
-    vocabulary::Vocabulary,
 };
 use maud::{Markup, PreEscaped, html};
 use serde_json::{Value, json};
@@ -55,8 +52,6 @@ use crate::{
 
 /// The `rel` of a link that an employer chose.
 const OUTSIDE: &str = "nofollow ugc noopener noreferrer";
-
-static VOCABULARY: LazyLock<Vocabulary> = LazyLock::new(Vocabulary::standard);
 
 pub(super) fn routes() -> Router<State> {
     Router::new().route("/jobs/{key}", get(job))
@@ -188,18 +183,6 @@ impl<'l> Job<'l> {
                 span.aside { " " (language.say("link-website")) " " (domain) }
             }
         }
-    }
-
-    /// What a search looks at: title, employer, and the names of its skills.
-    pub fn searched(&self, language: Language) -> String {
-        let skills = self.role.must().iter().chain(self.role.nice()).flat_map(|need| need.any_of());
-        let names = skills.map(|skill| VOCABULARY.label(skill));
-        let own = [
-            self.role.title().to_owned(),
-            self.party.name.clone().unwrap_or_default(),
-            self.location(language),
-        ];
-        own.into_iter().chain(names.map(|name| name.to_string())).collect::<Vec<_>>().join(" ")
     }
 
     fn pay(&self, language: Language) -> Option<String> {

@@ -1,13 +1,16 @@
 //! The front page and the list of jobs, with their search, the sitemap and the feed.
 
+use std::cmp::Reverse;
+
 use axum::{
     Router,
     extract::{self, RawQuery},
-    http::header,
+    http::{StatusCode, header},
     response::{IntoResponse, Response},
     routing::get,
 };
 use knackmesh_protocol::{
+    job_search::JobSearch,
     place::{self, Lookup, Town},
     text::shown,
 };
@@ -16,11 +19,12 @@ use maud::{Markup, Render, html};
 use super::{
     State, board,
     frame::{Accepted, name, wide_page},
-    snapshot::{Entry, all, words_of},
+    snapshot::{Entry, all, found},
 };
 use crate::{
     api::hub::site::JOBS_PATH,
     client::partial::Partial,
+    job_reading,
     page::sent::Sent,
     words::{Language, Translate},
 };
@@ -112,34 +116,23 @@ async fn list(
     }
     let Ok(all) = all(&state).await else { return board::unavailable(&state, language) };
     let asked = Sent::of(query.unwrap_or_default().as_bytes()).unwrap_or_default();
-    let (words, town) = (shown(asked.get("q")).to_lowercase(), shown(asked.get("town")));
-    let towns: Option<Vec<Town>> =
-        match Some(&town).filter(|town| !town.is_empty()).map(|town| place::find(town)) {
-            Some(Lookup::Found(town)) => Some(vec![town]),
-            Some(Lookup::Ambiguous(towns)) => Some(towns),
-            _ => None,
-        };
-    let within = asked.get("within").parse().unwrap_or(DISTANCES[1].0);
-    let has_words = |entry: &&Entry| words_of(&words).all(|word| entry.searched(language).contains(word));
-    // Jobs that only mention the words in their text come last.
-    let (mut jobs, others): (Vec<&Entry>, Vec<&Entry>) = all.iter().partition(has_words);
-    for entry in others {
-        match entry.mentions(&state, &words, language).await {
-            Ok(is_found) => jobs.extend(is_found.then_some(entry)),
-            Err(_) => return super::board::unavailable(&state, language),
+    let (words, town, title) = (asked.get("q"), shown(asked.get("town")), language.say("vacancies-title"));
+    let search = match JobSearch::parse(words) {
+        Ok(search) => search,
+        Err(error) => {
+            let body = html! {
+                section.hero { h1 { (title) } (search_form(language, &asked)) }
+                section {
+                    p.note role="alert" { (job_reading::fault(language, &error)) }
+                    (job_reading::marked(words, &error))
+                }
+            };
+            return wide_page(&state, language, &title, body);
         }
-    }
+    };
+    let Ok(mut jobs) = found(&state, &all, words).await else { return board::unavailable(&state, language) };
     let anywhere = jobs.len();
-    if let Some(towns) = &towns {
-        let is_near = |at: Town| towns.iter().any(|town| town.km_to(at) <= within);
-        // A feed's job has an ambiguous town in its title.
-        let is_named = |title: &str| towns.iter().any(|town| title.contains(town.name(false)));
-        jobs.retain(|entry| {
-            entry.job().is_some_and(|job| {
-                job.is_remote() || job.details.town().map_or_else(|| is_named(job.role.title()), is_near)
-            })
-        });
-    }
+    let is_town_known = keep_near(&mut jobs, &asked);
     let after = asked.get("after").parse().ok();
     let from = jobs.iter().position(|job| Some(job.listing.key) == after).map_or(0, |at| at + 1);
     let part = &jobs[from..jobs.len().min(from + AT_ONCE)];
@@ -150,25 +143,44 @@ async fn list(
             form_urlencoded::Serializer::new(String::new()).extend_pairs(pairs).finish()
         )
     };
-    let title = language.say("vacancies-title");
     let body = html! {
         section.hero { h1 { (title) } (search_form(language, &asked)) }
         section {
             h2 { (language.with("site-count", [("n", jobs.len().into())])) }
-            @if !town.is_empty() && towns.is_none() { p.note { (language.with("site-town-unknown", [("town", town.as_str().into())])) } }
+            (job_reading::sentences(language, &search))
+            @if !town.is_empty() && !is_town_known { p.note { (language.with("site-town-unknown", [("town", town.as_str().into())])) } }
             @match (jobs.is_empty(), anywhere, all.len()) {
                 (false, ..) => { (cards(language, part)) }
                 (_, _, 0) => { p { (language.say("vacancies-none")) } }
                 (_, 0, n) => { p { a href=(JOBS_PATH) { (language.with("site-all-jobs", [("n", n.into())])) } } }
-                (_, n, _) => { p { a href=(link(&[("q", &words)])) { (language.with("site-anywhere", [("n", n.into())])) } } }
+                (_, n, _) => { p { a href=(link(&[("q", words)])) { (language.with("site-anywhere", [("n", n.into())])) } } }
             }
             @if let Some(last) = part.last().filter(|_| from + AT_ONCE < jobs.len()) {
                 @let after = last.listing.key.to_string();
-                p { a rel="next" href=(link(&[("after", &after), ("q", &words), ("town", &town), ("within", asked.get("within"))])) { (language.say("vacancies-older")) } }
+                p { a rel="next" href=(link(&[("after", &after), ("q", words), ("town", &town), ("within", asked.get("within"))])) { (language.say("vacancies-older")) } }
             }
         }
     };
     wide_page(&state, language, &title, body)
+}
+
+/// Keeps the jobs around the town of the form. Returns whether it names one.
+fn keep_near(jobs: &mut Vec<&Entry>, asked: &Sent) -> bool {
+    let towns: Vec<Town> = match Some(asked.get("town")).filter(|town| !town.is_empty()).map(place::find) {
+        Some(Lookup::Found(town)) => vec![town],
+        Some(Lookup::Ambiguous(towns)) => towns,
+        _ => return false,
+    };
+    let within = asked.get("within").parse().unwrap_or(DISTANCES[1].0);
+    let is_near = |at: Town| towns.iter().any(|town| town.km_to(at) <= within);
+    // A feed's job has an ambiguous town in its title.
+    let is_named = |title: &str| towns.iter().any(|town| title.contains(town.name(false)));
+    jobs.retain(|entry| {
+        entry.job().is_some_and(|job| {
+            job.is_remote() || job.details.town().map_or_else(|| is_named(job.role.title()), is_near)
+        })
+    });
+    true
 }
 
 async fn sitemap(extract::State(state): extract::State<State>, Accepted(language): Accepted) -> Response {
@@ -185,19 +197,32 @@ async fn sitemap(extract::State(state): extract::State<State>, Accepted(language
     xml("application/xml", &urls)
 }
 
-/// The newest jobs as RSS, for newsletters and feed readers.
-async fn feed(extract::State(state): extract::State<State>, Accepted(language): Accepted) -> Response {
+/// The newest jobs as RSS, for newsletters and feed readers. It takes the search of the list.
+async fn feed(
+    extract::State(state): extract::State<State>,
+    Accepted(language): Accepted,
+    RawQuery(query): RawQuery,
+) -> Response {
     if !board::is_open(&state.settings) {
         return board::closed(&state, language);
     }
     let Ok(all) = all(&state).await else { return board::unavailable(&state, language) };
+    let asked = Sent::of(query.unwrap_or_default().as_bytes()).unwrap_or_default();
+    if let Err(error) = JobSearch::parse(asked.get("q")) {
+        return (StatusCode::BAD_REQUEST, job_reading::fault(language, &error)).into_response();
+    }
+    let Ok(mut jobs) = found(&state, &all, asked.get("q")).await else {
+        return board::unavailable(&state, language);
+    };
+    keep_near(&mut jobs, &asked);
+    jobs.sort_by_cached_key(|entry| Reverse(entry.job().map(|job| job.posted())));
     let channel = html! {
         rss version="2.0" xmlns:dc="http://purl.org/dc/elements/1.1/" {
             channel {
                 title { (name(&state)) }
                 link { (board::origin(&state)) (JOBS_PATH) }
                 description { (language.say("vacancies-title")) }
-                @for job in all.iter().filter_map(Entry::job).take(AT_ONCE) {
+                @for job in jobs.iter().copied().filter_map(Entry::job).take(AT_ONCE) {
                     item {
                         title { (shown(job.role.title())) }
                         link { (job.url(&state)) }

@@ -1,16 +1,12 @@
 //! The board as it was last read. Visitors share it until the node reports another revision.
 
 use std::{
-    collections::{BTreeMap, BTreeSet},
+    collections::BTreeSet,
     sync::{Arc, OnceLock},
     time::Duration,
 };
 
-use knackmesh_protocol::{
-    key::PublicKey,
-    limits::{BOARD_WORDS_BYTES_MAX, NOTICES_MAX},
-    time::Timestamp,
-};
+use knackmesh_protocol::{job_search::mark, key::PublicKey, limits::NOTICES_MAX, time::Timestamp};
 use maud::Markup;
 use tokio::time::Instant;
 
@@ -21,7 +17,7 @@ use super::{
 use crate::{
     api::{
         Error,
-        hub::{GetBoardJob, GetBoardPage, GetBoardRevision, GetPartnerJobs, site::job_code},
+        hub::{GetBoardPage, GetBoardRevision, GetPartnerJobs, SearchJobs, site::job_code},
         jobs::{
             hosting::{BoardRevision, PartnerBoard},
             postings::Listing,
@@ -45,7 +41,7 @@ struct Snapshot {
     entries: Arc<[Entry]>,
 }
 
-/// A job, with its texts in each language once a visitor has needed them.
+/// A job, with its card in each language once a visitor has needed it.
 pub(super) struct Entry {
     pub listing: Listing,
     /// The end of its link.
@@ -54,24 +50,12 @@ pub(super) struct Entry {
     pub partner: Option<PartnerBoard>,
     party: Party,
     cards: [OnceLock<Markup>; Language::ALL.len()],
-    searched: [OnceLock<String>; Language::ALL.len()],
-    /// The distinct words of its advert in lower case, each after a space. The first search reads them.
-    words: tokio::sync::OnceCell<Arc<str>>,
 }
 
 impl Entry {
     fn new(((listing, party), edited): ((Listing, Party), Timestamp)) -> Entry {
         let code = job_code(&listing.key);
-        Entry {
-            listing,
-            code,
-            edited,
-            partner: None,
-            party,
-            cards: Default::default(),
-            searched: Default::default(),
-            words: Default::default(),
-        }
+        Entry { listing, code, edited, partner: None, party, cards: Default::default() }
     }
 
     pub fn job(&self) -> Option<Job<'_>> {
@@ -82,48 +66,25 @@ impl Entry {
         self.cards[language as usize]
             .get_or_init(|| self.job().map(|job| job.card(language)).unwrap_or_default())
     }
-
-    /// Whether each of these words is in what is [searched](Entry::searched), or begins a word of the advert.
-    pub async fn mentions(&self, state: &State, words: &str, language: Language) -> Result<bool, Error> {
-        let read = || async {
-            let job = state.client.call(GetBoardJob { posting: self.listing.key }).await?;
-            Ok::<_, Error>(distinct_words(&job.map(|job| job.text).unwrap_or_default()).into())
-        };
-        let missing: Vec<&str> =
-            words_of(words).filter(|word| !self.searched(language).contains(word)).collect();
-        for word in missing {
-            if !self.words.get_or_try_init(read).await?.contains(&format!(" {word}")) {
-                return Ok(false);
-            }
-        }
-        Ok(true)
-    }
-
-    /// What a search looks at, in lower case.
-    pub fn searched(&self, language: Language) -> &str {
-        self.searched[language as usize]
-            .get_or_init(|| self.job().map(|job| job.searched(language).to_lowercase()).unwrap_or_default())
-    }
 }
 
-/// The words of an advert or a search, without the punctuation around them.
-pub(super) fn words_of(text: &str) -> impl Iterator<Item = &str> {
-    text.split_whitespace()
-        .map(|piece| piece.trim_matches(|c: char| !c.is_alphanumeric() && !"+#".contains(c)))
-}
-
-fn distinct_words(text: &str) -> String {
-    let text = text.to_lowercase();
-    let (mut seen, mut all) = (BTreeSet::new(), String::new());
-    // `month-end` is found as a whole, and by either part.
-    for word in words_of(&text)
-        .flat_map(|piece| [piece].into_iter().chain(piece.split(|c: char| !c.is_alphanumeric())))
-    {
-        if all.len() + word.len() < BOARD_WORDS_BYTES_MAX && seen.insert(word) {
-            all.extend([" ", word]);
-        }
+/// Those of the jobs that meet a search. Jobs that only mention its words in their text come last.
+pub(super) async fn found<'e>(state: &State, all: &'e [Entry], text: &str) -> Result<Vec<&'e Entry>, Error> {
+    if text.is_empty() {
+        return Ok(all.iter().collect());
     }
-    all
+    let marks = loop {
+        if let Some(marks) = state.client.call(SearchJobs { text: text.to_owned() }).await? {
+            break marks;
+        }
+    };
+    let met = |entry: &Entry| {
+        let at = marks.binary_search_by_key(&mark(&entry.listing.key), |(mark, _)| *mark).ok()?;
+        Some(marks[at].1)
+    };
+    let mut found = Vec::from_iter(all.iter().filter_map(|entry| Some((met(entry)?, entry))));
+    found.sort_by_key(|(met, _)| *met);
+    Ok(found.into_iter().map(|(_, entry)| entry).collect())
 }
 
 /// The whole board, newest first.
@@ -179,11 +140,5 @@ async fn read(state: &State, is_enough: impl Fn(&Snapshot) -> bool) -> Result<Ar
         }
     }
     add_partner_jobs(state, &mut entries).await?;
-    let earlier = cache.iter().flat_map(|last| last.entries.iter());
-    let known: BTreeMap<_, _> =
-        earlier.filter_map(|entry| Some((entry.listing.row.id, entry.words.get()?.clone()))).collect();
-    for entry in &mut entries {
-        entry.words = tokio::sync::OnceCell::new_with(known.get(&entry.listing.row.id).cloned());
-    }
     Ok(cache.insert(Snapshot { read: Instant::now(), revision, entries: entries.into() }).entries.clone())
 }

@@ -3,15 +3,17 @@
 //! It is derived data in memory. A node brings it up to date before each query; a home without a node builds it from the store.
 
 mod queries;
+mod searching;
 pub(crate) mod stored;
 #[cfg(test)]
 mod tests;
 
-use std::{collections::HashMap, str::FromStr};
+use std::{collections::HashMap, str::FromStr, sync::OnceLock};
 
 use knackmesh_protocol::{
     growth::NeedTerm,
     id::Id,
+    job_search::JobKeys,
     key::{Did, PublicKey},
     money::Pay,
     notice::Outline,
@@ -22,8 +24,8 @@ use knackmesh_protocol::{
     time::Timestamp,
 };
 
-use self::queries::Postings;
 pub(crate) use self::stored::{PostingSource, StoredPostings};
+use self::{queries::Postings, searching::Texts};
 
 /// The postings of a home, by ascending key.
 #[derive(Default)]
@@ -33,6 +35,7 @@ pub(crate) struct PostingIndex {
     organisations: Table<Did>,
     /// Entries that were removed since the tables last held only what entries refer to.
     removed: usize,
+    texts: Texts,
 }
 
 /// A selected job that is not decoded.
@@ -58,6 +61,10 @@ struct Entry {
     hours: Option<Hours>,
     pay: Option<Pay>,
     must: Box<[NeedTerm]>,
+    /// The digest of its advert.
+    text: Option<Id>,
+    /// The first search computes them.
+    keys: OnceLock<Box<JobKeys>>,
 }
 
 /// Distinct values, numbered in the order of their arrival.
@@ -69,13 +76,15 @@ struct Table<T> {
 impl PostingIndex {
     /// The postings that a node holds. Only those that changed since the last call are read.
     pub fn of<'p>(&'p mut self, notices: &'p Notices) -> Postings<'p> {
-        if !notices.ids().eq(self.entries.iter().map(|entry| (entry.key, entry.id))) {
-            self.follow(notices);
-        }
+        self.follow(notices);
         Postings::new(self, |key| notices.encoded(key))
     }
 
     fn follow(&mut self, notices: &Notices) {
+        if notices.ids().eq(self.entries.iter().map(|entry| (entry.key, entry.id))) {
+            return;
+        }
+        self.texts.outdate();
         self.removed += self.entries.len();
         let mut earlier =
             std::mem::replace(&mut self.entries, Vec::with_capacity(notices.count())).into_iter().peekable();
@@ -119,6 +128,8 @@ impl PostingIndex {
             hours: outline.hours,
             pay: outline.pay.clone(),
             must: must.into(),
+            text: outline.text,
+            keys: OnceLock::new(),
         })
     }
 

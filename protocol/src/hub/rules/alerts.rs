@@ -19,8 +19,8 @@ use crate::{
     id::Id,
     key::PublicKey,
     limits::{
-        ALERT_EVERY_MS, ALERT_FIRST_MS, ALERT_REPORTED_MAX, HUB_POSTINGS_PAGE_MAX, SUGGESTED_OCCUPATIONS_MAX,
-        TREND_ROWS_MAX,
+        ALERT_EVERY_MS, ALERT_FIRST_MS, ALERT_REPORTED_MAX, HUB_POSTINGS_PAGE_MAX, JOB_SEARCH_BYTES_MAX,
+        SUGGESTED_OCCUPATIONS_MAX, TREND_ROWS_MAX,
     },
     time::Timestamp,
     wire,
@@ -135,6 +135,11 @@ impl Hub {
                 by_node(Errand::ListJobs(occupations))
             }
             JobRequest::Suggestions => by_node(Errand::SuggestJobs(account?.view)),
+            JobRequest::Search(text) => {
+                require(text.len() <= JOB_SEARCH_BYTES_MAX, Denial::Illegal)?;
+                self.admit_reader(storage, now, client)?;
+                by_node(Errand::SearchAdverts(text))
+            }
             JobRequest::Invitations => {
                 let invitations = self.card_invitations(storage, &account?.view)?;
                 let postings = Vec::from_iter(invitations.iter().map(|one| one.posting));
@@ -174,15 +179,16 @@ impl Hub {
         alert: Alert,
     ) -> Result<()> {
         if let Some(earlier) = self.job_alert(storage, &view)? {
+            let is_search = earlier.is_search || earlier.alert.words != alert.words;
             if earlier.alert != alert {
                 self.note(storage, ENDED, &[view.as_bytes()], 0)?;
             }
-            return save(storage, &Subscription { alert, ..earlier });
+            return save(storage, &Subscription { alert, is_search, ..earlier });
         }
         let token = wire::hex(&self.keyed("alert token", &[view.as_bytes()]).0[..16]);
         storage.write(&token_key(&token), &view, None)?;
         let due = now.plus_ms(ALERT_FIRST_MS);
-        save(storage, &Subscription { view, alert, token, reported: Vec::new(), due })
+        save(storage, &Subscription { view, alert, token, reported: Vec::new(), due, is_search: true })
     }
 
     pub(super) fn replay_alerts(&self, storage: &mut dyn Storage, replay: &Replay) -> Result<()> {

@@ -52,6 +52,8 @@ pub enum Errand {
     SuggestJobs(PublicKey),
     /// The same for the jobs that require one of these occupations.
     ListJobs(Vec<crate::skill::SkillId>),
+    /// Answer [`Response::ByText`] for this search.
+    SearchAdverts(String),
     /// Answer [`Response::Found`] with the public summaries of these views.
     FindSummaries(Vec<PublicKey>),
     /// Answer with [`Hub::read`].

@@ -14,6 +14,7 @@ mod gender;
 mod history;
 mod index;
 mod language;
+mod named;
 mod own;
 mod period;
 mod tenure;
@@ -29,6 +30,7 @@ pub use self::{
     gender::{is_gender_mark, neutral, without_gender_marks},
     history::{Held, held},
     language::language,
+    named::{german_forms, named},
 };
 #[doc(hidden)]
 pub use self::{employers::LEGAL_FORMS, period::Period};

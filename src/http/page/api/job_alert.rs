@@ -14,7 +14,7 @@ use crate::{
 pub(super) struct JobAlertChoice {
     /// False ends the alert.
     active: bool,
-    /// Words that a job's title or employer must have. Without any, the published profile is matched.
+    /// A search, as for `knack job search`. Without one, the published profile is matched.
     #[serde(default)]
     words: String,
     /// Where distances are measured from; for a profile by default its published area.

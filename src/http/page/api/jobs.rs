@@ -4,7 +4,7 @@ use knackmesh_protocol::{id::NodeId, key::PublicKey, time::Day};
 use schemars::JsonSchema;
 use serde::Deserialize;
 
-use super::input::{Body, blocking, vocabulary};
+use super::input::{Body, blocking, query_parameters, vocabulary};
 use crate::{
     api::{
         Error, Exit,
@@ -102,8 +102,16 @@ pub(super) async fn invitations(client: Client) -> Result<Vec<JobRow>, Error> {
     client.jobs().invitations(&vocabulary(&client)?).await
 }
 
-pub(super) async fn list(client: Client) -> Result<Vec<JobRow>, Error> {
-    Ok(client.jobs().list_part((None, &Default::default()), 0, JOBS_MAX, &vocabulary(&client)?).await?.rows)
+query_parameters! {
+    struct JobQuery {
+        /// A search, as for `knack job search`.
+        q: Option<String>,
+    }
+}
+
+pub(super) async fn list(client: Client, JobQuery { q }: JobQuery) -> Result<Vec<JobRow>, Error> {
+    let filter = client.jobs().filter(q.as_deref().unwrap_or_default()).await?;
+    Ok(client.jobs().list_part((None, &filter), 0, JOBS_MAX, &vocabulary(&client)?).await?.rows)
 }
 
 pub(super) async fn advert(client: Client, Body(key): Body<PostingKey>) -> Result<PostedAdvert, Error> {

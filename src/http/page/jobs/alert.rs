@@ -1,6 +1,8 @@
 //! The job alert: its offer on Home, and its form.
 
-use knackmesh_protocol::{hub::alerts::Alert, limits::ALERT_WORDS_BYTES_MAX, place::Town};
+use knackmesh_protocol::{
+    hub::alerts::Alert, job_search::JobSearch, limits::ALERT_WORDS_BYTES_MAX, place::Town,
+};
 use maud::{Markup, html};
 
 use super::{
@@ -15,6 +17,7 @@ use super::{
 use crate::{
     api::{Error, hub::membership::HubRow, place::GetPlace},
     client::partial::Partial,
+    job_reading,
     system::is_browser,
 };
 
@@ -96,6 +99,7 @@ pub(super) async fn save(site: &Site, mut form: Form) -> Outcome {
     if alert.words.len() > ALERT_WORDS_BYTES_MAX {
         form.fault("words", form.language.with("reply-too-long", [("most", ALERT_WORDS_BYTES_MAX.into())]));
     }
+    list::read_search(&mut form, "words");
     if !form.has_faults() {
         match site.client().hub().set_job_alert(&alert).await {
             Ok(()) => return Ok(Answer::Go(PLACE.to_owned())),
@@ -116,6 +120,11 @@ async fn current(site: &Site) -> Result<Option<Alert>, Error> {
 async fn draw(site: &Site, form: &Form, alert: Option<Alert>) -> Outcome {
     let (language, hub) = (form.language, mailing_hub(site).await?);
     let (title, is_published) = (language.say("alert-title"), site.status().await?.published_until.is_some());
+    let words = form.sent.get("words");
+    let reading = match JobSearch::parse(words) {
+        Ok(search) => job_reading::sentences(language, &search),
+        Err(error) => job_reading::marked(words, &error),
+    };
     let body = html! {
         div.head { h1 { (title) } p { (language.say("alert-what")) } }
         (form.summary())
@@ -130,6 +139,7 @@ async fn draw(site: &Site, form: &Form, alert: Option<Alert>) -> Outcome {
                 }
                 form.flow.narrow method="post" action=(PLACE) {
                     (form.field("words", "alert-words").hint(if is_published { "alert-words-optional" } else { "alert-words-needed" }))
+                    (reading)
                     (places::town_field(form, "town", "places-town"))
                     (places::distance_field(form, "within", "places-distance"))
                     p.hint { (language.with("alert-kept", [("address", hub.mail.as_str().into())])) }

@@ -1,10 +1,12 @@
 //! Posted courses: all that are on offer, and a school's draft of its own, which travels in its form.
 
 use knackmesh_protocol::{
+    job_search::{JobFacts, JobKeys, KeySet},
     place::Town,
     role::{Cost, Offer},
     skill::Level,
     summary::Terms,
+    terms::WorkMode,
     text::shown,
     vocabulary::licence,
 };
@@ -37,38 +39,50 @@ use crate::{
     },
 };
 
-/// The courses whose title or skills have the words asked for, those of recognised schools first.
+/// The courses that meet a search, those of recognised schools first.
 pub(super) async fn list(site: &Site, language: Language, asked: Sent) -> Outcome {
     let (board, names) = (site.client().jobs().board_of_courses().await?, Names::read(site).await?);
     let (partial, student) = (super::hosting::partial(site, language).await?, Student::read(site).await?);
-    site.work(move |site| listed(site, &Form::of(language, asked), &board, (&names, &student), &partial))
+    site.work(move |site| listed(site, Form::of(language, asked), &board, (&names, &student), &partial))
         .await?
 }
 
 fn listed(
     site: &Site,
-    form: &Form,
+    mut form: Form,
     board: &Board,
     (names, student): (&Names, &Student),
     partial: &Markup,
 ) -> Outcome {
     let (language, vocabulary, labels) = (form.language, site.vocabulary(), Labels::new(site, form.language));
-    let wanted = form.sent.get("q").to_lowercase();
+    let (search, reading) = list::read_search(&mut form, "q");
+    let (form, wanted) = (&form, form.sent.get("q").to_lowercase());
     let certificate = licence::credential_id(&wanted);
-    let is_wanted = |offer: &Offer| {
+    let mut offers: Vec<_> = board.offers().collect();
+    offers.retain(|(notice, offer)| {
+        let Some(search) = &search else { return false };
         // A project knows a required certificate without its punctuation.
-        if certificate.is_some() && licence::credential_id(offer.title()) == certificate {
+        if search.is_empty() || certificate.is_some() && licence::credential_id(offer.title()) == certificate
+        {
             return true;
         }
-        let skills = offer
-            .gains()
-            .iter()
-            .flat_map(|gain| [labels.of(&gain.skill), vocabulary.label(&gain.skill).into()]);
-        std::iter::once(offer.title().to_owned())
-            .chain(skills)
-            .any(|text| text.to_lowercase().contains(&wanted))
-    };
-    let mut offers: Vec<_> = board.offers().filter(|(_, offer)| is_wanted(offer)).collect();
+        let taught = offer.gains().iter().map(|gain| &gain.skill);
+        let skills = Vec::from_iter(taught.flat_map(|id| [labels.of(id), vocabulary.label(id).into()]));
+        let details = board.details(notice);
+        let facts = JobFacts {
+            title: offer.title(),
+            employer: [details.organisation.as_deref(), None],
+            town: details.town(),
+            region: offer.terms().region.as_ref(),
+            hours: details.hours,
+            is_remote: offer.terms().modes.contains(&WorkMode::Remote),
+            skills: Vec::new(),
+        };
+        let text = KeySet::of_text(&skills.join("\n"));
+        // A name that was picked from the suggestions may hold an operator.
+        skills.iter().any(|name| name.to_lowercase() == wanted)
+            || search.met_by(&JobKeys::new(&facts, vocabulary), Some(&text)).is_some()
+    });
     offers.sort_by_cached_key(|(notice, offer)| (!board.recognises(notice), offer.title().to_lowercase()));
     let part = Part::of(&offers, &form.sent);
     let title = language.say("courses-title");
@@ -79,7 +93,8 @@ fn listed(
             (labels::picker(form, "q", "courses-search", Wanted::Skill))
             button { (language.say("jobs-show")) }
         }
-        @if offers.is_empty() { div.empty { h2 { (language.say("courses-none")) } p { (language.say("jobs-none-why")) } } }
+        (reading)
+        @if offers.is_empty() && search.is_some() { div.empty { h2 { (language.say("courses-none")) } p { (language.say("jobs-none-why")) } } }
         ul.list {
             @for (notice, offer) in part.rows {
                 @let needs: Vec<_> = offer.needs().iter().map(|need| NeedLine::of(need, None, vocabulary)).collect();

@@ -2,7 +2,8 @@
 
 use std::time::Duration;
 
-use maud::html;
+use knackmesh_protocol::job_search::JobSearch;
+use maud::{Markup, html};
 
 use super::{
     alert, applying,
@@ -18,11 +19,12 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::jobs::selection::Words,
+    api::jobs::selection::JobFilter,
     client::{
         jobs::{JobRow, job_list::ListPart},
         partial::Partial,
     },
+    job_reading,
 };
 
 pub(super) const PLACE: &str = "/jobs";
@@ -33,10 +35,12 @@ const INVITATIONS_WAIT: Duration = Duration::from_secs(1);
 pub(super) async fn show(site: &Site, language: Language, asked: Sent) -> Outcome {
     let (jobs, mut form) = (site.client().jobs(), Form::of(language, asked));
     let region = places::read_country(&mut form, "region");
-    let words = Words { text: form.sent.get("q").to_lowercase(), german: language.is_german() };
     // Reading all names takes a while the first time.
     site.work(|site| site.vocabulary().skills().len()).await?;
-    let (filter, vocabulary) = ((region.as_ref(), &words), site.vocabulary());
+    let (search, reading) = read_search(&mut form, "q");
+    let is_searched = search.as_ref().is_none_or(|search| !search.is_empty());
+    let wanted = if search.is_some() { jobs.filter(form.sent.get("q")).await? } else { JobFilter::default() };
+    let (filter, vocabulary) = ((region.as_ref(), &wanted), site.vocabulary());
     let mut skipped = form.sent.get("from").parse().unwrap_or(0);
     let mut list = jobs.list_part(filter, skipped, AT_ONCE, vocabulary).await?;
     // The list has become shorter since the link was made.
@@ -44,6 +48,7 @@ pub(super) async fn show(site: &Site, language: Language, asked: Sent) -> Outcom
         (skipped, list) = (0, jobs.list_part(filter, 0, AT_ONCE, vocabulary).await?);
     }
     let ListPart { rows, total, market } = list;
+    let (rows, total) = if search.is_some() { (rows, total) } else { (Vec::new(), 0) };
     let demand = match total {
         0 => None,
         _ => Some(jobs.demand_for(region.as_ref(), &market.holdings, vocabulary).await?),
@@ -61,11 +66,11 @@ pub(super) async fn show(site: &Site, language: Language, asked: Sent) -> Outcom
     let partial = hosting::partial(site, language).await?;
     let alert = alert::link(site, language, form.sent.get("q")).await?;
     // On a computer this screen does not wait for the network.
-    let in_demand = match crate::system::is_browser() && total > 0 && skipped == 0 && words.text.is_empty() {
+    let in_demand = match crate::system::is_browser() && total > 0 && skipped == 0 && !is_searched {
         true => Box::pin(trends::for_profile(site, language)).await,
-        false => maud::Markup::default(),
+        false => Markup::default(),
     };
-    let invited = match skipped == 0 && words.text.is_empty() {
+    let invited = match skipped == 0 && !is_searched {
         true => Box::pin(invitations(site)).await,
         false => Vec::new(),
     };
@@ -85,6 +90,8 @@ pub(super) async fn show(site: &Site, language: Language, asked: Sent) -> Outcom
             (places::country_field(&form, "region", "places-country"))
             button { (language.say("jobs-show")) }
         }
+        (reading)
+        @if is_searched && search.is_some() && wanted.by_text.is_none() { p.hint { (language.say("seek-no-texts")) } }
         @if !invited.is_empty() {
             section #invitations {
                 h2 { (language.say("jobs-invited")) }
@@ -94,10 +101,10 @@ pub(super) async fn show(site: &Site, language: Language, asked: Sent) -> Outcom
         }
         (alert)
         (in_demand)
-        @if rows.is_empty() {
+        @if rows.is_empty() && search.is_some() {
             div.empty {
                 h2 { (language.say("jobs-none")) }
-                p { (language.say(if words.text.is_empty() && region.is_none() { "jobs-none-why" } else { "jobs-none-filtered" })) }
+                p { (language.say(if !is_searched && region.is_none() { "jobs-none-why" } else { "jobs-none-filtered" })) }
             }
         }
         @let (apart, known): (Vec<JobRow>, Vec<JobRow>) = part.rows.iter().cloned().partition(|row| row.party.is_apart && !row.own);
@@ -116,6 +123,21 @@ pub(super) async fn show(site: &Site, language: Language, asked: Sent) -> Outcom
         }
     };
     Screen::with_form(title, PLACE, &form, body)
+}
+
+/// The search in a field with its reading; or else a fault of the field, and its text with the mistake marked.
+pub(super) fn read_search(form: &mut Form, field: &str) -> (Option<JobSearch>, Markup) {
+    let (language, text) = (form.language, form.sent.get(field).to_owned());
+    match JobSearch::parse(&text) {
+        Ok(search) => {
+            let reading = job_reading::sentences(language, &search);
+            (Some(search), reading)
+        }
+        Err(error) => {
+            form.fault(field, job_reading::fault(language, &error));
+            (None, job_reading::marked(&text, &error))
+        }
+    }
 }
 
 /// Without an answer the list of jobs is still shown.

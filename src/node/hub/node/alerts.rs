@@ -1,16 +1,18 @@
-//! The jobs that a hub picks for a member: for her weekly e-mail, and for Home on her phone.
+//! The jobs that a hub picks: for a search, for a member's weekly e-mail, and for Home on her phone.
 //!
-//! It reads only her published profile and her alert, and selects as her own device does.
+//! For a member it reads only her published profile and her alert, and selects as her own device does.
 
 use std::collections::BTreeSet;
 
 use knackmesh_protocol::{
+    advert,
     hub::{
         alerts::{Alert, Digest, DigestJob},
         moderation::Approval,
-        request::Response,
+        request::{Denial, Response},
         rules::Work,
     },
+    job_search::Met,
     key::PublicKey,
     limits::{ALERT_JOBS_MAX, ALERT_MATCHES_MAX, SUGGESTED_JOBS_MAX},
     notice::NoticeItem,
@@ -25,7 +27,7 @@ use crate::{
         jobs::{
             alerts::{DueAlerts, radius},
             postings::Listing,
-            selection::{Seeker, Selection, text_digest},
+            selection::{JobFilter, Seeker, Selection, text_digest},
         },
         party::{Party, PartyStanding},
     },
@@ -61,6 +63,31 @@ impl Node {
         })
     }
 
+    /// One step of reading the adverts for searches. Returns whether all are read.
+    #[operation(Computer, Internal)]
+    pub(crate) fn read_adverts(&mut self) -> Result<bool, Error> {
+        let Some(server) = &self.hub_server else { return Ok(true) };
+        let store = &self.own.store;
+        let text = |digest| server.advert(store, digest).map(|text| advert::plain(&text));
+        Ok(self.posting_index.read_texts((&self.notices, &self.own), store.board_changes(), &text))
+    }
+
+    /// The marks of the jobs that meet a search, ascending. `None` while adverts are being read: ask again.
+    #[operation(Computer, Internal)]
+    pub(crate) fn search_jobs(&mut self, text: String) -> Result<Option<Vec<(u64, Met)>>, Error> {
+        if !self.read_adverts()? {
+            return Ok(None);
+        }
+        Ok(Some(self.posting_index.of(&self.notices).search(&self.own, &JobFilter::new(&text))))
+    }
+
+    pub(super) fn search_adverts(&mut self, text: &str) -> Response {
+        if !matches!(self.read_adverts(), Ok(true)) {
+            return Response::Denied(Denial::Busy);
+        }
+        Response::ByText(self.posting_index.of(&self.notices).by_text(&self.own, &JobFilter::new(text)))
+    }
+
     /// Queues a member's weekly e-mail, if it has anything new.
     #[operation(Computer, Internal)]
     pub(crate) fn settle_alert(&mut self, member: PublicKey, endings: Vec<String>) -> Result<(), Error> {
@@ -68,7 +95,8 @@ impl Node {
         let Some(subscription) = server.hub.job_alert(&store.mailboxes(), &member)? else { return Ok(()) };
         let profile = server.hub.lease(&store.mailboxes(), now(), &member)?;
         let invitations = server.hub.card_invitations(&store.mailboxes(), &member)?;
-        let selection = self.alert_selection(&subscription.alert, profile.as_ref().map(|lease| lease.body()));
+        let summary = profile.as_ref().map(|lease| lease.body());
+        let selection = self.alert_selection(&subscription.alert, subscription.is_search, summary);
         let hits = selection.map(|selection| self.job_hits(&selection)).unwrap_or_default();
 
         let mut current = Vec::from_iter(endings.iter().map(|line| text_digest(line)));
@@ -121,11 +149,14 @@ impl Node {
         let alert = server.hub.job_alert(&store.mailboxes(), member)?;
         let lease = server.hub.lease(&store.mailboxes(), now(), member)?;
         let profile = lease.as_ref().map(|lease| lease.body());
-        let alerts =
-            alert.map(|one| one.alert).into_iter().chain(SUGGESTION_KM.map(|km| Alert::new("", None, km)));
-        let mut selections = Vec::from_iter(alerts.filter_map(|alert| self.alert_selection(&alert, profile)));
+        let own = alert.and_then(|one| self.alert_selection(&one.alert, one.is_search, profile));
+        let usual = SUGGESTION_KM.map(|km| self.alert_selection(&Alert::new("", None, km), true, profile));
+        if matches!(own, Some(Selection::Searched { .. })) {
+            self.read_adverts()?;
+        }
+        let mut selections = Vec::from_iter(own.into_iter().chain(usual.into_iter().flatten()));
         if profile.is_none() {
-            selections.push(Selection::Searched { words: String::new(), within: None });
+            selections.push(Selection::Searched { filter: JobFilter::default(), within: None });
         }
         self.first_jobs(&selections)
     }
@@ -153,9 +184,15 @@ impl Node {
     }
 
     /// `None` for an alert without words while no profile is published.
-    fn alert_selection(&self, alert: &Alert, profile: Option<&Summary>) -> Option<Selection> {
+    fn alert_selection(
+        &self,
+        alert: &Alert,
+        is_search: bool,
+        profile: Option<&Summary>,
+    ) -> Option<Selection> {
         if !alert.words.is_empty() {
-            return Some(Selection::Searched { words: alert.words.clone(), within: radius(alert) });
+            let filter = JobFilter { is_former: !is_search, ..JobFilter::new(&alert.words) };
+            return Some(Selection::Searched { filter, within: radius(alert) });
         }
         let content = profile?.content();
         let seeker = Seeker {
@@ -172,7 +209,7 @@ impl Node {
     }
 
     fn job_hits(&mut self, selection: &Selection) -> Vec<Hit> {
-        self.posting_index.of(&self.notices).hits(selection, ALERT_MATCHES_MAX, &self.own.vocabulary)
+        self.posting_index.of(&self.notices).hits(selection, ALERT_MATCHES_MAX, &self.own)
     }
 
     /// `None` for a job that is withdrawn or taken down.

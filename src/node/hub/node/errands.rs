@@ -45,6 +45,10 @@ impl Node {
                     .unwrap_or(Response::Denied(Denial::Busy));
                 self.respond_as_hub(requester, response).await;
             }
+            (Errand::SearchAdverts(text), requester) => {
+                let response = self.search_adverts(&text);
+                self.respond_as_hub(requester, response).await;
+            }
             (Errand::ReportTrends(query, member), requester) => {
                 let trends = self.report_trends(query, member).map(Box::new);
                 self.respond_as_hub(

@@ -18,7 +18,7 @@ pub const STOP_ALERT_PATH: &str = "/alerts/stop";
 pub struct AlertReport {
     /// Whether the hub sends the weekly e-mail.
     pub active: bool,
-    /// Words of a job's title or employer; empty if the published profile is matched.
+    /// The search for jobs; empty if the published profile is matched.
     pub words: String,
     /// Where distances are measured from; for a profile by default its published area.
     pub town: Option<String>,

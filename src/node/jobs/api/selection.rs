@@ -3,6 +3,7 @@
 use knackmesh_protocol::{
     growth::{Demand, Holding},
     id::Id,
+    job_search::{ByText, JobSearch, Met},
     key::{Did, PublicKey},
     place::Within,
     skill::SkillId,
@@ -12,6 +13,7 @@ use knackmesh_protocol::{
 use serde::{Deserialize, Serialize};
 
 use super::postings::Listing;
+use crate::api::{Error, Exit};
 
 /// The most postings in one answer. So many of the largest fit into `CONTROL_BYTES_MAX`.
 pub const PAGE: usize = 500;
@@ -30,12 +32,12 @@ pub enum Selection {
     Requiring(Vec<SkillId>),
     /// Jobs by readiness, from so many percent.
     Readiest { seeker: Seeker, least_percent: u64 },
-    /// Jobs in the order of the holder's list.
-    Listed { seeker: Seeker, within: Option<Within>, words: Words },
+    /// The jobs that meet a search, in the order of the holder's list.
+    Listed { seeker: Seeker, within: Option<Within>, filter: JobFilter },
     /// Others' jobs that fit her work or her other titles, go against no wish and are not known to be too far, newest first.
     Newest { seeker: Seeker, within: Option<Within> },
-    /// Jobs whose title or organisation has each word, and that are not known to be too far, newest first.
-    Searched { words: String, within: Option<Within> },
+    /// Jobs that meet a search and are not known to be too far, newest first.
+    Searched { filter: JobFilter, within: Option<Within> },
 }
 
 /// The person whom jobs are scored for.
@@ -53,13 +55,15 @@ pub struct Seeker {
     pub vocabulary: Id,
 }
 
-/// A text to find in a job's title, organisation or town.
+/// A search for jobs. The default finds all.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub struct Words {
-    /// In lower case; empty for all jobs.
+pub struct JobFilter {
+    /// As it was typed.
     pub text: String,
-    /// Whether towns have their German names.
-    pub german: bool,
+    /// Whether that is an alert which was saved up to 0.6.0.
+    pub is_former: bool,
+    /// What a hub has said about the jobs' texts, if one has answered.
+    pub by_text: Option<ByText>,
 }
 
 /// One page of a selection.
@@ -94,9 +98,26 @@ impl Selection {
     }
 }
 
-impl Words {
-    pub fn occur_in(&self, text: &str) -> bool {
-        self.text.is_empty() || text.to_lowercase().contains(&self.text)
+impl JobFilter {
+    pub fn new(text: &str) -> JobFilter {
+        JobFilter { text: text.to_owned(), ..JobFilter::default() }
+    }
+
+    /// The same for a text that may be refused.
+    pub fn checked(text: &str) -> Result<JobFilter, Error> {
+        match JobSearch::parse(text) {
+            Ok(_) => Ok(JobFilter::new(text)),
+            Err(error) => Err(Error::new(Exit::Usage, error.render(text).trim_end(), "correct the search")),
+        }
+    }
+
+    pub fn search(&self) -> JobSearch {
+        JobSearch::of_alert(&self.text, self.is_former)
+    }
+
+    /// Corrects how a job meets the search by what the hub has said.
+    pub fn correct(&self, key: &PublicKey, met: Option<Met>) -> Option<Met> {
+        self.by_text.as_ref().map_or(met, |by_text| by_text.correct(key, met))
     }
 }
 

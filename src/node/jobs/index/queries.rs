@@ -2,15 +2,12 @@
 //!
 //! The orders are those of `Board::ranked` and `Market::rows` in `client/jobs`, which a property test compares with these.
 
-use std::{
-    borrow::Cow,
-    cmp::Reverse,
-    collections::{BTreeSet, HashMap},
-};
+use std::{borrow::Cow, cmp::Reverse, collections::BTreeSet};
 
 use knackmesh_protocol::{
     growth::{Coverage, Scorer, Totals},
     id::Id,
+    job_search::Met,
     key::{Did, PublicKey},
     notice::NoticeItem,
     place::{Town, Within},
@@ -18,15 +15,14 @@ use knackmesh_protocol::{
     vocabulary::Vocabulary,
 };
 
-use super::{Entry, Hit, PostingIndex};
+use super::{Entry, Hit, PostingIndex, searching::Matcher};
 use crate::{
     api::{
         Error,
         jobs::{
             postings::Listing,
             selection::{
-                DemandCounts, PAGE, Seeker, SelectPostings, Selected, Selection, Words, job_digest,
-                text_digest,
+                DemandCounts, PAGE, Seeker, SelectPostings, Selected, Selection, job_digest, text_digest,
             },
         },
     },
@@ -37,7 +33,7 @@ use crate::{
 
 /// An index with the source of its postings.
 pub(crate) struct Postings<'p> {
-    index: &'p PostingIndex,
+    pub(super) index: &'p PostingIndex,
     encoded: Box<Source<'p>>,
     now: Timestamp,
 }
@@ -59,6 +55,8 @@ struct Scored<'p> {
     totals: Totals,
     is_recognised: bool,
     is_near: bool,
+    /// Where it meets a search.
+    met: Met,
 }
 
 impl<'p> Postings<'p> {
@@ -70,7 +68,7 @@ impl<'p> Postings<'p> {
     pub fn select(&self, home: &OpenHome, asked: &SelectPostings) -> Result<Option<Selected>, Error> {
         let Some(vocabulary) = vocabulary(home, asked.selection.seeker()) else { return Ok(None) };
         let (own, end) = (home.own_posting_ids()?, asked.skip.saturating_add(asked.most.min(PAGE)));
-        let (first, total) = self.first(end, &asked.selection, &own, &vocabulary);
+        let (first, total) = self.first(end, &asked.selection, &own, (home, &vocabulary));
         let listing = |entry: &Entry| match NoticeItem::decode_kept(&(self.encoded)(&entry.key)?).ok()? {
             NoticeItem::Notice(notice) => Some(Listing::new(&notice, own.contains(&entry.id))),
             NoticeItem::Tombstone(_) => None,
@@ -80,9 +78,9 @@ impl<'p> Postings<'p> {
     }
 
     /// The first of a selection that a hub makes for somebody else, so that its own jobs count too.
-    pub fn hits(&self, selection: &Selection, most: usize, vocabulary: &Vocabulary) -> Vec<Hit> {
+    pub fn hits(&self, selection: &Selection, most: usize, home: &OpenHome) -> Vec<Hit> {
         let own = BTreeSet::new();
-        let (first, _) = self.first(most, selection, &own, vocabulary);
+        let (first, _) = self.first(most, selection, &own, (home, &home.vocabulary));
         let hit = |job: &Entry| Hit { key: job.key, digest: text_digest(&job.key.to_string()) };
         first.into_iter().take(most).map(hit).collect()
     }
@@ -113,7 +111,7 @@ impl<'p> Postings<'p> {
         most: usize,
         selection: &Selection,
         own: &'s BTreeSet<Id>,
-        vocabulary: &Vocabulary,
+        (home, vocabulary): (&OpenHome, &Vocabulary),
     ) -> (Vec<&'s Entry>, usize) {
         let by_key = |is_selected: &dyn Fn(&Entry) -> bool| {
             let selected: Vec<&Entry> = self.alive().filter(|entry| is_selected(entry)).collect();
@@ -135,10 +133,11 @@ impl<'p> Postings<'p> {
                 jobs.sort_by_key(|job| Reverse(job.posted));
                 (jobs, total)
             }
-            Selection::Searched { words, within } => {
-                let words = words.to_lowercase();
+            Selection::Searched { filter, within } => {
+                let matcher = Matcher::new(self.index, home, filter);
+                let is_met = |job: &Entry| filter.correct(&job.key, matcher.with_text(job)).is_some();
                 let (mut jobs, total) =
-                    by_key(&|entry| entry.is_job && entry.has_words(&words) && !entry.is_beyond(*within));
+                    by_key(&|entry| entry.is_job && !entry.is_beyond(*within) && is_met(entry));
                 jobs.sort_by_key(|job| Reverse(job.posted));
                 (jobs, total)
             }
@@ -147,10 +146,14 @@ impl<'p> Postings<'p> {
                 jobs.retain(|one| one.totals.percent >= *least_percent);
                 least(most, jobs, Scored::rank)
             }
-            Selection::Listed { seeker, within, words } => {
-                let mut scope = self.scope(seeker, own);
-                scope.retain(words);
-                least(most, self.scored(scope, seeker, *within, vocabulary), Scored::list_position)
+            Selection::Listed { seeker, within, filter } => {
+                let (matcher, mut scope) = (Matcher::new(self.index, home, filter), self.scope(seeker, own));
+                let found = scope.jobs.iter().filter_map(|job| Some((*job, matcher.without_text(job)?)));
+                let (found, places): (Vec<&Entry>, Vec<Met>) = found.unzip();
+                scope.jobs = found;
+                let mut jobs = self.scored(scope, seeker, *within, vocabulary);
+                jobs.iter_mut().zip(places).for_each(|(one, met)| one.met = met);
+                least(most, jobs, Scored::list_position)
             }
             Selection::Newest { seeker, within } => {
                 let mut jobs = self.scored(self.scope(seeker, own), seeker, *within, vocabulary);
@@ -171,7 +174,7 @@ impl<'p> Postings<'p> {
         self.index.entries.iter().filter(|entry| self.now < entry.expires)
     }
 
-    fn jobs(&self) -> impl Iterator<Item = &Entry> {
+    pub(super) fn jobs(&self) -> impl Iterator<Item = &Entry> {
         self.alive().filter(|entry| entry.is_job)
     }
 
@@ -199,6 +202,7 @@ impl<'p> Postings<'p> {
             job,
             totals: scorer.totals(&job.must),
             is_recognised: scope.recognises(job),
+            met: Met::Heading,
             is_near: job.is_remote
                 || within.is_some_and(|within| job.town().is_some_and(|town| within.contains(town))),
         };
@@ -211,30 +215,14 @@ impl Scope<'_> {
         let (is_vouched, is_listed) = self.organisations[job.by];
         is_vouched && (is_listed || self.own.contains(&job.id))
     }
-
-    fn retain(&mut self, words: &Words) {
-        let mut towns: HashMap<Option<u32>, bool> = HashMap::new();
-        self.jobs.retain(|job| {
-            let in_town = || job.town().is_some_and(|town| words.occur_in(town.name(words.german)));
-            words.occur_in(&job.title)
-                || job.organisation.as_ref().is_some_and(|name| words.occur_in(name))
-                || *towns.entry(job.town).or_insert_with(in_town)
-        });
-    }
 }
 
 impl Entry {
-    /// `words` are in lower case.
-    fn has_words(&self, words: &str) -> bool {
-        let texts = [&*self.title, self.organisation.as_deref().unwrap_or_default()];
-        words.split_whitespace().all(|word| texts.iter().any(|text| text.to_lowercase().contains(word)))
-    }
-
     fn is_beyond(&self, within: Option<Within>) -> bool {
         !self.is_remote && within.is_some_and(|within| self.town().is_some_and(|town| !within.contains(town)))
     }
 
-    fn town(&self) -> Option<Town> {
+    pub(super) fn town(&self) -> Option<Town> {
         self.town.and_then(Town::by_id)
     }
 }
@@ -247,7 +235,7 @@ impl<'p> Scored<'p> {
     fn list_position(&self) -> impl Ord + use<'p> {
         let Totals { met, required, is_own_occupation, .. } = self.totals;
         let share = (!self.job.must.is_empty()).then(|| (100 * met).checked_div(required).unwrap_or(100));
-        (!self.is_near, !is_own_occupation, Reverse(share.unwrap_or(0)), self.rank())
+        (!self.is_near, self.met, !is_own_occupation, Reverse(share.unwrap_or(0)), self.rank())
     }
 }
 

@@ -3,10 +3,7 @@
 use knackmesh_client::{
     Client,
     internals::select_postings,
-    jobs::{
-        Board, JobRow, Jobs,
-        job_list::{Market, has_words},
-    },
+    jobs::{Board, JobRow, Jobs, job_list::Market},
     trust::Entry,
 };
 use knackmesh_node::{
@@ -14,7 +11,7 @@ use knackmesh_node::{
         Code,
         jobs::{
             PostingOptions,
-            selection::{SelectPostings, Selection, Words},
+            selection::{JobFilter, SelectPostings, Selection},
         },
         place::Place,
     },
@@ -270,13 +267,10 @@ async fn compare_rankings(
         (to_value(fits).unwrap(), ranked.len())
     );
 
-    let words = Words {
-        text: sample.of(&["", "", "job 1", "süd", "münchen"]).to_owned(),
-        german: sample.below(3) > 0,
-    };
-    let mut rows = all.rows(region, vocabulary);
-    rows.retain(|row| has_words(row, &words));
-    assert_eq!(selected(Selection::Listed { seeker, within, words }).await, page_of(keys(&rows)));
+    let filter =
+        JobFilter::new(sample.of(&["", "", "\"job 1\"", "sued", "München", "remote OR Bremen -süd"]));
+    let rows = all.searched(region, &filter, vocabulary);
+    assert_eq!(selected(Selection::Listed { seeker, within, filter }).await, page_of(keys(&rows)));
 
     let (newest, seeker) = (all.newest(usize::MAX, vocabulary), all.board.seeker(None, holdings, vocabulary));
     assert_eq!(selected(Selection::Newest { seeker, within }).await, page_of(keys(&newest)));

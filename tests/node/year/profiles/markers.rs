@@ -115,6 +115,7 @@ fn actions(door: &Door<'_>, signer: &SecretKey, hers: &Series) -> Vec<Action> {
         Action::Advert(id),
         Action::Jobs(JobRequest::Posting(view)),
         Action::Jobs(JobRequest::Suggestions),
+        Action::Jobs(JobRequest::Search("midwife".to_owned())),
         Action::Jobs(JobRequest::Requiring(vec![midwife()])),
         Action::Jobs(JobRequest::Board { after: None }),
         Action::Upload { folder: folder(), uploads: Vec::new() },

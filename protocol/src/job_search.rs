@@ -1,0 +1,209 @@
+//! A job seeker's search. A hub's board, her own list of jobs or courses, and job alerts all use it.
+//!
+//! The grammar is that of [`query`](crate::query), and the words are those of [`wording`](crate::wording). A job's keys are
+//! computed once, as [`JobKeys`] and the [`KeySet`] of its text.
+//!
+//! Specification: `spec/job-search.md`.
+
+mod keys;
+mod terms;
+#[cfg(test)]
+mod tests;
+
+use serde::{Deserialize, Serialize};
+
+pub use self::keys::{JobFacts, JobKeys, KeySet};
+use self::terms::Reader;
+use crate::{
+    key::PublicKey,
+    limits::{JOB_SEARCH_BYTES_MAX, JOB_SEARCH_TOWN_KM},
+    place::{Hours, Town},
+    query::{self, QueryError, QueryErrorKind, Tree},
+    skill::SkillId,
+    terms::Region,
+    wording::Key,
+};
+
+/// A search as it was read. The default finds every job.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct JobSearch(Tree<Term>);
+
+/// Words of a search that belong together.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Term {
+    /// As they were typed.
+    pub text: String,
+    /// What they mean besides themselves.
+    pub sense: Sense,
+    /// Each must be there.
+    words: Vec<Spellings>,
+    /// One of these in a job's heading does as well.
+    in_heading: Vec<Key>,
+}
+
+/// The keys of each way to write a word.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Spellings(Vec<Vec<Key>>);
+
+/// What a term means.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Sense {
+    /// Nothing but its words.
+    Words,
+    /// A title, a field or a licence, with the occupations and licences that it names.
+    Work(Vec<SkillId>),
+    /// One of the towns of that name.
+    Town(Vec<Town>),
+    /// A country, or a part of one.
+    Region(Region),
+    /// Full or part time.
+    Hours(Hours),
+    /// Remote work.
+    Remote,
+}
+
+/// Where a job meets a search, the best first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Met {
+    /// In its title, employer or place.
+    Heading,
+    /// By its occupation.
+    Occupation,
+    /// Only in its text.
+    Text,
+}
+
+/// What the texts that a hub has change about a search, for a reader who has only the postings.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ByText {
+    /// The [marks](mark) of the jobs that meet it only with their text, ascending.
+    pub found: Vec<u64>,
+    /// Those of the jobs that meet it only without.
+    pub excluded: Vec<u64>,
+}
+
+/// The last 64 bits of a posting's key.
+pub fn mark(key: &PublicKey) -> u64 {
+    key.as_bytes().last_chunk().map_or(0, |bytes| u64::from_be_bytes(*bytes))
+}
+
+impl ByText {
+    /// Corrects how a job meets the search without its text.
+    pub fn correct(&self, key: &PublicKey, met: Option<Met>) -> Option<Met> {
+        match met {
+            Some(_) => met.filter(|_| self.excluded.binary_search(&mark(key)).is_err()),
+            None => self.found.binary_search(&mark(key)).ok().map(|_| Met::Text),
+        }
+    }
+}
+
+impl Default for JobSearch {
+    fn default() -> Self {
+        JobSearch(Tree::All(Vec::new()))
+    }
+}
+
+impl JobSearch {
+    /// Reads what a job seeker has typed.
+    ///
+    /// # Errors
+    /// For a bracket or a quotation mark without its partner, and beyond [`JOB_SEARCH_BYTES_MAX`].
+    pub fn parse(text: &str) -> Result<JobSearch, QueryError> {
+        Reader { has_fragments: false }.read(text).map(JobSearch)
+    }
+
+    /// Reads the words of a stored alert, which is never refused. Up to 0.6.0 these were compared with parts of words, so in
+    /// such a `former` one a word that names nothing also counts inside a word of the heading.
+    pub fn of_alert(words: &str, is_former: bool) -> JobSearch {
+        let reader = Reader { has_fragments: is_former };
+        JobSearch(reader.read(words).unwrap_or_else(|_| reader.run(words)))
+    }
+
+    /// Its terms, to show how it was read.
+    pub fn reading(&self) -> &Tree<Term> {
+        &self.0
+    }
+
+    /// Whether it asks for nothing, and so finds every job.
+    pub fn is_empty(&self) -> bool {
+        terms::is_empty(&self.0)
+    }
+
+    /// Where a job meets it, if it does. Without a `text`, the names of the job's required skills stand in.
+    pub fn met_by(&self, job: &JobKeys, text: Option<&KeySet>) -> Option<Met> {
+        met(&self.0, job, text.unwrap_or(&job.skills))
+    }
+}
+
+fn met(search: &Tree<Term>, job: &JobKeys, text: &KeySet) -> Option<Met> {
+    match search {
+        Tree::All(parts) => {
+            parts.iter().try_fold(Met::Heading, |worst, part| Some(worst.max(met(part, job, text)?)))
+        }
+        Tree::Any(parts) => parts.iter().filter_map(|part| met(part, job, text)).min(),
+        Tree::Not(part) => met(part, job, text).is_none().then_some(Met::Heading),
+        Tree::Term(term) => term.met_by(job, text),
+    }
+}
+
+impl Reader {
+    fn read(self, text: &str) -> Result<Tree<Term>, QueryError> {
+        if text.len() > JOB_SEARCH_BYTES_MAX {
+            let at = (0..=JOB_SEARCH_BYTES_MAX).rfind(|at| text.is_char_boundary(*at)).unwrap_or(0);
+            return Err(QueryError {
+                kind: QueryErrorKind::TooLarge,
+                at,
+                length: text.len() - at,
+                found: format!("a search of more than {JOB_SEARCH_BYTES_MAX} bytes"),
+                expected: Vec::new(),
+                hint: "fewer words".to_owned(),
+            });
+        }
+        // In `OR nurse` the operator is a word. Nothing is lost by that unless the text groups or excludes.
+        let excludes = |word: &str| word.starts_with(['-', '–']) || word.eq_ignore_ascii_case("not");
+        let is_plain = !text.contains(['(', ')', '"', '“', '”', '„', '«', '»'])
+            && !text.split_whitespace().any(excludes);
+        match query::outline(text) {
+            Ok(outline) => Ok(self.whole(&outline)),
+            Err(_) if is_plain => Ok(self.run(text)),
+            Err(error) => Err(error),
+        }
+    }
+}
+
+impl Term {
+    fn met_by(&self, job: &JobKeys, text: &KeySet) -> Option<Met> {
+        let is_in = |has: &dyn Fn(&Key) -> bool| {
+            self.words.iter().all(|word| word.0.iter().any(|keys| keys.iter().all(has)))
+        };
+        let is_in_heading =
+            || is_in(&|key| job.heading.has(key)) || self.in_heading.iter().any(|key| job.heading.has(key));
+        // What a job states beats what its text mentions.
+        let (is_met, text_counts) = match &self.sense {
+            Sense::Words | Sense::Work(_) => (is_in_heading(), true),
+            Sense::Town(towns) => {
+                let is_near = |own: Town| towns.iter().any(|town| town.km_to(own) <= JOB_SEARCH_TOWN_KM);
+                (job.town.is_some_and(is_near) || is_in_heading(), job.town.is_none())
+            }
+            Sense::Region(region) => (
+                job.region.as_ref().is_some_and(|own| region.contains(own)) || is_in_heading(),
+                // The gazetteer does not know every county of a town.
+                job.region.is_none() || region.country() != region.as_str(),
+            ),
+            Sense::Hours(hours) => match job.hours {
+                Some(own) => ([*hours, Hours::Either].contains(&own), false),
+                None => (is_in_heading(), true),
+            },
+            Sense::Remote => (job.is_remote || is_in_heading(), false),
+        };
+        if is_met {
+            Some(Met::Heading)
+        } else if matches!(&self.sense, Sense::Work(ids) if job.work.iter().any(|id| ids.contains(id))) {
+            Some(Met::Occupation)
+        } else {
+            (text_counts && is_in(&|key| job.heading.has(key) || text.has(key))).then_some(Met::Text)
+        }
+    }
+}
