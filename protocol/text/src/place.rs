@@ -15,6 +15,7 @@ mod names;
 mod spelling;
 mod town;
 
+pub(crate) use self::names::is_region;
 #[doc(hidden)]
 pub use self::mentions::INHABITANTS_ALONE;
 pub use self::{

@@ -457,6 +457,7 @@ impl<'v> Reading<'v> {
         let Reading { prose, mut found, vocabulary, unread, year, .. } = self;
         let extraction = extraction::extract_alone(&prose.text, Genre::Cv, year, vocabulary);
         let (mut sentences, mut guesses) = (BTreeMap::new(), BTreeSet::new());
+        let entries = Vec::from_iter(found.skills.iter().map(|entry| entry.name.clone())).join(", ");
         // Among rated and grouped skills a licence may be an aim, so only the certificates state one.
         for listed in &found.skills {
             if let Some(id) = listed.skill.as_ref().filter(|id| crate::vocabulary::licence::is_exact(id)) {
@@ -505,6 +506,10 @@ impl<'v> Reading<'v> {
         if found.format != CvFormat::Text {
             employment.employers = Employers::listed(&prose.employers);
         }
+        // The prose lacks the entries of a structured list that the vocabulary knows.
+        let text = format!("{}\n# Skills\n{entries}", prose.text);
+        let words = extraction::cv_words(&text, &employment.employers, vocabulary);
+        (offers.words, offers.waiting) = (words.list, words.waiting);
         // Entries of a structured list that the vocabulary lacks come first: nothing else keeps them.
         let unknown = found
             .skills

@@ -30,6 +30,7 @@ mod sections;
 mod support;
 mod tally;
 mod topic;
+mod word_list;
 mod words;
 mod work;
 
@@ -51,6 +52,7 @@ pub use self::{
     context::{Context, Phrases},
     merging::{Merged, merge},
     names::phrased,
+    word_list::{CvWords, cv_words},
 };
 use self::{
     keywords::Keywords,

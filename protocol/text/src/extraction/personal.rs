@@ -29,9 +29,13 @@ const LIST_PARTS: usize = 4;
 /// Words between "I have" and the condition that it is about.
 const CONDITION_WORDS: usize = 3;
 /// Words of dates and ages.
-const COUNTING: &str = "jan january feb february mar march apr april may jun june jul july aug august sep sept september oct \
+pub(super) const COUNTING: &str = "jan january feb february mar march apr april may jun june jul july aug august sep sept september oct \
     october nov november dec december present current today now since seit heute bis one two three four five six seven \
     eight nine ten eleven twelve thirteen fourteen fifteen sixteen seventeen eighteen nineteen twenty thirty forty fifty sixty";
+
+/// The cues of protected characteristics, and further words for them.
+const PROTECTED: [&str; 8] = ["break", "leave", "mine", "private", "health", "belief", "identity", "attribute"];
+const FAMILY: &str = "mother father parent wife husband maternity paternity pregnancy gender age";
 
 /// A CV's lines without personal details.
 pub(super) struct Screened {
@@ -40,6 +44,8 @@ pub(super) struct Screened {
     pub text: String,
     /// What was left out, fit to be shown.
     pub ignored: Vec<String>,
+    /// What may be the name.
+    pub owner: Vec<String>,
 }
 
 /// What a line that was left out whole means for the next.
@@ -61,7 +67,8 @@ struct Part<'t> {
 
 impl Screened {
     pub fn of(text: &str) -> Screened {
-        let (text, mut ignored) = owner::without_name(text);
+        let (text, owner) = owner::without_name(text);
+        let mut ignored = owner.clone();
         let text = titles::replacing(&titles::in_english(&text), |word| match word {
             "he" | "she" => Some(PLACEHOLDER.to_owned()),
             "him" | "her" | "his" | "hers" | "them" | "himself" | "herself" | "themselves" => {
@@ -121,7 +128,7 @@ impl Screened {
             }
         }
         ignored.dedup();
-        Screened { lines, text, ignored }
+        Screened { lines, text, ignored, owner }
     }
 }
 
@@ -140,12 +147,17 @@ pub(super) fn without_numbers(sentence: &str) -> String {
 /// Whether one of these words names a protected characteristic, and so must be no keyword.
 pub(super) fn is_protected(words: &[Word<'_>]) -> bool {
     let cues = Cues::in_table(&CUES, words);
-    ["break", "leave", "mine", "private", "health", "belief", "identity", "attribute"]
-        .iter()
-        .any(|cue| cues.has(cue))
-        || words.iter().any(|word| {
-            word.is_form_of("mother father parent wife husband maternity paternity pregnancy gender age")
-        })
+    PROTECTED.iter().any(|cue| cues.has(cue)) || words.iter().any(|word| word.is_form_of(FAMILY))
+}
+
+/// The bytes of a sentence whose words must find nobody. An illness is work among the skills, or beside whom it is about.
+pub(super) fn telling(sentence: &str, is_listed: bool) -> Vec<Range<usize>> {
+    let words = words::split(sentence);
+    let cues = Cues::in_table(&CUES, &words);
+    let illness = (!is_listed && !cues.has("professional")).then_some("condition");
+    let spans = PROTECTED.into_iter().chain(illness).flat_map(|cue| cues.spans(cue));
+    let family = words.iter().filter(|word| word.is_form_of(FAMILY)).map(|word| word.at.clone());
+    spans.map(|span| words[span.start].at.start..words[span.end - 1].at.end).chain(family).collect()
 }
 
 /// Whether this text, said to or of an applicant, touches a protected characteristic or her present pay.

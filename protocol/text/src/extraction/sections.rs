@@ -84,6 +84,8 @@ pub(super) struct Outline {
     pub language: &'static str,
     /// A CV's personal details, which are in no sentence.
     pub ignored: Vec<String>,
+    /// What may be the name of a CV's owner.
+    pub owner: Vec<String>,
     /// A CV's text with a placeholder for its owner, line for line.
     pub screened: String,
     /// The lines of an advert that are about the employer or the benefits.
@@ -124,8 +126,8 @@ impl Outline {
         let start = prefix(text, EXTRACTION_BYTES_MAX);
         let mut outline = Outline { is_cut: start.len() < text.len(), ..Outline::default() };
         let lines = if genre == Genre::Cv {
-            let Screened { lines, text, ignored } = Screened::of(start);
-            (outline.screened, outline.ignored) = (text, ignored);
+            let Screened { lines, text, ignored, owner } = Screened::of(start);
+            (outline.screened, outline.ignored, outline.owner) = (text, ignored, owner);
             outline.language =
                 titles::language(&lines.iter().flat_map(|line| [&line.text, "\n"]).collect::<String>());
             lines

@@ -17,6 +17,7 @@ use crate::{
     stems::normalised,
     text::shown,
     titles,
+    wording::WordList,
 };
 
 /// Words of one keyword: `Primavera P6`, `SAP Business One`.
@@ -69,6 +70,12 @@ pub struct Offers {
     pub keywords: Vec<String>,
     /// Further words, of which fewer are of use. They are never proposed.
     pub further: Vec<String>,
+    /// All words by which its owner may be found.
+    #[serde(default)]
+    pub words: WordList,
+    /// Unknown names that may be tools, the likeliest first. Each needs its owner's tick.
+    #[serde(default)]
+    pub waiting: Vec<String>,
 }
 
 impl OwnWords {
@@ -174,7 +181,7 @@ impl Offers {
 
     /// Whether nothing is offered.
     pub fn is_empty(&self) -> bool {
-        self.titles.is_empty() && self.keywords.is_empty() && self.further.is_empty()
+        self.titles.is_empty() && self.keywords.is_empty() && self.further.is_empty() && self.words.is_empty()
     }
 }
 
@@ -243,7 +250,7 @@ mod tests {
 
         #[test]
         fn what_is_proposed_fits_and_reads_back(texts in prop::collection::vec("(é|a{1,14}|b{1,14}|B#| |\u{202e}){0,4}", 0..24)) {
-            let own = Offers { titles: texts.clone(), keywords: texts, further: Vec::new() }.proposed(3);
+            let own = Offers { titles: texts.clone(), keywords: texts, ..Offers::default() }.proposed(3);
             prop_assert!(own.to_string().len() <= OWN_WORDS_BYTES_MAX);
             prop_assert_eq!(OwnWords::exactly(own.titles().to_vec(), own.keywords().to_vec()), Ok(own));
         }

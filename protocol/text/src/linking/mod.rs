@@ -116,6 +116,11 @@ pub(crate) fn is_piece(word: &str) -> bool {
     WORDS.has_piece(word)
 }
 
+/// Whether some name of a skill has this stem, or has these two in a row.
+pub(crate) fn is_in_names(first: &str, second: Option<&str>) -> bool {
+    Model::get().names.has(first, second)
+}
+
 impl Model {
     /// The embedded model, read once in a process.
     ///

@@ -81,6 +81,12 @@ impl NameIndex {
         NameIndex { stems, idf, names, by_stem, by_pair }
     }
 
+    pub fn has(&self, first: &str, second: Option<&str>) -> bool {
+        let number = |stem: &str| self.stems.get(Hash::of(stem).0);
+        let is_pair = |pair| self.with_pair(pair).next().is_some();
+        second.map_or(number(first).is_some(), |second| number(first).zip(number(second)).is_some_and(is_pair))
+    }
+
     /// A name's skill, its sort, the sum of its stems' frequencies, and how many pairs it has.
     fn name(&self, name: u32) -> (u32, Name, u32, u32) {
         let [owner, sizes] = [0, 1].map(|list| self.names.get(list)[name as usize]);

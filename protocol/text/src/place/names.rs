@@ -1,6 +1,6 @@
 //! Countries, their subdivisions, and languages, by their English and German names.
 
-use std::{str::FromStr, sync::LazyLock};
+use std::{collections::BTreeSet, str::FromStr, sync::LazyLock};
 
 use super::{
     Lookup,
@@ -98,6 +98,13 @@ pub fn country(text: &str) -> Lookup<Region> {
         (None, Some(country)) => Lookup::Unknown(vec![country]),
         (None, None) => REGIONS.find(text),
     }
+}
+
+/// Whether a country or a subdivision has this name.
+pub(crate) fn is_region(name: &str) -> bool {
+    static KEYS: LazyLock<BTreeSet<&str>> =
+        LazyLock::new(|| REGIONS.0.iter().flat_map(|entry| entry.keys.split('|')).collect());
+    KEYS.contains(key(name).as_str())
 }
 
 /// "Germany", or "Lower Saxony, Germany". A code without a name is shown as it is.

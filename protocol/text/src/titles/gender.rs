@@ -155,6 +155,11 @@ pub(super) fn is_person(word: &str, language: usize) -> bool {
     foreign(word, language).is_some()
 }
 
+/// The masculine form of such a word in the language of this tag, in lower case.
+pub(crate) fn masculine_word(word: &str, tag: &str) -> Option<String> {
+    foreign(word, LANGUAGES.iter().position(|known| *known == tag)?)
+}
+
 /// Whether a word is a gender mark of job adverts: `(m/w/d)`, `F/H/X`, `(gn)`.
 pub fn is_gender_mark(word: &str) -> bool {
     let letters = word.trim_matches(['(', ')', '[', ']', ',']).to_lowercase();

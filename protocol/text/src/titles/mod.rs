@@ -35,7 +35,7 @@ pub use self::{
 #[doc(hidden)]
 pub use self::{employers::LEGAL_FORMS, period::Period};
 pub(crate) use self::{
-    gender::{in_english, is_gendered, replacing},
+    gender::{in_english, is_gendered, masculine_word, replacing},
     history::{History, is_no_name},
 };
 use self::{

@@ -1,5 +1,7 @@
 //! The words of her CV by which a person can be found.
 
+use std::collections::BTreeSet;
+
 use serde::{Deserialize, Serialize};
 
 use super::{Gap, lowered, words};
@@ -35,7 +37,7 @@ impl WordList {
     /// When a term is empty or too long, or all are too many.
     pub fn new<T: AsRef<str>>(terms: impl IntoIterator<Item = T>) -> Result<WordList, WordListError> {
         let terms = terms.into_iter().map(|term| WordList::term(term.as_ref()));
-        let terms = terms.collect::<Result<std::collections::BTreeSet<_>, _>>()?;
+        let terms = terms.collect::<Result<BTreeSet<_>, _>>()?;
         let text: String = terms.into_iter().map(|term| term + "\n").collect();
         if text.len() > WORD_LIST_BYTES_MAX { Err(WordListError::TooLarge) } else { Ok(WordList(text)) }
     }
@@ -76,6 +78,18 @@ impl WordList {
     /// Whether it has no term.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
+    }
+
+    /// Adds terms in their order, as long as there is room. Those that are no terms are passed over.
+    pub fn fill<T: AsRef<str>>(&mut self, terms: impl IntoIterator<Item = T>) {
+        let (mut all, mut bytes) = (BTreeSet::from_iter(self.terms().map(str::to_owned)), self.0.len());
+        for term in terms.into_iter().filter_map(|term| WordList::term(term.as_ref()).ok()) {
+            if bytes + term.len() < WORD_LIST_BYTES_MAX && !all.contains(&term) {
+                bytes += term.len() + 1;
+                all.insert(term);
+            }
+        }
+        self.0 = all.into_iter().map(|term| term + "\n").collect();
     }
 
     /// Keeps the terms that `keep` accepts.

@@ -117,6 +117,7 @@ impl Review {
         printed.offers.keywords.retain(|new| !self.offers.keywords.iter().any(|known| is_same(known, new)));
         self.offers.keywords.append(&mut printed.offers.keywords);
         self.offers.keywords.truncate(KEYWORD_OFFERS_MAX);
+        self.offers.words.fill(printed.offers.words.terms());
         self.unread.append(&mut printed.unread);
         // Only the page has the dates beside the titles.
         if !self.employment.employers.latest.is_empty() {

@@ -1,0 +1,205 @@
+//! What the program's lists, and the CV itself, say about a word.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::LazyLock,
+};
+
+use knackmesh_occupations::TITLES;
+
+use super::{
+    ITEM_WORDS,
+    runs::{Run, Token},
+};
+use crate::{
+    asset,
+    extraction::names::{self, is_product, unqualified},
+    keywords::lexicon,
+    linking, place,
+    stems::{normalised, stems},
+    titles,
+    vocabulary::{Kind, Skill, Vocabulary, licence},
+};
+
+/// Products from which a word that begins their names is a vendor.
+const VENDOR_PRODUCTS: usize = 4;
+/// Letters of a known part of a German compound, and of a word that its ending shows to be a noun.
+const PART_LETTERS: usize = 5;
+const NOUN_LETTERS: usize = 8;
+/// Endings of German nouns that are no names.
+const GERMAN_NOUNS: &str = "ung ungen ion ionen keit keiten heit heiten schaft ik ie ien ment nis nisse tat taten wesen ismus";
+/// Endings of participles and past tenses that have a gender in the Romance languages and in Polish.
+const GENDERED: &str = "é ée ado ada ido ida ato ata ito ita uto uta łem łam";
+
+/// The normalised words of the German job titles, sorted. Only a German CV needs them.
+static GERMAN_WORDS: LazyLock<Vec<&str>> = LazyLock::new(|| {
+    let titles: &str = asset::text(asset!("occupations/titles/de.tsv.gz", TITLES[1].1)).leak();
+    let mut words: Vec<&str> = titles.split(|c: char| !c.is_alphanumeric()).filter(|word| word.len() > 2).collect();
+    words.sort_unstable();
+    words.dedup();
+    words
+});
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Sense {
+    /// A word of the language, as far as skills and job titles use it.
+    Ordinary,
+    /// No such word, but the name of a product, a vendor, a licence or a language.
+    Product,
+    Unknown,
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct Known {
+    pub sense: Sense,
+    /// Whether it names a person at work in English.
+    pub is_person: bool,
+    /// Whether it is a product's whole name, as the ordinary `Excel` is.
+    pub is_product: bool,
+}
+
+pub(super) struct Knowledge<'v> {
+    pub language: &'static str,
+    vocabulary: &'v Vocabulary,
+    known: BTreeMap<String, Known>,
+    /// The keys of the words that the CV has in lower case within a sentence, and of those with the word before.
+    small: BTreeSet<String>,
+    pairs: BTreeSet<(String, String)>,
+}
+
+impl<'v> Knowledge<'v> {
+    pub fn new(language: &'static str, vocabulary: &'v Vocabulary) -> Knowledge<'v> {
+        Knowledge { language, vocabulary, known: BTreeMap::new(), small: BTreeSet::new(), pairs: BTreeSet::new() }
+    }
+
+    pub fn of(&mut self, word: &str) -> Known {
+        if let Some(known) = self.known.get(word) {
+            return *known;
+        }
+        let (plain, is_capitalised) = (normalised(word), word.contains(char::is_uppercase));
+        let is_product = self.is_product(word);
+        let sense = if self.is_ordinary(&plain) && !(is_capitalised && self.is_only_place(word)) {
+            Sense::Ordinary
+        } else if is_product || self.is_in_names(word) {
+            Sense::Product
+        } else {
+            Sense::Unknown
+        };
+        let is_person = sense == Sense::Ordinary && is_capitalised && titles::ends_in_person(word);
+        *self.known.entry(word.to_owned()).or_insert(Known { sense, is_person, is_product })
+    }
+
+    /// Notes how the CV writes its words.
+    pub fn learn_usage(&mut self, runs: &[Run<'_>]) {
+        for list in runs.chunk_by(|a, b| a.list == b.list).filter(|list| !list[0].is_entry) {
+            let words = || list.iter().flat_map(|run| &run.words);
+            // Somebody who capitalises nothing writes names so too.
+            let is_sentence = list.iter().any(|run| run.words.len() > ITEM_WORDS)
+                && words().any(|word| word.is_stop)
+                && !words().all(Token::is_lower);
+            let small = words().filter(|word| is_sentence && word.is_lower() && !is_place(word.text));
+            self.small.extend(small.map(|word| word.key.clone()));
+            let pairs = list.iter().flat_map(|run| run.words.windows(2)).filter(|pair| pair[1].is_lower());
+            self.pairs.extend(pairs.map(|pair| (pair[0].key.clone(), pair[1].key.clone())));
+        }
+    }
+
+    pub fn is_written_small(&self, word: &Token<'_>) -> bool {
+        self.small.contains(&word.key)
+    }
+
+    /// Whether two words belong together: a skill's name has them, or the CV has them in lower case.
+    pub fn is_pair(&self, first: &Token<'_>, second: &Token<'_>) -> bool {
+        self.pairs.contains(&(first.key.clone(), second.key.clone())) || self.is_in_label(first, second)
+    }
+
+    /// Whether the name of a skill or a product has two words in a row.
+    pub fn is_in_label(&self, first: &Token<'_>, second: &Token<'_>) -> bool {
+        let ([one], [other]) = (&stems(first.text)[..], &stems(second.text)[..]) else { return false };
+        linking::is_in_names(one, Some(other))
+            || !first.is_lower() && self.vocabulary.exact(&format!("{} {}", first.text, second.text)).is_some()
+    }
+
+    /// Whether a word has the gender of the CV's owner: `geprüfte Buchhalterin`, `diplômée`.
+    pub fn is_inflected(&self, word: &Token<'_>, next: Option<&Token<'_>>) -> bool {
+        match self.language {
+            "en" => false,
+            "de" => {
+                next.is_some_and(|next| next.is_person)
+                    && !word.is_person
+                    && ["e", "er"].iter().any(|end| word.text.ends_with(end))
+                    && (word.is_lower() || ["sch", "t", "lich"].iter().any(|end| word.key.trim_end_matches(['e', 'r']).ends_with(end)))
+            }
+            _ => !word.is_person && GENDERED.split(' ').any(|end| word.text.ends_with(end)),
+        }
+    }
+
+    /// Whether a word is ordinary by more than a part of it. Only such a word of a German name is published elsewhere.
+    pub fn is_surely_ordinary(&self, word: &Token<'_>) -> bool {
+        let plain = normalised(&word.form);
+        word.sense == Sense::Ordinary && (self.language != "de" || is_english(&plain) || is_german_word(&plain))
+    }
+
+    fn is_ordinary(&self, plain: &str) -> bool {
+        is_english(plain) || self.language == "de" && (is_german_word(plain) || is_german_compound(plain))
+    }
+
+    /// Whether a town or a country has this name, and no skill has it as a word in lower case.
+    fn is_only_place(&self, word: &str) -> bool {
+        let small = word.to_lowercase();
+        let has_it = |skill: &&Skill| skill.label.split([' ', '-']).any(|own| own.starts_with(&small));
+        is_place(word) && !titles::ends_in_person(word) && !self.vocabulary.about(word).iter().any(has_it)
+    }
+
+    fn is_product(&self, word: &str) -> bool {
+        names::skill(word, self.vocabulary).is_some_and(|skill| skill.kind == Kind::Technology || is_product(skill) && !licence::is_exact(&skill.id))
+    }
+
+    /// Whether it names a language or a vendor, is an acronym of some label, or ends the name of a vendor's product.
+    fn is_in_names(&self, word: &str) -> bool {
+        if word.len() < 2 || !stems(word).iter().any(|stem| lexicon::is_listed(stem)) {
+            return false;
+        }
+        let products = |vendor: &str| {
+            let begins = |skill: &&&Skill| skill.label.split(' ').next().is_some_and(|own| own.eq_ignore_ascii_case(vendor));
+            self.vocabulary.about(vendor).iter().filter(|skill| skill.kind == Kind::Technology).filter(begins).count()
+        };
+        let names_it = |skill: &&Skill| {
+            let label = unqualified(&skill.label);
+            let (first, last) = (label.split(' ').next().unwrap_or(label), label.rsplit(' ').next().unwrap_or(label));
+            let is_coined = |own: &str| own.eq_ignore_ascii_case(word) && own.chars().skip(1).any(char::is_uppercase);
+            skill.kind == Kind::Language && label.eq_ignore_ascii_case(word)
+                || !word.chars().skip(1).all(char::is_lowercase) && label.split([' ', '/', '-']).any(is_coined)
+                || last.eq_ignore_ascii_case(word) && (first == last || products(first) >= VENDOR_PRODUCTS)
+        };
+        products(word) >= VENDOR_PRODUCTS && !is_place(word) || self.vocabulary.about(word).iter().any(names_it) && (!is_place(word) || word.len() < 5)
+    }
+}
+
+/// Whether a town, a region or a country has this name.
+pub(super) fn is_place(name: &str) -> bool {
+    name.len() > 3
+        && !name.contains(char::is_numeric)
+        && (place::by_own_name(name).is_some() || place::is_region(name))
+}
+
+fn is_english(plain: &str) -> bool {
+    titles::is_title_word(plain) || matches!(&stems(plain)[..], [stem] if linking::is_in_names(stem, None))
+}
+
+fn is_german_word(plain: &str) -> bool {
+    GERMAN_WORDS.binary_search(&plain).is_ok()
+        || plain.len() >= NOUN_LETTERS && GERMAN_NOUNS.split(' ').any(|end| plain.ends_with(end))
+}
+
+/// Whether words of job titles begin with it, or with its start and with a later part that reaches to its ending.
+fn is_german_compound(plain: &str) -> bool {
+    let is_part = |part: &str| {
+        let at = GERMAN_WORDS.partition_point(|word| *word < part);
+        part.len() >= PART_LETTERS - 1 && GERMAN_WORDS.get(at).is_some_and(|word| word.starts_with(part))
+    };
+    let stem = ["en", "er", "es", "e", "n", "s"].into_iter().find_map(|end| plain.strip_suffix(end)).unwrap_or(plain);
+    let is_head = |at: usize| stem.get(at..).is_some_and(|rest| rest.len() >= PART_LETTERS && is_part(rest));
+    stem.len() >= PART_LETTERS && is_part(stem)
+        || stem.len() > NOUN_LETTERS && ((3..stem.len()).any(is_head) || stem.get(..=PART_LETTERS).is_some_and(is_part))
+}
