@@ -251,7 +251,7 @@ limits! {
     /// How long a form's action makes those of colleagues wait.
     FORM_TURN_MS: u64 = 10_000;
     /// Jobs, skills and words that a home remembers as removed from its profile.
-    PROFILE_DECLINED_MAX: usize = 256;
+    PROFILE_DECLINED_MAX: usize = 1024;
     /// How long a link that opens the page waits for its one use.
     PAGE_LINK_TTL_MS: u64 = 24 * 60 * 60 * 1000;
     /// How long a browser that used one may come back.

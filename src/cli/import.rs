@@ -6,7 +6,7 @@ use std::{path::PathBuf, process::ExitCode};
 
 use knackmesh_protocol::text::shown;
 
-use self::claims::command;
+use self::claims::{Detail, command};
 use super::{
     Outcome, Screen, client,
     screen::{BAD, GOOD, WEAK, print_checks, short},
@@ -38,7 +38,7 @@ Examples:
   knack import ~/Downloads/*.json
   knack import badge.png --fetch --email ada@example.org
   knack import badges.zip
-  knack import resume.pdf --claim-all
+  knack import resume.pdf --claim-all --words
   knack import first-aid.jpg
   knack import 'openid-credential-offer://?credential_offer_uri=https://school.example/offers/1' --pin 493536")]
 pub struct Args {
@@ -59,6 +59,10 @@ pub struct Args {
     #[arg(long)]
     claim_all: bool,
 
+    /// Also keep the words of the CV, by which confirmed employers can find you; names and personal details are left out
+    #[arg(long, requires = "claim_all")]
+    words: bool,
+
     /// Show every skill and keyword found in a CV, not only the best 12
     #[arg(long)]
     all: bool,
@@ -75,6 +79,7 @@ fn address(text: &str) -> Result<String, String> {
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
+        let detail = Detail { all: self.all, has_words: self.words };
         let mailed = match self.files.as_slice() {
             [one] if one.is_file() => {
                 crate::client::wallet::File::read(one).ok().and_then(|file| file.invitation())
@@ -91,11 +96,12 @@ impl Args {
             }
             InvitationKind::Wallet { .. } => {
                 let report = wallet_link::collect(&text, self.pin, home, screen).await?;
-                return Ok(conclude(&report, self.all, screen));
+                return Ok(conclude(&report, detail, screen));
             }
             _ => {}
         }
-        let options = Import { fetch: self.fetch, email: self.email, claim_all: self.claim_all };
+        let options =
+            Import { fetch: self.fetch, email: self.email, claim_all: self.claim_all, words: self.words };
         super::model(home, screen);
         let bar = screen.counter("importing", self.files.len());
         let on_progress = |progress: Progress<'_>| match progress {
@@ -107,23 +113,23 @@ impl Args {
         };
         let report = client(home).wallet().import_paths(self.files, options, &on_progress).await;
         bar.finish_and_clear();
-        Ok(conclude(&report?, self.all, screen))
+        Ok(conclude(&report?, detail, screen))
     }
 }
 
-fn conclude(report: &ImportReport, all: bool, screen: &Screen) -> ExitCode {
+fn conclude(report: &ImportReport, detail: Detail, screen: &Screen) -> ExitCode {
     for passed_over in &report.passed_over {
         screen.say(&format!("{}: skipped: {}", passed_over.file, passed_over.parts.join(", ")));
     }
-    screen.show(&report.rows, || report.rows.iter().for_each(|row| print(row, all, screen)));
+    screen.show(&report.rows, || report.rows.iter().for_each(|row| print(row, detail, screen)));
     let worst = report.errors().map(|error| error.exit as u8).max();
     worst.map_or(ExitCode::SUCCESS, ExitCode::from)
 }
 
-fn print(row: &ImportOutcome, all: bool, screen: &Screen) {
+fn print(row: &ImportOutcome, detail: Detail, screen: &Screen) {
     match row {
         ImportOutcome::Imported(imported) => print_imported(imported, screen),
-        ImportOutcome::Claims(found) => claims::print(found, all, screen),
+        ImportOutcome::Claims(found) => claims::print(found, detail, screen),
         ImportOutcome::Refused { file, reason } => {
             data!("{BAD}refused{BAD:#}  {}", shown(file));
             screen.advise(reason);

@@ -127,6 +127,10 @@ fn print(p: &PreviewReport, hubs: &[Membership], vocabulary: &Vocabulary, screen
             data!("  {kind:<11} {}", texts.join(", "));
         }
     }
+    let words = Vec::from_iter(p.content.word_list().terms());
+    if !words.is_empty() {
+        data!("  words       {}", words.join(", "));
+    }
     super::profile::introduced(p.content.introduction())
         .iter()
         .for_each(|line| data!("  about you   {line}"));
@@ -183,6 +187,11 @@ fn print(p: &PreviewReport, hubs: &[Membership], vocabulary: &Vocabulary, screen
     if !own.is_empty() {
         data!(
             "  {WEAK}people who know you may recognise your job titles and keywords; --leave-out WORD removes one{WEAK:#}"
+        );
+    }
+    if !words.is_empty() {
+        data!(
+            "  {WEAK}people who know your work may recognise your words; `knack profile --drop-word WORD` removes one{WEAK:#}"
         );
     }
     for line in &p.left_out {

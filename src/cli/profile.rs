@@ -18,7 +18,7 @@ use crate::{
     api::{
         Error, Exit, ProfileReport,
         place::{self, GetPlace, Place, PlaceReport},
-        publication::{GetIntroduction, GetOwnWords, GetPublication, certified::ChooseLevel},
+        publication::{GetIntroduction, GetOwnWords, GetPublication, GetWordList, certified::ChooseLevel},
         wallet::{
             DeclarePapers,
             paper::{PaperCertificate, PaperRow},
@@ -48,6 +48,7 @@ Examples:
   knack profile --claim haskell=3 --claim SQL --drop cobol
   knack profile --experience 7 --education bachelor --pay '38000 GBP a year' --start 1-month
   knack profile --title 'Java Developer' --keyword Spring,Hibernate,Kafka
+  knack profile --word 'accounts payable,Zellis' --drop-word cobol
   knack profile --claim electrician --claim 'driving licence'
   knack profile --discreet yes
   knack profile new translator"
@@ -142,6 +143,14 @@ pub struct Args {
     #[arg(long, value_name = "WORD", value_delimiter = ',')]
     keyword: Vec<String>,
 
+    /// A further word or short phrase by which confirmed employers can find you; `none` removes all
+    #[arg(long, value_name = "WORD", value_delimiter = ',')]
+    word: Vec<String>,
+
+    /// Remove this from those words, with each phrase that has it
+    #[arg(long, value_name = "WORD", value_delimiter = ',')]
+    drop_word: Vec<String>,
+
     /// A few sentences about your work, published as text; at most 280 characters; `none` removes it
     #[arg(long, value_name = "TEXT")]
     introduction: Option<String>,
@@ -215,6 +224,8 @@ struct Report<'a> {
     paper_certificates: &'a [PaperRow],
     #[serde(skip_serializing_if = "OwnWords::is_empty")]
     own_words: &'a OwnWords,
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    words: &'a [&'a str],
     #[serde(skip_serializing_if = "Introduction::is_empty")]
     introduction: &'a Introduction,
     #[serde(skip_serializing_if = "std::ops::Not::not")]
@@ -269,6 +280,9 @@ impl Args {
             drop: self.drop,
             titles: self.title,
             keywords: self.keyword,
+            clear_words: self.word.iter().any(|word| word == "none"),
+            words: self.word.into_iter().filter(|word| word != "none").collect(),
+            drop_words: self.drop_word,
             introduction: self.introduction.map(|text| if text == "none" { String::new() } else { text }),
             career: change(self.career.as_deref(), |name| Ok(name.parse()?))?,
         };
@@ -309,12 +323,15 @@ impl Args {
             session.privacy().set_discreet(is_on).await?;
         }
         let exposure = session.privacy().exposure(None).await?;
+        let word_list = session.call(GetWordList {}).await?;
+        let words = Vec::from_iter(word_list.terms());
         let report = Report {
             discreet: exposure.discreet,
             profile: &profile,
             place: (place != Place::default()).then(|| (&place).into()),
             paper_certificates: &papers,
             own_words: &own,
+            words: &words,
             introduction: &introduction,
         };
         screen.show(&report, || {
@@ -340,6 +357,9 @@ impl Args {
                 if !texts.is_empty() {
                     data!("{kind:<10} {}", texts.join(", "));
                 }
+            }
+            if !words.is_empty() {
+                data!("words      {}", words.join(", "));
             }
             introduced(&introduction).iter().for_each(|line| data!("about you  {line}"));
             if exposure.discreet {

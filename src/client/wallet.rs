@@ -17,6 +17,7 @@ pub mod title;
 mod versions;
 #[doc(hidden)]
 pub mod wish;
+pub mod word_list;
 
 use knackmesh_protocol::{
     credential::Credential,

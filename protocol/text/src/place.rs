@@ -15,9 +15,9 @@ mod names;
 mod spelling;
 mod town;
 
-pub(crate) use self::names::is_region;
 #[doc(hidden)]
 pub use self::mentions::INHABITANTS_ALONE;
+pub(crate) use self::names::is_region;
 pub use self::{
     area::{Area, NotAnArea, Within},
     distance::distance_km,

@@ -19,7 +19,15 @@ use crate::{
     screen::{GOOD, STRONG, WEAK, counted},
 };
 
-pub(super) fn print(claims: &Claims, all: bool, screen: &Screen) {
+/// What was asked of an import.
+#[derive(Clone, Copy)]
+pub(super) struct Detail {
+    pub all: bool,
+    /// Whether a CV's words were kept.
+    pub has_words: bool,
+}
+
+pub(super) fn print(claims: &Claims, Detail { all, has_words }: Detail, screen: &Screen) {
     let (drafted, found): (Vec<&Claim>, Vec<&Claim>) =
         claims.skills.iter().partition(|claim| claim.is_drafted);
     let (guesses, found): (Vec<&Claim>, Vec<&Claim>) = found.into_iter().partition(|claim| claim.is_guess);
@@ -44,6 +52,7 @@ pub(super) fn print(claims: &Claims, all: bool, screen: &Screen) {
         drafted.into_iter().for_each(print_command);
     }
     print_offers(&claims.offers, all, screen);
+    print_words(&claims.offers, has_words, all);
     claims.notes.iter().chain(&claims.model_notes).for_each(|note| data!("  {WEAK}{note}{WEAK:#}"));
     print_circumstances(claims);
     if claims.format == "text" && claims.language == "de" {
@@ -153,6 +162,28 @@ fn print_offers(offers: &Offers, all: bool, screen: &Screen) {
     if !listed.is_empty() {
         let rest = if rest.is_empty() { String::new() } else { format!("; --all shows {} more", rest.len()) };
         data!("  {WEAK}further words for --keyword: {}{rest}{WEAK:#}", listed.join(", "));
+    }
+}
+
+fn print_words(offers: &Offers, is_kept: bool, all: bool) {
+    let terms = Vec::from_iter(offers.words.terms());
+    if terms.is_empty() {
+        return;
+    }
+    let count = counted(terms.len(), "more word");
+    if is_kept {
+        data!("  confirmed employers can find you by {count} from your CV; `knack preview` lists them");
+    } else {
+        data!(
+            "  {WEAK}with --claim-all --words, confirmed employers can find you by {count} from your CV{WEAK:#}"
+        );
+    }
+    if all {
+        data!("    {WEAK}{}{WEAK:#}", terms.join(", "));
+    }
+    if is_kept && !offers.waiting.is_empty() {
+        data!("  are these tools or skills? Remove those that are not, and run:");
+        data!("    knack profile --word \"{}\"", offers.waiting.join(","));
     }
 }
 

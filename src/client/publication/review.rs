@@ -14,6 +14,7 @@ use crate::api::{
     },
     wallet::checklist::SaveAnswers,
 };
+use crate::wallet::word_list::ListEdit;
 
 /// The owner's answer to a preview.
 #[derive(Clone, Debug)]
@@ -30,6 +31,8 @@ pub struct Approval {
     pub present: Present,
     /// The audience and the hide list of the form; `None` keeps those that are stored.
     pub visibility: Option<Visibility>,
+    /// The words that she removed or ticked on the preview.
+    pub words: ListEdit,
 }
 
 /// What became of an [`Approval`].
@@ -98,7 +101,8 @@ impl Publication<'_> {
     /// Publishes no more than the owner saw. Claims that are added later are published next time, unless left out too.
     #[doc(hidden)]
     pub async fn publish_approved(&self, approval: Approval) -> Result<Approved, Error> {
-        let Approval { seen, unseen, claims: chosen, proofs_from, lease_ms, present, visibility } = approval;
+        let Approval { seen, unseen, claims: chosen, proofs_from, lease_ms, present, visibility, words } =
+            approval;
         // Her hide list ends the discreet switch, and she has not seen the full profile yet.
         if let Some(hiding) = visibility.clone().filter(replaces_discretion)
             && self.client.privacy().is_discreet().await?
@@ -117,6 +121,7 @@ impl Publication<'_> {
         if leave_out.len() == all.claims().len() {
             return Ok(Approved::NothingChosen);
         }
+        self.client.wallet().edit_word_list(&words).await?;
         let claims =
             if leave_out.is_empty() { everything() } else { ClaimsOrder { show: Vec::new(), leave_out } };
         let report = self

@@ -222,6 +222,7 @@ fn add_german(review: &mut Review, text: &str) {
     for (line, number) in cv_sentences(text) {
         for german::Mention { id, words } in german::skills_in(&line) {
             review.unread.retain(|unread| !unread.contains(&words));
+            review.offers.waiting.retain(|name| !words.contains(name));
             let skills = &mut review.curriculum.skills;
             if skills.iter().any(|known| known.skill.as_ref() == Some(&id)) {
                 continue;

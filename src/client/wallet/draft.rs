@@ -23,12 +23,9 @@ use super::{
     Claims, ImportOutcome, ImportReport, Wallet,
     profile::WordsEdit,
     title::{self, Filing},
+    word_list::ListEdit,
 };
-use crate::api::{
-    Code, Error, Exit, ProfileOrder,
-    place::Place,
-    publication::{GetDeclined, SetDeclined},
-};
+use crate::api::{Code, Error, Exit, ProfileOrder, place::Place};
 
 /// Licences of an occupation that are offered.
 const LICENCES_OFFERED: usize = 4;
@@ -87,6 +84,9 @@ pub struct DraftSkill {
     pub skill: SkillId,
     /// Only a level that the CV states.
     pub level: Option<Level>,
+    /// The words that name it.
+    #[serde(default)]
+    pub name: String,
     /// The words that it came from.
     pub words: String,
     /// Whether the CV says that its owner has it.
@@ -109,6 +109,7 @@ pub struct ConfirmedProfile {
     pub particulars: Particulars,
     pub place: Place,
     pub words: WordsEdit,
+    pub list: ListEdit,
     /// `None` leaves it as it is.
     pub introduction: Option<knackmesh_protocol::summary::Introduction>,
 }
@@ -128,7 +129,7 @@ impl ProfileDraft {
                 }
                 ImportOutcome::Imported(imported) => {
                     for suggestion in &imported.row.suggestions {
-                        draft.offer(&suggestion.skill, None, &suggestion.words, false);
+                        draft.offer(&suggestion.skill, None, (&suggestion.words, &suggestion.words), false);
                     }
                 }
                 _ => {}
@@ -253,13 +254,14 @@ impl ProfileDraft {
                         self.skills.push(DraftSkill {
                             skill,
                             level: None,
+                            name: claim.name.clone(),
                             words,
                             is_stated: false,
                             is_guess: true,
                         });
                     }
                 }
-                Some(id) => self.offer(id, claim.level, words, !claim.is_drafted),
+                Some(id) => self.offer(id, claim.level, (&claim.name, words), !claim.is_drafted),
             }
         }
         if let Some(other) = &cv.other_work {
@@ -280,6 +282,8 @@ impl ProfileDraft {
         self.unread.extend(cv.unread.iter().cloned());
         if self.offers.is_empty() {
             self.offers = cv.offers.clone();
+        } else {
+            self.offers.words.fill(cv.offers.words.terms());
         }
         self.ignored.extend(cv.ignored.iter().cloned());
         self.is_cut |= cv.cut;
@@ -324,11 +328,12 @@ impl ProfileDraft {
         }
     }
 
-    fn offer(&mut self, skill: &SkillId, level: Option<Level>, words: &str, is_stated: bool) {
+    fn offer(&mut self, skill: &SkillId, level: Option<Level>, (name, words): (&str, &str), is_stated: bool) {
         if self.title.as_ref() != Some(skill) && self.skills.iter().all(|known| known.skill != *skill) {
             self.skills.push(DraftSkill {
                 skill: skill.clone(),
                 level,
+                name: name.to_owned(),
                 words: words.to_owned(),
                 is_stated,
                 is_guess: false,
@@ -342,10 +347,10 @@ impl Wallet<'_> {
     /// Saves a profile. Nothing is saved if it adds to more claims than can be published.
     #[doc(hidden)]
     pub async fn save_profile(&self, profile: ConfirmedProfile) -> Result<(), Error> {
-        let ConfirmedProfile { claims, shown, decided, terms, particulars, place, words, introduction } =
+        let ConfirmedProfile { claims, shown, decided, terms, particulars, place, words, list, introduction } =
             profile;
         let place = Place { travel_km: particulars.travel_km.or(place.travel_km), ..place };
-        let words = self.edited_words(&words).await?;
+        let (words, list) = (self.edited_words(&words).await?, self.edited_list(&list).await?);
         let held = self.profile(ProfileOrder::default()).await?.claims;
         let is_dropped = |id: &SkillId| shown.contains(id) && claims.iter().all(|(kept, _)| kept != id);
         let (dropped, kept): (Vec<&SkillId>, Vec<&SkillId>) =
@@ -367,12 +372,8 @@ impl Wallet<'_> {
             drop: dropped.iter().map(ToString::to_string).collect(),
         };
         self.profile(order).await?;
-        let before = self.client.call(GetDeclined {}).await?;
-        let mut declined = before.clone();
-        decided.iter().for_each(|(text, is_declined)| declined.note(text, *is_declined));
-        if declined != before {
-            self.client.call(SetDeclined { declined }).await?;
-        }
+        self.store_list(list).await?;
+        self.note_declined(&decided).await?;
         self.store_words(words).await?;
         self.store_introduction(introduction).await?;
         self.set_place(place).await.map(drop)

@@ -24,12 +24,14 @@ use super::{
     draft::ProfileDraft,
     scans::{self, Scans},
     source::{self, Fetching},
+    word_list::ListEdit,
 };
 use crate::{
     Connection,
     api::{
         Code, Error, Exit, ImportOrder, ImportedRow, ProfileOrder,
         method::Call,
+        publication::GetDeclined,
         tlog::{KeepLogProof, NoteCheckpoint},
         wallet::{DeclarePapers, ImportCredential, words::ReviewCv},
     },
@@ -55,6 +57,8 @@ pub struct Import {
     pub email: Option<String>,
     /// Take the skills that a CV claims into the profile.
     pub claim_all: bool,
+    /// With `claim_all`, also keep the CV's words, by which confirmed employers can find the holder.
+    pub words: bool,
 }
 
 /// What happens during an import.
@@ -243,7 +247,8 @@ impl<'a> Importer<'a> {
                 .map_err(|error| Error { message: format!("{}: {}", claims.file, error.message), ..error })?;
         }
         let profile = self.wallet.profile(ProfileOrder::default()).await?;
-        let stated = ProfileDraft::unfiled(claims).statements();
+        let draft = ProfileDraft::unfiled(claims);
+        let stated = draft.statements();
         let (order, outcomes) = profile.import(&stated);
         self.wallet.profile(order).await?;
         for claim in &mut claims.skills {
@@ -253,6 +258,11 @@ impl<'a> Importer<'a> {
                 Merged::Kept(rating) => ClaimOutcome::Kept(rating.level()),
                 _ => ClaimOutcome::NoRoom,
             });
+        }
+        if self.options.words {
+            let proposed = draft.word_list_without(&self.wallet.client.call(GetDeclined {}).await?);
+            claims.offers.words.clone_from(&proposed);
+            self.wallet.edit_word_list(&ListEdit { proposed, ..ListEdit::default() }).await?;
         }
         claims.claimed = true;
         Ok(())

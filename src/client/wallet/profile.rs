@@ -12,7 +12,7 @@ use knackmesh_protocol::{
     vocabulary::{Vocabulary, licence},
 };
 
-use super::{Wallet, particulars::ParticularsEdit};
+use super::{Wallet, particulars::ParticularsEdit, word_list::ListEdit};
 use crate::{
     api::{
         Error, ProfileOrder, ProfileReport,
@@ -45,6 +45,12 @@ pub struct ProfileEdit {
     pub titles: Vec<String>,
     /// Keywords to add, likewise.
     pub keywords: Vec<String>,
+    /// Further words that a strict search finds. Everybody reads them only if the publication's `public_fields` name them.
+    pub words: Vec<String>,
+    /// Removes each of those terms that has one of these words or phrases.
+    pub drop_words: Vec<String>,
+    /// Removes all of them first.
+    pub clear_words: bool,
     /// Replaces the introduction, which is published as free text; an empty one removes it.
     pub introduction: Option<String>,
     /// `Some(None)` removes the career stage.
@@ -99,7 +105,16 @@ impl Wallet<'_> {
         let particulars = (particulars != stated).then_some(particulars);
         let vocabulary = taxonomies::vocabulary(self.client.home()?);
         let introduction = self.edited_introduction(edit.introduction.as_deref(), edit.career).await?;
-        let ProfileEdit { claim: typed, mut drop, titles, mut keywords, .. } = edit;
+        let ProfileEdit {
+            claim: typed,
+            mut drop,
+            titles,
+            mut keywords,
+            words: add,
+            drop_words: mut unsay,
+            clear_words: clear,
+            ..
+        } = edit;
         let mut claim = Vec::new();
         for (name, rating) in typed {
             if rating.weight().is_none() && is_keyword(&name, &vocabulary) {
@@ -111,12 +126,15 @@ impl Wallet<'_> {
         }
         let own = self.client.call(GetOwnWords {}).await?;
         let edited = self.edited_words(&WordsEdit { titles, keywords, drop: drop.clone() }).await?;
+        unsay.extend(drop.iter().filter_map(|name| words::named(&own, name)).map(str::to_owned));
+        let list = self.edited_list(&ListEdit { clear, unsay, add, ..ListEdit::default() }).await?;
         // A claim of the same name stays, until it is dropped too.
         drop.retain(|name| words::named(&own, name).is_none());
         let report = self
             .profile(ProfileOrder { terms: (terms != before).then_some(terms), particulars, claim, drop })
             .await?;
         self.store_words(edited).await?;
+        self.store_list(list).await?;
         self.store_introduction(introduction).await?;
         Ok(report)
     }

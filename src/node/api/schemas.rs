@@ -453,6 +453,9 @@ pub struct OwnWords {
     pub titles: Vec<String>,
     /// The most important first.
     pub keywords: Vec<String>,
+    /// Further words that a strict search finds, in lower case and alphabetical order.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub words: Vec<String>,
 }
 
 /// The job titles and keywords that a CV offers.
@@ -464,6 +467,10 @@ pub struct Offers {
     keywords: Vec<String>,
     /// Further words, of which fewer are of use.
     further: Vec<String>,
+    /// All words by which its owner may be found, in lower case and alphabetical order.
+    words: Vec<String>,
+    /// Unknown names that may be tools, the likeliest first.
+    waiting: Vec<String>,
 }
 
 /// One term of a score, as data.

@@ -34,7 +34,8 @@ pub(super) const COUNTING: &str = "jan january feb february mar march apr april 
     eight nine ten eleven twelve thirteen fourteen fifteen sixteen seventeen eighteen nineteen twenty thirty forty fifty sixty";
 
 /// The cues of protected characteristics, and further words for them.
-const PROTECTED: [&str; 8] = ["break", "leave", "mine", "private", "health", "belief", "identity", "attribute"];
+const PROTECTED: [&str; 8] =
+    ["break", "leave", "mine", "private", "health", "belief", "identity", "attribute"];
 const FAMILY: &str = "mother father parent wife husband maternity paternity pregnancy gender age";
 
 /// A CV's lines without personal details.

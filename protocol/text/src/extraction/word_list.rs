@@ -38,6 +38,11 @@ const LISTED: u32 = 8;
 const RARE: u32 = 4;
 const WEIGHTY: u32 = 2;
 
+/// Unknown names among which the likeliest are chosen.
+const CANDIDATES: usize = 256;
+/// What a CV may fill of a list. The rest is for the words that its owner ticks or types.
+const BYTES_MAX: usize = WORD_LIST_BYTES_MAX - 256;
+
 /// What follows the acronym of a tool or a rule.
 const AFTER_TOOL: &str = "system software application database platform tool module framework compliance regulation \
     standard guideline certified certification certificate licence license";
@@ -69,14 +74,22 @@ pub fn cv_words(text: &str, employers: &Employers, vocabulary: &Vocabulary) -> C
         for term in cut(run, &reasons, &knowledge) {
             let is_rare = term.iter().any(|word| word.sense != Sense::Ordinary && !word.is_lower());
             let is_listed = run.is_listed || run.is_entry || term.iter().any(|word| word.is_licence);
-            let weight = if is_listed { LISTED } else if is_rare { RARE } else { 1 };
+            let weight = if is_listed {
+                LISTED
+            } else if is_rare {
+                RARE
+            } else {
+                1
+            };
             let keys: Vec<&str> = term.iter().map(|word| word.key.as_str()).collect();
             terms.entry(keys).or_insert((term, 0)).1 += weight;
         }
         wait(run, &reasons, &mut waiting);
     }
     let published: BTreeSet<&str> = terms.keys().flatten().copied().collect();
-    waiting.retain(|(name, _): &(String, u32)| wording::words(name).any(|word| !published.contains(&*word.key())));
+    waiting.retain(|(name, _): &(String, u32)| {
+        wording::words(name).any(|word| !published.contains(&*word.key()))
+    });
     waiting.sort_by_key(|(_, likelihood)| Reverse(*likelihood));
     CvWords {
         list: fitting(terms.into_values().collect()),
@@ -143,14 +156,15 @@ fn wait(run: &Run<'_>, reasons: &[bool], waiting: &mut Vec<(String, u32)>) {
         let is_used = name[0] > 0 && run.words[name[0] - 1].is_in(BEFORE_TOOL);
         let is_code = words.iter().any(|word| word.text.chars().skip(1).any(char::is_uppercase));
         let is_opening = name[0] == 0 && run.words.len() > ITEM_WORDS && !is_code;
-        let likelihood = u32::from(!is_opening) + 2 * u32::from(run.is_listed) + 2 * u32::from(is_used) + u32::from(is_code);
+        let likelihood = u32::from(!is_opening)
+            + 2 * u32::from(run.is_listed)
+            + 2 * u32::from(is_used)
+            + u32::from(is_code);
+        let is_offered =
+            likelihood > 0 && text.len() > 2 && waiting.len() < CANDIDATES && WordList::term(&text).is_ok();
         match waiting.iter_mut().find(|(known, _)| known.eq_ignore_ascii_case(&text)) {
             Some((_, known)) => *known += likelihood,
-            // A text of nothing but names must not cost their square.
-            None if likelihood > 0 && text.len() > 2 && WordList::term(&text).is_ok() && waiting.len() < 256 => {
-                waiting.push((text, likelihood));
-            }
-            None => {}
+            None => waiting.extend(is_offered.then_some((text, likelihood))),
         }
     }
 }
@@ -175,9 +189,10 @@ fn fitting(mut terms: Vec<(&[Token<'_>], u32)>) -> WordList {
         let parts: Vec<&[&str]> = (1..=own.len()).flat_map(|length| own.windows(length)).collect();
         let is_new = parts.iter().any(|part| part.len() <= 2 && !keys.contains(*part));
         let Ok(text) = WordList::term(&spelled(term, |word| &word.form)) else { continue };
-        let covered: BTreeSet<&[&str]> = parts.iter().copied().filter(|part| kept.contains_key(*part)).collect();
+        let covered: BTreeSet<&[&str]> =
+            parts.iter().copied().filter(|part| kept.contains_key(*part)).collect();
         let freed: usize = covered.iter().map(|part| kept[*part].len() + 1).sum();
-        if is_new && bytes + text.len() + 1 - freed <= WORD_LIST_BYTES_MAX {
+        if is_new && bytes + text.len() + 1 - freed <= BYTES_MAX {
             bytes = bytes + text.len() + 1 - freed;
             covered.iter().for_each(|part| drop(kept.remove(*part)));
             keys.extend(parts.iter().map(|part| part.to_vec()));

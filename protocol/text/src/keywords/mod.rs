@@ -71,11 +71,26 @@ pub struct Offers {
     /// Further words, of which fewer are of use. They are never proposed.
     pub further: Vec<String>,
     /// All words by which its owner may be found.
-    #[serde(default)]
+    #[serde(default, with = "as_terms")]
     pub words: WordList,
     /// Unknown names that may be tools, the likeliest first. Each needs its owner's tick.
     #[serde(default)]
     pub waiting: Vec<String>,
+}
+
+/// A word list as a list of its terms, as reports show one.
+mod as_terms {
+    use serde::{Deserialize, Deserializer, Serializer, de::Error};
+
+    use crate::wording::WordList;
+
+    pub fn serialize<S: Serializer>(list: &WordList, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_seq(Vec::from_iter(list.terms()))
+    }
+
+    pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<WordList, D::Error> {
+        WordList::new(Vec::<String>::deserialize(deserializer)?).map_err(D::Error::custom)
+    }
 }
 
 impl OwnWords {

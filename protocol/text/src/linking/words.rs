@@ -84,7 +84,8 @@ impl NameIndex {
     pub fn has(&self, first: &str, second: Option<&str>) -> bool {
         let number = |stem: &str| self.stems.get(Hash::of(stem).0);
         let is_pair = |pair| self.with_pair(pair).next().is_some();
-        second.map_or(number(first).is_some(), |second| number(first).zip(number(second)).is_some_and(is_pair))
+        second
+            .map_or(number(first).is_some(), |second| number(first).zip(number(second)).is_some_and(is_pair))
     }
 
     /// A name's skill, its sort, the sum of its stems' frequencies, and how many pairs it has.

@@ -14,7 +14,7 @@ use super::{
 use crate::{
     api::{
         CredentialRow, DisclosedCredential, Error, ProfileReport, place,
-        publication::{GetIntroduction, GetOwnWords},
+        publication::{GetIntroduction, GetOwnWords, GetWordList},
         schemas,
         wallet::ForgetCredentials,
     },
@@ -42,6 +42,9 @@ pub(super) struct ImportFiles {
     /// Add the skills found in a CV to the profile. Otherwise confirm some of them with `POST /profile`.
     #[serde(default)]
     claim_all: bool,
+    /// With `claim_all`, also keep the CV's words, by which confirmed employers can find the holder.
+    #[serde(default)]
+    words: bool,
 }
 
 /// Changes to the profile. What is left out stays.
@@ -56,6 +59,15 @@ pub(super) struct ProfileChange {
     /// Keywords to add, likewise.
     #[serde(default)]
     keywords: Vec<String>,
+    /// Further words that a strict search finds. Everybody reads them only if `public_fields` names them.
+    #[serde(default)]
+    words: Vec<String>,
+    /// Removes each of those terms that has one of these words or phrases.
+    #[serde(default)]
+    drop_words: Vec<String>,
+    /// Removes all of them first.
+    #[serde(default)]
+    clear_words: bool,
     /// Replaces the introduction, which is published as text; an empty one removes it.
     introduction: Option<String>,
     /// `training`, `entry`, `experienced` or `senior`; `none` removes it.
@@ -103,9 +115,9 @@ pub(super) async fn import(
     Body(body): Body<ImportFiles>,
     notes: Notes,
 ) -> Result<Vec<ImportOutcome>, Error> {
-    let ImportFiles { files, fetch, email, claim_all } = body;
+    let ImportFiles { files, fetch, email, claim_all, words } = body;
     let files = at_least_one("files", files)?.into_iter().map(Upload::file).collect::<Result<_, _>>()?;
-    let report = client.wallet().import(files, Import { fetch, email, claim_all }).await?;
+    let report = client.wallet().import(files, Import { fetch, email, claim_all, words }).await?;
     for passed_over in &report.passed_over {
         notes.add(&format!("{}: skipped: {}", passed_over.file, passed_over.parts.join(", ")));
     }
@@ -113,8 +125,9 @@ pub(super) async fn import(
 }
 
 pub(super) async fn own_words(client: Client) -> Result<schemas::OwnWords, Error> {
-    let words = client.call(GetOwnWords {}).await?;
-    Ok(schemas::OwnWords { titles: words.titles().to_vec(), keywords: words.keywords().to_vec() })
+    let (own, list) = (client.call(GetOwnWords {}).await?, client.call(GetWordList {}).await?);
+    let words = list.terms().map(str::to_owned).collect();
+    Ok(schemas::OwnWords { titles: own.titles().to_vec(), keywords: own.keywords().to_vec(), words })
 }
 
 pub(super) async fn introduction(client: Client) -> Result<schemas::Introduction, Error> {
@@ -142,6 +155,9 @@ pub(super) async fn edit_profile(
         drop: change.drop,
         titles: change.titles,
         keywords: change.keywords,
+        words: change.words,
+        drop_words: change.drop_words,
+        clear_words: change.clear_words,
         introduction: change.introduction,
         career: change.career.map(|name| (name != "none").then(|| name.parse()).transpose()).transpose()?,
     };

@@ -98,10 +98,17 @@ impl Audience {
     }
 
     /// What is left out unless she ticks it, and the public card.
-    pub fn ticks(&self, labels: Labels<'_>, preview: &PreviewReport, stated: &Particulars) -> Markup {
+    pub fn ticks(
+        &self,
+        labels: Labels<'_>,
+        preview: &PreviewReport,
+        stated: &Particulars,
+        has_words: bool,
+    ) -> Markup {
         let language = labels.language;
-        let values =
-            Field::ALL.into_iter().filter_map(|field| Some((field, value(language, field, stated)?)));
+        let values = Field::ALL
+            .into_iter()
+            .filter_map(|field| Some((field, value(language, field, stated, has_words)?)));
         let values = Vec::from_iter(values.filter(|_| self.is_public()));
         html! {
             @if !values.is_empty() {
@@ -194,11 +201,11 @@ const fn name(field: Field) -> &'static str {
 }
 
 /// `None` if she has not stated it.
-fn value(language: Language, field: Field, stated: &Particulars) -> Option<String> {
+fn value(language: Language, field: Field, stated: &Particulars, has_words: bool) -> Option<String> {
     let listed = |all: Vec<String>| (!all.is_empty()).then(|| all.join(", "));
     match field {
         Field::Experience => stated.experience.map(|one| language.say(&format!("experience-{one}"))),
-        Field::Words => None,
+        Field::Words => has_words.then(|| language.say("audience-words-why")),
         Field::LatestRole => stated.latest_role.clone(),
         Field::Education => stated.education.map(|one| language.say(&format!("education-{one}"))),
         Field::Pay => stated.pay.as_ref().map(|pay| pay_text(&pay.as_pay(), language)),

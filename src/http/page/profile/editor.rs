@@ -22,7 +22,7 @@ use super::{
     own_words, parts, places,
     sent::Sent,
     site::Site,
-    wishes,
+    wishes, word_list,
     words::{Language, Translate},
 };
 use crate::{
@@ -33,8 +33,9 @@ use crate::{
         wallet::ListCredentials,
     },
     client::wallet::{
-        draft::{ConfirmedProfile, ProfileDraft},
+        draft::{ConfirmedProfile, DraftJob, ProfileDraft},
         profile::is_keyword,
+        word_list::ALL_WORDS,
     },
     page::revision,
 };
@@ -114,6 +115,7 @@ pub(super) async fn filled(
         form.sent.set("discreet", "yes");
     }
     own_words::fill(&mut form, labels, &words, &declined, draft);
+    word_list::fill(&mut form, &declined, draft);
     wishes::fill(&mut form, labels, &profile.particulars, &declined, draft);
     introduction::fill(&mut form, &site.client().call(GetIntroduction {}).await?);
 
@@ -221,8 +223,8 @@ pub(super) struct Fields {
     pub is_rest_faulty: bool,
 }
 
-/// With `is_step`, a job title that raises no question counts among the rest.
-pub(super) fn fields(site: &Site, form: &Form, is_step: bool, median: Option<&Pay>) -> Fields {
+/// With `is_step`, a job title that raises no question counts among the rest. `list` shows her saved words.
+pub(super) fn fields(site: &Site, form: &Form, is_step: bool, median: Option<&Pay>, list: &Markup) -> Fields {
     let (language, sent, labels) = (form.language, &form.sent, Labels::new(site, form.language));
     let (offered, optional) = (ids(form, "offer"), ids(form, "optional"));
     let (licences, others): (Vec<&SkillId>, Vec<&SkillId>) =
@@ -267,7 +269,7 @@ pub(super) fn fields(site: &Site, form: &Form, is_step: bool, median: Option<&Pa
         (wishes::further(form))
         (form.field("level", "profile-level").options(levels))
         (details(form))
-        (own_words::fields(form))
+        (own_words::fields(form, list))
         (introduction::fields(form))
     };
     let is_rest_faulty = FOLDED.iter().chain(&wishes::CAREER).any(|name| form.is_faulty(name))
@@ -365,11 +367,12 @@ pub(super) async fn save(site: &Site, form: &mut Form, needs_job: bool) {
         };
         form.fault(field, language.say(message));
     }
-    let held = match site.client().call(GetOwnWords {}).await {
-        Ok(held) => held,
-        Err(error) => return form.error("", &error),
-    };
-    let mut words = own_words::read(form, &held, jobs.title.as_deref(), keywords);
+    let (held, declined) =
+        match (site.client().call(GetOwnWords {}).await, site.client().call(GetDeclined {}).await) {
+            (Ok(held), Ok(declined)) => (held, declined),
+            (Err(error), _) | (_, Err(error)) => return form.error("", &error),
+        };
+    let (mut words, mut list) = own_words::read(form, &held, jobs.title.as_deref(), keywords);
     let mut shown = ids(form, "offer");
     shown.extend(ids(form, "was-title"));
     let (labels, optional) = (Labels::new(site, language), ids(form, "optional"));
@@ -382,6 +385,18 @@ pub(super) async fn save(site: &Site, form: &mut Form, needs_job: bool) {
         is_typed || !removed.iter().any(is_named) || claims.iter().any(|(id, _)| is_named(id))
     });
     let mut decided = own_words::decided(form, &words);
+    let is_taken = word_list::is_taken(form);
+    decided.extend(is_taken.map(|is_taken| (ALL_WORDS.to_owned(), !is_taken)));
+    let draft = site.profile().draft.clone().unwrap_or_default();
+    if is_taken == Some(true) {
+        list.proposed = draft.word_list_without(&declined);
+    }
+    // The words of a skill or a job go with it.
+    list.unsay
+        .extend(draft.skills.iter().filter(|one| removed.contains(&one.skill)).map(|one| one.name.clone()));
+    let is_removed =
+        |job: &&DraftJob| job.is_stated && job.occupations.iter().all(|(id, _)| removed.contains(id));
+    list.unsay.extend(draft.jobs.iter().skip(1).filter(is_removed).map(|job| job.title.clone()));
     decided.extend(removed.iter().map(|id| (id.to_string(), true)));
     decided.extend(claims.iter().map(|(id, _)| (id.to_string(), false)));
     let place = Place {
@@ -416,6 +431,7 @@ pub(super) async fn save(site: &Site, form: &mut Form, needs_job: bool) {
             particulars,
             place,
             words,
+            list,
             introduction,
         })
         .await

@@ -12,13 +12,14 @@ use super::{
     recognising,
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
+    word_list,
     words::{Language, Translate},
 };
 use crate::{
     api::{
         CredentialRow, Error, ProfileOrder, SkillRow,
         inquiry::{ForgetReply, GetKeptReply},
-        publication::GetPublication,
+        publication::{GetPublication, GetWordList},
         wallet::{DeclarePapers, ForgetCredentials, ListCredentials},
     },
     page::{issuer::collecting, question::Question, revision, shown::Shown},
@@ -62,7 +63,8 @@ async fn draw(site: &Site, form: &Form, asked: &Sent) -> Outcome {
     };
     let certificates =
         certificates(site, language, asked.get("from").parse().unwrap_or(0), status.credentials).await?;
-    let (title, fields) = (language.say("nav-profile"), editor::fields(site, form, false, None));
+    let words = word_list::fold(form, &site.client().call(GetWordList {}).await?, "word-list-saved");
+    let (title, fields) = (language.say("nav-profile"), editor::fields(site, form, false, None, &words));
     let body = html! {
         div.head { h1 { (title) } p { (language.say("profile-what")) } }
         @if !asked.get("saved").is_empty() { p role="status" { (parts::tag("good", &language.say("profile-saved"))) } }

@@ -1,24 +1,27 @@
 //! The profile form's job titles and keywords in the owner's own words.
 //!
 //! Without a hub anybody can read them, so new ones are a choice between two equal buttons, `words`. `proposed` lists the
-//! keywords beside these, `offer-own-title` and `offer-keyword` the other words that the form shows. `own-title` and `keyword`
+//! keywords beside these, `offer-own-title` and `offer-keyword` the saved ones. `own-title` and `keyword`
 //! are the ticks. The first title is the form's job title.
 
 use knackmesh_protocol::{
-    keywords::{OwnWords, is_same},
+    keywords::{OwnWords, OwnWordsError, is_same},
     limits::{KEYWORDS_MAX, OWN_TITLES_MAX},
 };
 use maud::{Markup, html};
 
-use super::{editor, form::Form, jobs, labels::Labels};
+use super::{editor, form::Form, jobs, labels::Labels, word_list};
 use crate::{
     api::wallet::words::Declined,
-    client::wallet::{draft::ProfileDraft, profile::WordsEdit, title},
+    client::wallet::{
+        draft::ProfileDraft,
+        profile::WordsEdit,
+        title,
+        word_list::{ListEdit, terms},
+    },
     words::Translate,
 };
 
-/// Keywords of a CV that are offered apart from the proposed ones.
-const OFFERED: usize = 6;
 /// The name of the ticks, and that of the field for further ones.
 const KINDS: [(&str, &str); 2] = [("own-title", "new-titles"), ("keyword", "new-keywords")];
 
@@ -45,13 +48,9 @@ pub(super) fn fill(
     let mut proposed = Vec::new();
     // Reading the title needs tables that a phone has only after a CV.
     if !draft.offers.keywords.is_empty() {
-        let words = draft.words(labels.vocabulary);
-        let new = words.keywords().iter().filter(is_new).filter(|text| !declined.has(text));
+        let words = if draft.is_typed { draft.offers.proposed(0) } else { draft.words(labels.vocabulary) };
+        let new = words.keywords().iter().filter(is_new).filter(|text| draft.is_typed || !declined.has(text));
         proposed.extend(new.take(KEYWORDS_MAX - held.keywords().len()).cloned());
-    }
-    let others = draft.offers.keywords.iter().chain(&draft.offers.further).filter(is_new);
-    for text in others.filter(|text| !proposed.contains(text)).take(OFFERED) {
-        form.sent.push("offer-keyword", text.as_str());
     }
     let title = form.sent.get("read-title");
     let is_title_new = !title.is_empty() && !held.titles().iter().any(|old| old == title);
@@ -115,7 +114,8 @@ fn ticks(form: &Form, offer: &str, name: &str) -> Markup {
     }
 }
 
-pub(super) fn fields(form: &Form) -> Markup {
+/// `list` shows the further words.
+pub(super) fn fields(form: &Form, list: &Markup) -> Markup {
     let language = form.language;
     html! {
         fieldset.flow #own-words {
@@ -127,18 +127,34 @@ pub(super) fn fields(form: &Form) -> Markup {
                 (ticks(form, &format!("offer-{name}"), name))
                 (form.field(field, &format!("profile-{field}")))
             }
+            (word_list::offer(form))
+            (list)
         }
     }
 }
 
-/// What the owner ticked and typed, with `more` keywords. Whatever the form showed and is not ticked is dropped.
-pub(super) fn read(form: &Form, held: &OwnWords, title: Option<&str>, more: Vec<String>) -> WordsEdit {
+/// What the owner ticked and typed, with `more` keywords. Whatever the form showed and is not ticked is dropped. A typed word
+/// for which the keywords have no room joins the list.
+pub(super) fn read(
+    form: &Form,
+    held: &OwnWords,
+    title: Option<&str>,
+    more: Vec<String>,
+) -> (WordsEdit, ListEdit) {
     let sent = &form.sent;
-    let [mut titles, mut keywords] = KINDS.map(|(name, field)| {
-        let typed = sent.get(field).split([',', ';', '\n']).map(str::trim).filter(|text| !text.is_empty());
-        sent.all(name).chain(typed).map(str::to_owned).collect::<Vec<_>>()
-    });
-    keywords.extend(more);
+    let typed = sent.get("new-titles").split([',', ';', '\n']).map(str::trim).filter(|text| !text.is_empty());
+    let mut titles = Vec::from_iter(sent.all("own-title").chain(typed).map(str::to_owned));
+    let (mut keywords, mut list) =
+        (Vec::from_iter(sent.all("keyword").map(str::to_owned)), word_list::read(form));
+    let unticked = sent.all("proposed").chain(sent.all("offer-keyword"));
+    list.unsay.extend(unticked.filter(|text| sent.all("keyword").all(|one| one != *text)).map(str::to_owned));
+    let mut typed = Vec::new();
+    for text in terms(sent.get("new-keywords")).into_iter().chain(more) {
+        let is_long =
+            matches!(OwnWords::new(&[], std::slice::from_ref(&text)), Err(OwnWordsError::TooLong(_)));
+        if is_long { &mut list.add } else { &mut typed }.push(text);
+    }
+    keywords.extend(typed.iter().cloned());
     let mut drop: Vec<String> =
         sent.all("offer-own-title").chain(sent.all("offer-keyword")).map(str::to_owned).collect();
     let is_without = sent.get("words") == "without";
@@ -156,7 +172,12 @@ pub(super) fn read(form: &Form, held: &OwnWords, title: Option<&str>, more: Vec<
     {
         keywords.remove(at);
     }
-    WordsEdit { titles, keywords, drop }
+    while matches!(OwnWords::new(&titles, &keywords), Err(OwnWordsError::NoRoom(_)))
+        && let Some(text) = keywords.pop_if(|last| typed.contains(last))
+    {
+        list.add.push(text);
+    }
+    (WordsEdit { titles, keywords, drop }, list)
 }
 
 /// The words that the form showed, each with whether it is left out.

@@ -6,6 +6,7 @@ use knackmesh_protocol::{
     skill::{SkillId, Tier},
     summary::{Claim, Content},
     vocabulary::licence,
+    wording::WordList,
 };
 use maud::{Markup, html};
 
@@ -19,7 +20,7 @@ use super::{
     renewal, seen,
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
-    steps,
+    steps, word_list,
     words::{Language, Translate},
 };
 use crate::{
@@ -27,7 +28,7 @@ use crate::{
         Error, PreviewReport, ProfileOrder, StatusReport,
         hub::{confirmations::origin, membership::Membership},
         publication::{
-            GetPublication, GetRenewal,
+            Field, GetPublication, GetRenewal, GetWordList,
             proofs::{Issuers, ProofOffer},
             state::Renewal,
         },
@@ -159,6 +160,14 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
     let days = chosen_days(form, days_offered(&hubs), renewing);
     let until = days.parse::<u64>().ok().filter(|days| days_offered(&hubs).contains(days));
     let until = until.map(|days| now().plus_ms(days * DAY_MS)).or(status.published_until);
+    let saved = if is_discreet { WordList::default() } else { site.client().call(GetWordList {}).await? };
+    let waiting = site.profile().draft.as_ref().map(|draft| draft.offers.waiting.clone()).unwrap_or_default();
+    let (published, is_unticked) = (preview.content.word_list(), preview.unticked.contains(&Field::Words));
+    let words = html! {
+        @if is_unticked { (word_list::fold(form, &saved, "word-list-saved")) }
+        @else { (word_list::fold(form, published, "word-list-published")) }
+        @if !saved.is_empty() { (word_list::question(form, &waiting, &saved)) }
+    };
     let is_open =
         form.is_faulty("for") || preview.all.is_some() || preview.present != Present::default() && has_policy;
     let body = html! {
@@ -189,7 +198,8 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
                 }
             }
             @if !excess.is_empty() { p.note.care { (language.with("review-excess", [("names", excess.join(", ").into())])) } }
-            (audience.ticks(labels, &preview, &profile.particulars))
+            (audience.ticks(labels, &preview, &profile.particulars, !saved.is_empty()))
+            (words)
             @if shows_proofs { (proofs(language, &offers, &names)) }
             @if !asked.0.is_empty() { div.flow { h2.label { (language.say("notify-title")) } (asked) } }
             @if is_public || is_discreet || links_profiles {
@@ -417,8 +427,16 @@ pub(super) async fn publish(site: &Site, language: Language, sent: Sent) -> Outc
     let proofs_from = form.sent.all("proof").map(str::to_owned).collect();
     let claims = form.sent.claims("show").iter().filter_map(|id| id.parse().ok()).collect();
     let visibility = Some(audience.into_visibility());
-    let approval =
-        Approval { seen, unseen: ids("unseen"), claims, proofs_from, lease_ms, present, visibility };
+    let approval = Approval {
+        seen,
+        unseen: ids("unseen"),
+        claims,
+        proofs_from,
+        lease_ms,
+        present,
+        visibility,
+        words: word_list::read(&form),
+    };
     if !form.has_faults() && !form.sent.get("invitation").is_empty() {
         admin::hubs::accept_as_visitor(site, &mut form).await?;
     }

@@ -1,6 +1,6 @@
 //! The first steps to a published profile: the invitation, a CV or a job title, and her wishes. `hiding` and `review` follow.
 
-use knackmesh_protocol::limits::KEPT_CV_BYTES_MAX;
+use knackmesh_protocol::{limits::KEPT_CV_BYTES_MAX, wording::WordList};
 use maud::{Markup, html};
 
 use super::{
@@ -170,6 +170,7 @@ pub(super) async fn title(site: &Site, form: &Form) -> Outcome {
         form.steps method="post" action="/start/title" data-draft {
             (labels::picker(form, "title", "profile-title", Wanted::Occupation).hint("start-title-hint").required())
             (places::town_field(if town.is_some() { &known } else { form }, "town", "places-town"))
+            (form.field("tools", "start-tools").hint("start-tools-hint"))
             div.onward { button.main-action { (language.say("start-continue")) } }
         }
     };
@@ -209,7 +210,7 @@ pub(super) async fn read_title(site: &Site, mut form: Form) -> Outcome {
     }
     let draft =
         site.work(move |site| ProfileDraft::of_typed_in(Some(language), &title, site.vocabulary())).await?;
-    site.profile().draft = Some(ProfileDraft { town, ..draft });
+    site.profile().draft = Some(ProfileDraft { town, ..draft }.with_tools(form.sent.get("tools")));
     go("/start/check")
 }
 
@@ -227,8 +228,10 @@ async fn draw_check(site: &Site, form: &Form) -> Outcome {
     let is_member = !publication.hubs().await?.is_empty();
     let asked = checklist::section(site, form, occupation.as_ref(), &editor::ids(form, "offer")).await?;
     let median = publication.outlook(occupation).await?.and_then(|outlook| outlook.pay);
-    let (fields, shown) =
-        (editor::fields(site, form, true, median.as_ref()), saved_profile(site, language).await?);
+    let (fields, shown) = (
+        editor::fields(site, form, true, median.as_ref(), &Markup::default()),
+        saved_profile(site, language).await?,
+    );
     let (title, asks_words) = (language.say("start-check-title"), own_words::is_asked(form, is_member));
     let body = html! {
         (progress(language, 1, is_member))
@@ -279,11 +282,12 @@ pub(super) async fn save(site: &Site, mut form: Form) -> Outcome {
     if form.has_faults() {
         return draw_check(site, &form).await;
     }
-    // Until she publishes, the draft only lends its lines and its employers: what she has saved is not proposed again.
+    // Until she publishes, the draft only lends its lines, its employers and its waiting words: what she has saved is not proposed again.
     if let Some(draft) = &mut site.profile().draft {
         (draft.town, draft.travel_km, draft.is_typed, draft.other_work) = (None, None, false, None);
         draft.jobs.clear();
         draft.languages.clear();
+        draft.offers.words = WordList::default();
     }
     let is_asked = form.sent.get("edit").is_empty() && !site.client().publication().hubs().await?.is_empty();
     go(&if is_asked { format!("{}?step=2", hiding::PLACE) } else { "/others-see?step=4".to_owned() })

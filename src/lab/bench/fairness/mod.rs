@@ -199,6 +199,8 @@ fn outcomes(person: &ProfileDraft, queries: &[(String, Query)], vocabulary: &Voc
         ("title", &person.offers.titles),
         ("keyword", &person.offers.keywords),
         ("further keyword", &person.offers.further),
+        ("word", &person.word_list().terms().map(str::to_owned).collect()),
+        ("waiting word", &person.offers.waiting),
         // The experience band is not compared: it alone may differ, with the years worked.
         ("latest role", &person.latest_role.iter().map(|one| one.value.clone()).collect()),
         ("education", &person.education.iter().map(|one| one.value.to_string()).collect()),

@@ -2,6 +2,7 @@
 
 use knackmesh_protocol::{
     id::Id, keywords::OwnWordsError, limits::PROFILE_DECLINED_MAX, summary::IntroductionError,
+    wording::WordListError,
 };
 use serde::{Deserialize, Serialize};
 
@@ -64,6 +65,21 @@ impl From<OwnWordsError> for Error {
                 (Code::OWN_WORDS_FULL, "state fewer, or remove one: `knack profile --drop WORD`")
             }
             _ => (Code::OWN_WORD_INVALID, "write one title or keyword at a time, such as `Primavera P6`"),
+        };
+        Error::new(Exit::Usage, error.to_string(), hint).with_code(code)
+    }
+}
+
+impl From<WordListError> for Error {
+    fn from(error: WordListError) -> Error {
+        let (code, hint) = match error {
+            WordListError::TooLarge => {
+                (Code::OWN_WORDS_FULL, "remove some: `knack profile --drop-word WORD`")
+            }
+            _ => (
+                Code::OWN_WORD_INVALID,
+                "write one word or short phrase at a time, such as `accounts payable`",
+            ),
         };
         Error::new(Exit::Usage, error.to_string(), hint).with_code(code)
     }

@@ -27,14 +27,16 @@ const VENDOR_PRODUCTS: usize = 4;
 const PART_LETTERS: usize = 5;
 const NOUN_LETTERS: usize = 8;
 /// Endings of German nouns that are no names.
-const GERMAN_NOUNS: &str = "ung ungen ion ionen keit keiten heit heiten schaft ik ie ien ment nis nisse tat taten wesen ismus";
+const GERMAN_NOUNS: &str =
+    "ung ungen ion ionen keit keiten heit heiten schaft ik ie ien ment nis nisse tat taten wesen ismus";
 /// Endings of participles and past tenses that have a gender in the Romance languages and in Polish.
 const GENDERED: &str = "é ée ado ada ido ida ato ata ito ita uto uta łem łam";
 
 /// The normalised words of the German job titles, sorted. Only a German CV needs them.
 static GERMAN_WORDS: LazyLock<Vec<&str>> = LazyLock::new(|| {
     let titles: &str = asset::text(asset!("occupations/titles/de.tsv.gz", TITLES[1].1)).leak();
-    let mut words: Vec<&str> = titles.split(|c: char| !c.is_alphanumeric()).filter(|word| word.len() > 2).collect();
+    let mut words: Vec<&str> =
+        titles.split(|c: char| !c.is_alphanumeric()).filter(|word| word.len() > 2).collect();
     words.sort_unstable();
     words.dedup();
     words
@@ -69,7 +71,13 @@ pub(super) struct Knowledge<'v> {
 
 impl<'v> Knowledge<'v> {
     pub fn new(language: &'static str, vocabulary: &'v Vocabulary) -> Knowledge<'v> {
-        Knowledge { language, vocabulary, known: BTreeMap::new(), small: BTreeSet::new(), pairs: BTreeSet::new() }
+        Knowledge {
+            language,
+            vocabulary,
+            known: BTreeMap::new(),
+            small: BTreeSet::new(),
+            pairs: BTreeSet::new(),
+        }
     }
 
     pub fn of(&mut self, word: &str) -> Known {
@@ -117,7 +125,8 @@ impl<'v> Knowledge<'v> {
     pub fn is_in_label(&self, first: &Token<'_>, second: &Token<'_>) -> bool {
         let ([one], [other]) = (&stems(first.text)[..], &stems(second.text)[..]) else { return false };
         linking::is_in_names(one, Some(other))
-            || !first.is_lower() && self.vocabulary.exact(&format!("{} {}", first.text, second.text)).is_some()
+            || !first.is_lower()
+                && self.vocabulary.exact(&format!("{} {}", first.text, second.text)).is_some()
     }
 
     /// Whether a word has the gender of the CV's owner: `geprüfte Buchhalterin`, `diplômée`.
@@ -128,7 +137,10 @@ impl<'v> Knowledge<'v> {
                 next.is_some_and(|next| next.is_person)
                     && !word.is_person
                     && ["e", "er"].iter().any(|end| word.text.ends_with(end))
-                    && (word.is_lower() || ["sch", "t", "lich"].iter().any(|end| word.key.trim_end_matches(['e', 'r']).ends_with(end)))
+                    && (word.is_lower()
+                        || ["sch", "t", "lich"]
+                            .iter()
+                            .any(|end| word.key.trim_end_matches(['e', 'r']).ends_with(end)))
             }
             _ => !word.is_person && GENDERED.split(' ').any(|end| word.text.ends_with(end)),
         }
@@ -137,7 +149,8 @@ impl<'v> Knowledge<'v> {
     /// Whether a word is ordinary by more than a part of it. Only such a word of a German name is published elsewhere.
     pub fn is_surely_ordinary(&self, word: &Token<'_>) -> bool {
         let plain = normalised(&word.form);
-        word.sense == Sense::Ordinary && (self.language != "de" || is_english(&plain) || is_german_word(&plain))
+        word.sense == Sense::Ordinary
+            && (self.language != "de" || is_english(&plain) || is_german_word(&plain))
     }
 
     fn is_ordinary(&self, plain: &str) -> bool {
@@ -152,7 +165,9 @@ impl<'v> Knowledge<'v> {
     }
 
     fn is_product(&self, word: &str) -> bool {
-        names::skill(word, self.vocabulary).is_some_and(|skill| skill.kind == Kind::Technology || is_product(skill) && !licence::is_exact(&skill.id))
+        names::skill(word, self.vocabulary).is_some_and(|skill| {
+            skill.kind == Kind::Technology || is_product(skill) && !licence::is_exact(&skill.id)
+        })
     }
 
     /// Whether it names a language or a vendor, is an acronym of some label, or ends the name of a vendor's product.
@@ -161,18 +176,29 @@ impl<'v> Knowledge<'v> {
             return false;
         }
         let products = |vendor: &str| {
-            let begins = |skill: &&&Skill| skill.label.split(' ').next().is_some_and(|own| own.eq_ignore_ascii_case(vendor));
-            self.vocabulary.about(vendor).iter().filter(|skill| skill.kind == Kind::Technology).filter(begins).count()
+            let begins = |skill: &&&Skill| {
+                skill.label.split(' ').next().is_some_and(|own| own.eq_ignore_ascii_case(vendor))
+            };
+            self.vocabulary
+                .about(vendor)
+                .iter()
+                .filter(|skill| skill.kind == Kind::Technology)
+                .filter(begins)
+                .count()
         };
         let names_it = |skill: &&Skill| {
             let label = unqualified(&skill.label);
-            let (first, last) = (label.split(' ').next().unwrap_or(label), label.rsplit(' ').next().unwrap_or(label));
-            let is_coined = |own: &str| own.eq_ignore_ascii_case(word) && own.chars().skip(1).any(char::is_uppercase);
+            let (first, last) =
+                (label.split(' ').next().unwrap_or(label), label.rsplit(' ').next().unwrap_or(label));
+            let is_coined =
+                |own: &str| own.eq_ignore_ascii_case(word) && own.chars().skip(1).any(char::is_uppercase);
             skill.kind == Kind::Language && label.eq_ignore_ascii_case(word)
-                || !word.chars().skip(1).all(char::is_lowercase) && label.split([' ', '/', '-']).any(is_coined)
+                || !word.chars().skip(1).all(char::is_lowercase)
+                    && label.split([' ', '/', '-']).any(is_coined)
                 || last.eq_ignore_ascii_case(word) && (first == last || products(first) >= VENDOR_PRODUCTS)
         };
-        products(word) >= VENDOR_PRODUCTS && !is_place(word) || self.vocabulary.about(word).iter().any(names_it) && (!is_place(word) || word.len() < 5)
+        products(word) >= VENDOR_PRODUCTS && !is_place(word)
+            || self.vocabulary.about(word).iter().any(names_it) && (!is_place(word) || word.len() < 5)
     }
 }
 
@@ -198,8 +224,12 @@ fn is_german_compound(plain: &str) -> bool {
         let at = GERMAN_WORDS.partition_point(|word| *word < part);
         part.len() >= PART_LETTERS - 1 && GERMAN_WORDS.get(at).is_some_and(|word| word.starts_with(part))
     };
-    let stem = ["en", "er", "es", "e", "n", "s"].into_iter().find_map(|end| plain.strip_suffix(end)).unwrap_or(plain);
+    let stem = ["en", "er", "es", "e", "n", "s"]
+        .into_iter()
+        .find_map(|end| plain.strip_suffix(end))
+        .unwrap_or(plain);
     let is_head = |at: usize| stem.get(at..).is_some_and(|rest| rest.len() >= PART_LETTERS && is_part(rest));
     stem.len() >= PART_LETTERS && is_part(stem)
-        || stem.len() > NOUN_LETTERS && ((3..stem.len()).any(is_head) || stem.get(..=PART_LETTERS).is_some_and(is_part))
+        || stem.len() > NOUN_LETTERS
+            && ((3..stem.len()).any(is_head) || stem.get(..=PART_LETTERS).is_some_and(is_part))
 }

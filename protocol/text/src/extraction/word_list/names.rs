@@ -33,14 +33,21 @@ const PARTICLES: &str = "of de van von";
 const TITLE_WORDS: usize = 4;
 
 /// Hides each name where it stands, and its words everywhere unless they are ordinary.
-pub(super) fn hide(runs: &mut [Run<'_>], outline: &Outline, employers: &Employers, knowledge: &Knowledge<'_>) {
+pub(super) fn hide(
+    runs: &mut [Run<'_>],
+    outline: &Outline,
+    employers: &Employers,
+    knowledge: &Knowledge<'_>,
+) {
     let keys = |name: &str| wording::words(name).map(|word| word.key()).collect::<Vec<_>>();
     let employers: Vec<Vec<String>> = employers.names().map(|name| keys(name)).collect();
     let owner: BTreeSet<String> = outline.owner.iter().flat_map(|name| keys(name)).collect();
     let mut barred = BTreeSet::new();
     for at in 0..runs.len() {
-        let label = at.checked_sub(1).map(|at| &runs[at].words[..]).filter(|_| runs[at].mark.starts_with([':', '-']));
-        let is_labelled = label.is_some_and(|label| label.len() <= 2 && label.iter().any(|word| word.is_in(LABELS)));
+        let label =
+            at.checked_sub(1).map(|at| &runs[at].words[..]).filter(|_| runs[at].mark.starts_with([':', '-']));
+        let is_labelled =
+            label.is_some_and(|label| label.len() <= 2 && label.iter().any(|word| word.is_in(LABELS)));
         let run = &mut runs[at];
         let mut sure = places(run, knowledge);
         sure.extend(employers.iter().flat_map(|name| occurrences(run, name)));
@@ -54,10 +61,13 @@ pub(super) fn hide(runs: &mut [Run<'_>], outline: &Outline, employers: &Employer
                 doubtful.push(rest);
             }
         }
-        for (name, is_sure) in sure.iter().map(|name| (name, true)).chain(doubtful.iter().map(|name| (name, false))) {
+        for (name, is_sure) in
+            sure.iter().map(|name| (name, true)).chain(doubtful.iter().map(|name| (name, false)))
+        {
             for word in run.words[name.clone()].iter_mut().filter(|word| !word.is_licence) {
                 let is_known = knowledge.is_surely_ordinary(word) || word.sense == Sense::Product;
-                word.is_hidden |= is_sure || !is_known && run.is_entry || !run.is_entry && word.sense == Sense::Ordinary;
+                word.is_hidden |=
+                    is_sure || !is_known && run.is_entry || !run.is_entry && word.sense == Sense::Ordinary;
                 if !is_known && (is_sure || run.is_entry) {
                     barred.insert(word.key.clone());
                 }
@@ -66,7 +76,8 @@ pub(super) fn hide(runs: &mut [Run<'_>], outline: &Outline, employers: &Employer
     }
     for word in runs.iter_mut().flat_map(|run| &mut run.words).filter(|word| !word.is_licence) {
         let is_unknown = word.sense == Sense::Unknown;
-        word.is_hidden |= barred.contains(&word.key) || is_unknown && (owner.contains(&word.key) || is_place(word.text));
+        word.is_hidden |=
+            barred.contains(&word.key) || is_unknown && (owner.contains(&word.key) || is_place(word.text));
     }
 }
 
@@ -74,7 +85,8 @@ pub(super) fn hide(runs: &mut [Run<'_>], outline: &Outline, employers: &Employer
 fn capitalised(run: &Run<'_>) -> Vec<Range<usize>> {
     let is_capital = |at: usize| run.words.get(at).is_some_and(|word| !word.is_lower() && !word.is_stop);
     let is_inside = |at: &usize| {
-        is_capital(*at) || run.words[*at].is_in(PARTICLES) && *at > 0 && is_capital(at - 1) && is_capital(at + 1)
+        is_capital(*at)
+            || run.words[*at].is_in(PARTICLES) && *at > 0 && is_capital(at - 1) && is_capital(at + 1)
     };
     let places: Vec<usize> = (0..run.words.len()).filter(is_inside).collect();
     places.chunk_by(|a, b| a + 1 == *b).map(|row| row[0]..row[0] + row.len()).collect()
@@ -100,7 +112,8 @@ fn is_marked(run: &Run<'_>, name: &Range<usize>, rest: &Range<usize>, knowledge:
     let mut before = run.words[..name.start].iter().rev().skip_while(|word| word.is_in("the der"));
     let is_introduced = before.next().is_some_and(|word| word.is_in(BEFORE_NAME) || word.is_in(HONORIFICS));
     let is_phrase = words.windows(2).all(|pair| knowledge.is_pair(&pair[0], &pair[1]));
-    let is_title = words.last().is_some_and(|last| last.is_person && !is_marker(last)) && words.iter().all(|word| word.sense != Sense::Unknown);
+    let is_title = words.last().is_some_and(|last| last.is_person && !is_marker(last))
+        && words.iter().all(|word| word.sense != Sense::Unknown);
     is_introduced && rest == name || words.iter().any(is_marker) && !is_phrase && !is_title
 }
 
@@ -112,7 +125,8 @@ fn is_personal(words: &[Token<'_>]) -> bool {
 
 /// Where a run names a place in several capitalised words.
 fn places(run: &Run<'_>, knowledge: &Knowledge<'_>) -> Vec<Range<usize>> {
-    let rows = (2..=ITEM_WORDS).flat_map(|length| (length..=run.words.len()).map(move |end| end - length..end));
+    let rows =
+        (2..=ITEM_WORDS).flat_map(|length| (length..=run.words.len()).map(move |end| end - length..end));
     let is_name = |row: &Range<usize>| {
         let words = &run.words[row.clone()];
         !words.iter().any(Token::is_lower)

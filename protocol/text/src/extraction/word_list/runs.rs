@@ -57,7 +57,6 @@ pub(super) struct Run<'t> {
     pub is_listed: bool,
     /// Whether its line gives dates, an employer, a school or an address rather than work.
     pub is_entry: bool,
-    pub is_top: bool,
 }
 
 pub(super) struct Token<'t> {
@@ -101,7 +100,9 @@ impl Token<'_> {
 
     /// Whether it says nothing by itself.
     pub fn is_particle(&self) -> bool {
-        self.is_in(PARTICLES) || self.text.chars().all(char::is_numeric) || self.text.len() < 3 && self.is_lower()
+        self.is_in(PARTICLES)
+            || self.text.chars().all(char::is_numeric)
+            || self.text.len() < 3 && self.is_lower()
     }
 }
 
@@ -112,7 +113,8 @@ pub(super) fn is_among(list: &str, word: &str) -> bool {
 /// The runs of the sentences that are about the work.
 pub(super) fn of<'t>(outline: &'t Outline, knowledge: &mut Knowledge<'_>) -> Vec<Run<'t>> {
     let sentences = &outline.sentences;
-    let small = |text: &str| wording::words(text).filter(|word| word.text.starts_with(char::is_lowercase)).count();
+    let small =
+        |text: &str| wording::words(text).filter(|word| word.text.starts_with(char::is_lowercase)).count();
     let is_dated = |sentence: &Sentence| {
         Period::of(&sentence.text).is_some()
             && small(&sentence.text) < PROSE_WORDS
@@ -139,7 +141,7 @@ pub(super) fn of<'t>(outline: &'t Outline, knowledge: &mut Knowledge<'_>) -> Vec
             }
             if std::mem::take(&mut follows_and) || word.gap == Gap::Break {
                 let mark = if end == 0 { "" } else { text[end..word.place.start].trim() };
-                runs.push(Run { words: Vec::new(), list, mark, is_listed, is_entry, is_top });
+                runs.push(Run { words: Vec::new(), list, mark, is_listed, is_entry });
             }
             end = word.place.end;
             let covers = |bytes: &Range<usize>| bytes.contains(&word.place.start);
@@ -162,7 +164,8 @@ fn token<'t>(word: &wording::Word<'t>, knowledge: &mut Knowledge<'_>) -> Token<'
         "en" => is_among(STOPS, &plain),
         "de" => is_among(GERMAN_STOPS, &plain) || is_among(STOPS, &plain),
         _ => {
-            is_among(STOPS, &plain) || plain.len() < FOREIGN_LETTERS && !word.text.contains(char::is_uppercase)
+            is_among(STOPS, &plain)
+                || plain.len() < FOREIGN_LETTERS && !word.text.contains(char::is_uppercase)
         }
     };
     let masculine = titles::masculine_word(word.text, language);
@@ -188,7 +191,8 @@ fn hidden(sentence: &Sentence, knowledge: &Knowledge<'_>) -> Vec<Range<usize>> {
     let mut hidden = personal::telling(text, sentence.section == Section::Skills);
     let mut from = 0;
     for piece in text.split(' ') {
-        let mut parts = piece.split('.').skip(1).filter_map(|part| part.split(|c: char| !c.is_alphabetic()).next());
+        let mut parts =
+            piece.split('.').skip(1).filter_map(|part| part.split(|c: char| !c.is_alphabetic()).next());
         hidden.extend(parts.any(|part| is_among(DOMAINS, part)).then_some(from..from + piece.len()));
         from += piece.len() + 1;
     }
@@ -205,17 +209,20 @@ fn hidden(sentence: &Sentence, knowledge: &Knowledge<'_>) -> Vec<Range<usize>> {
 /// Hides dates, counts, and adjectives that have a person's gender.
 fn hide_within(run: &mut Run<'_>, knowledge: &Knowledge<'_>) {
     for at in 0..run.words.len() {
-        let (word, before, next) = (&run.words[at], at.checked_sub(1).map(|at| &run.words[at]), run.words.get(at + 1));
+        let (word, before, next) =
+            (&run.words[at], at.checked_sub(1).map(|at| &run.words[at]), run.words.get(at + 1));
         let digits = word.text.chars().filter(|c| c.is_numeric()).count();
         let is_count = match word.text.starts_with(char::is_numeric) {
             // `3D`, `5S`, `ISO 9001`
             true => {
                 !matches!(word.text.as_bytes(), [_, b'D' | b'G' | b'S'])
-                    && !before.is_some_and(|before| before.is_in(STANDARDS) && Period::of(word.text).is_none())
+                    && !before
+                        .is_some_and(|before| before.is_in(STANDARDS) && Period::of(word.text).is_none())
             }
             false => {
                 digits > 3
-                    || word.is_in(personal::COUNTING) && !next.is_some_and(|next| knowledge.is_in_label(word, next))
+                    || word.is_in(personal::COUNTING)
+                        && !next.is_some_and(|next| knowledge.is_in_label(word, next))
             }
         };
         let is_gendered = knowledge.is_inflected(word, next);

@@ -94,6 +94,7 @@ audience-travel = Wie weit Sie fahren
 audience-start = Beginn
 audience-fluency = Sprachniveau
 audience-words = Wörter aus Ihrem Lebenslauf
+audience-words-why = Arbeitgeber finden Sie darüber, alle anderen aber auch.
 audience-who = Wer kann Ihr Profil lesen?
 audience-employers = Bestätigte Arbeitgeber
 audience-employers-why = Die von { $hub } und dessen Partnern.

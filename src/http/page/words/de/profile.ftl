@@ -27,6 +27,8 @@ start-no-answer = Auf diese Einladung antwortet gerade niemand. Fragen Sie nach,
 start-cv-read = Lebenslauf einlesen
 start-title-title = Was ist Ihr Beruf?
 start-title-hint = Zum Beispiel Pflegefachkraft, Koch oder Elektrikerin
+start-tools = Welche Werkzeuge und Aufgaben?
+start-tools-hint = Zum Beispiel Excel, Lohnabrechnung
 start-check-title = Was suchen Sie?
 start-words = Eigene Worte veröffentlichen?
 start-words-title = Ihre Berufsbezeichnung erscheint wie oben angegeben. Ohne sie sehen Arbeitgeber den Beruf, unter dem sie eingeordnet ist.
@@ -70,7 +72,22 @@ profile-words-hint = Arbeitgeber suchen nach Berufsbezeichnungen, Produkten und 
 profile-own-titles = Berufsbezeichnungen
 profile-keywords = Stichwörter
 profile-new-titles = Weitere Bezeichnung hinzufügen
-profile-new-keywords = Stichwörter hinzufügen, mit Kommas getrennt
+profile-new-keywords = Wörter hinzufügen, mit Kommas getrennt
+word-list-keep = { $n ->
+    [one] Ein weiteres Wort
+   *[other] { $n } weitere Wörter
+} behalten, damit Arbeitgeber mich finden
+word-list-published = Arbeitgeber finden Sie über { $n ->
+    [one] ein weiteres Wort
+   *[other] { $n } weitere Wörter
+} aus Ihrem Lebenslauf
+word-list-saved = { $n ->
+    [one] Ein weiteres Wort
+   *[other] { $n } weitere Wörter
+} ansehen
+word-list-hint = Wer Ihre Arbeit kennt, erkennt Sie vielleicht daran. Markieren Sie die Wörter, die wegfallen sollen.
+word-list-remove-all = Alle entfernen
+word-list-tools = Sind das Werkzeuge oder Kenntnisse?
 profile-cut = Nur die ersten { $n } Kenntnisse sind aufgeführt.
 profile-empty = Geben Sie Ihre Berufsbezeichnung ein.
 profile-too-many = Sie haben { $n } Kenntnisse und Berufe gewählt. Ein Profil fasst { $most }, davon höchstens { $titles } Berufe. Entfernen Sie einige Häkchen.
@@ -137,7 +154,7 @@ changes-altered = Neues Niveau oder neuer Nachweis: { $name }
 changes-place = Gegend: Arbeitgeber sehen noch den alten Stand
 changes-audience = Wer Sie sehen kann: Ihre neue Wahl gilt, sobald Sie veröffentlichen
 changes-hours = Arbeitszeit: Arbeitgeber sehen noch den alten Stand
-changes-words = Berufsbezeichnungen und Stichwörter: Arbeitgeber sehen noch den alten Stand
+changes-words = Berufsbezeichnungen und Wörter: Arbeitgeber sehen noch den alten Stand
 changes-proofs = Ein Nachweis kann jetzt als bestätigt erscheinen
 changes-languages = Sprachen: Arbeitgeber sehen noch den alten Stand
 changes-modes = Arbeitsort: Arbeitgeber sehen noch den alten Stand

@@ -94,6 +94,7 @@ audience-travel = How far you travel
 audience-start = Start
 audience-fluency = Command of languages
 audience-words = Words from your CV
+audience-words-why = Employers can find you by them, and so can anybody else.
 audience-who = Who can read your profile?
 audience-employers = Confirmed employers
 audience-employers-why = Those of { $hub } and of its partners.

@@ -27,6 +27,8 @@ start-no-answer = Nobody answers this invitation at the moment. Ask the sender w
 start-cv-read = Read my CV
 start-title-title = What is your job?
 start-title-hint = For example nurse, cook or electrician
+start-tools = Which tools and tasks?
+start-tools-hint = For example Excel, payroll
 start-check-title = What are you looking for?
 start-words = Publish your own words?
 start-words-title = Your job title is shown as it stands above. Without it, employers see the occupation that it is filed under.
@@ -70,7 +72,22 @@ profile-words-hint = Recruiters search for job titles, products and specialities
 profile-own-titles = Job titles
 profile-keywords = Keywords
 profile-new-titles = Add another title
-profile-new-keywords = Add keywords, separated by commas
+profile-new-keywords = Add words, separated by commas
+word-list-keep = Keep { $n ->
+    [one] one more word
+   *[other] { $n } more words
+} by which employers can find me
+word-list-published = Employers can find you by { $n ->
+    [one] one more word
+   *[other] { $n } more words
+} from your CV
+word-list-saved = See { $n ->
+    [one] one more word
+   *[other] { $n } more words
+}
+word-list-hint = People who know your work may recognise you. Mark the words to remove.
+word-list-remove-all = Remove all
+word-list-tools = Are these tools or skills?
 profile-cut = Only the first { $n } skills are listed.
 profile-empty = Enter your job title.
 profile-too-many = You chose { $n } skills and job titles. A profile holds { $most }, and at most { $titles } of them can be job titles. Untick some.
@@ -137,7 +154,7 @@ changes-altered = New level or certificate: { $name }
 changes-place = Area: employers still see it as it was
 changes-audience = Who can see you: your new choice applies when you publish
 changes-hours = Hours: employers still see them as they were
-changes-words = Job titles and keywords: employers still see them as they were
+changes-words = Job titles and words: employers still see them as they were
 changes-proofs = A certificate can now be shown as verified
 changes-languages = Languages: employers still see them as they were
 changes-modes = Workplace: employers still see it as it was
