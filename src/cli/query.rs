@@ -4,12 +4,16 @@ use std::{path::PathBuf, process::ExitCode};
 
 use knackmesh_protocol::{
     place::{Hours, Within, distance_km},
+    query::{MetBy, TermMet},
     text::shown,
 };
 
 use super::{Outcome, Screen, announced::input, client, duration_ms, screen};
 use crate::{
-    api::{Error, Exit, place},
+    api::{
+        Error, Exit, place,
+        search::reading::{retyped, sentences},
+    },
     client::{
         hub::{HubOutcome, HubSearch},
         readers::advert::query::JobQuery,
@@ -33,14 +37,15 @@ const _: () = assert!(Query::DEADLINE_MS == 5_000 && Within::KM_DEFAULT == 30);
 #[derive(Debug, clap::Args)]
 #[command(after_help = "\
 Examples:
-  knack query 'rust>=3 AND (kubernetes OR nomad) \"distributed systems\" region:DE tier:issuer -java'
+  knack query '(java OR python) \"accounts payable\" recruit* NOT oracle'
+  knack query 'rust>=3 AND (kubernetes OR nomad) region:DE tier:issuer -java'
   knack query '\"machine learning\">=2 lang:de mode:remote' --top 20 --json
   knack query 'Senior Financial Analyst region:DE' --explain
   knack query nurse --near Bremen --within 30
   knack query --role job.txt region:DE
   knack query 'rust tier:issuer' --fetch --deadline 15s
 
-A query: a job title in one of nine languages, or skills and licences by name, \"quoted name\" or <URI>, with >= > = <= < and a level from 1 to 5; ~skill includes narrower skills, near:skill related ones, weld* matches a prefix; AND (or nothing), OR, NOT (or -), parentheses; region:DE within:\"Bremen + 30 km\" hours:part-time lang:german mode:remote available:2026-12-01 tier:issuer issuer:DID credential:\"NAME\" title:\"JOB TITLE\"; a town at the end, as in nurse Bremen + 30 km; any other word is searched for in the text.")]
+A job title alone, in one of nine languages, finds this and similar work. Anything else is strict: each term must be among a person's own words, or name a skill, licence or occupation that they claim. AND (or nothing), OR, NOT (or -), parentheses; \"words in a row\"; weld* and *buchhalt* match a part of a word; <URI>; >= > = <= < and a level from 1 to 5; ~skill includes narrower skills, near:skill related ones; region:DE within:\"Bremen + 30 km\" hours:part-time lang:german mode:remote available:2026-12-01 tier:issuer issuer:DID credential:\"NAME\" title:\"JOB TITLE\"; a town at the end, as in nurse Bremen + 30 km.")]
 pub struct Args {
     /// The query; quote it for the shell
     #[arg(value_name = "QUERY", required_unless_present_any = ["role", "near"])]
@@ -115,6 +120,7 @@ impl Args {
         let JobQuery { advert, query: role, notes } = self.read_role(home)?;
         let unread = notes.first().cloned();
         let town = self.near.as_deref().map(place::town).transpose()?;
+        let typed = self.query.unwrap_or_default();
         let query = Query {
             near: town.map(|town| Within::new(town, self.within.unwrap_or(Within::KM_DEFAULT))),
             hours: self.hours,
@@ -128,11 +134,14 @@ impl Args {
             fetch: self.fetch,
             role,
             notes,
-            ..Query::new(self.query.unwrap_or_default())
+            ..Query::new(typed.clone())
         };
         if self.explain {
             let report = client(home).search().explain(query)?;
-            screen.show(&report, || report.understood.iter().for_each(|note| data!("{note}")));
+            screen.show(&report, || {
+                report.reading.iter().for_each(|reading| data!("{}", sentences(reading)));
+                report.understood.iter().for_each(|note| data!("{note}"));
+            });
             return Ok(ExitCode::SUCCESS);
         }
         let bar = screen.progress("asking the network");
@@ -149,10 +158,18 @@ impl Args {
             None => Vec::new(),
         };
         let is_reached = report.coverage.answered > 0 || HubSearch::searched(&report.hubs).0 > 0;
-        let is_poor = is_reached && (report.results.is_empty() || report.has_only_weak_matches());
+        let is_poor =
+            is_reached && (report.results.iter().all(|row| row.is_further) || report.has_only_weak_matches());
         // How the query was read explains a poor answer. An advert's reading fills a screen.
         if screen.verbose || (is_poor && self.role.is_none()) {
+            report.reading.iter().for_each(|reading| screen.say(&sentences(reading)));
             report.understood.iter().for_each(|note| screen.say(note));
+        } else if let Some(other) = report
+            .reading
+            .as_ref()
+            .and_then(|reading| retyped(&typed, reading, |term| term.correction.as_deref()))
+        {
+            screen.say(&format!("did you mean: {other}"));
         } else if let Some(note) = unread {
             screen.say(&format!("{note} (--explain shows how the advert was read)"));
         } else if is_poor {
@@ -231,6 +248,17 @@ pub(super) fn missing_hubs(hubs: &[HubSearch]) -> Option<String> {
     (searched < all).then(|| {
         format!("Searched {searched} of {}. {}", screen::counted(all, "hub"), Vec::from_iter(each).join(" "))
     })
+}
+
+/// The own words that meet a term, or the claim that only comes near it. The table has the claims that meet one.
+pub(super) fn met_by(term: &TermMet) -> Option<String> {
+    let by = match term.by.as_ref()? {
+        MetBy::Claim { .. } => return None,
+        MetBy::Words { text } => format!("\"{text}\" in their own words"),
+        MetBy::UnstatedLicence { text } => format!("\"{text}\" in their own words (licence not stated)"),
+        MetBy::Related { label, .. } => format!("only the related {label}"),
+    };
+    Some(shown(&format!("{}: {by}", term.term)))
 }
 
 fn print_cards(report: &SearchReport) {

@@ -358,6 +358,10 @@ pub fn print_compared(
                 let age = crate::api::search::confirmation::age(at);
                 detail!(screen, "{WEAK}#{} {age}, through a hub{WEAK:#}", result.rank);
             }
+            let terms = Vec::from_iter(result.terms_met.iter().filter_map(super::query::met_by));
+            if !terms.is_empty() {
+                data!("#{} {}", result.rank, terms.join("; "));
+            }
             if !result.particulars.is_empty() {
                 let near = result.area.and_then(Area::town);
                 data!("#{} {}", result.rank, crate::profile::stated(&result.particulars, near).join("; "));

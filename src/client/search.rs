@@ -5,11 +5,13 @@ mod place;
 mod score;
 mod shortlist;
 
+use knackmesh_node::search::typed::TypedSearch;
 pub use knackmesh_protocol::ranking::{Reason, ScoreLine};
 use knackmesh_protocol::{
     inquiry::{OrText, Purpose},
     limits::SEARCH_PROFILES,
     place::{Hours, Within},
+    query::{Reading, TermKind},
 };
 
 pub use self::place::{AreaAndHours, Place};
@@ -21,8 +23,11 @@ pub use crate::api::search::{
     feedback::{Feedback, FeedbackReport, Resorted, Thumb},
 };
 use crate::{
-    api::{Error, QueryOrder, hub::search::Subject, search::RunSearch},
-    node::read_query,
+    api::{
+        Error, QueryOrder,
+        hub::search::Subject,
+        search::{Beside, ListLeads, RunSearch},
+    },
     taxonomies,
 };
 
@@ -107,22 +112,15 @@ impl Query {
 
     /// The node's order, and the notes on how the advert was read.
     pub(super) fn into_order(self) -> (QueryOrder, Vec<String>) {
-        let query = self.full_text();
-        let Query { top, deadline_ms, purpose, retention_days, contact, fetch, notes, .. } = self;
-        (QueryOrder { query, top, deadline_ms, purpose, retention_days, contact, fetch }, notes)
-    }
-
-    /// The role, the text and the options, as one query.
-    fn full_text(&self) -> String {
-        let Query { text, role, .. } = self;
-        let is_combined = !role.is_empty() || self.near.is_some() || self.hours.is_some();
-        let narrowing = if is_combined && text.contains(" OR ") { format!("({text})") } else { text.clone() };
-        let mut parts = vec![role.clone(), narrowing];
-        parts.extend((self.exact && !text.is_empty()).then(|| "match:exact".to_owned()));
-        parts.extend(self.without.iter().map(|name| format!("without:\"{}\"", name.replace('"', " "))));
-        parts.extend(self.near.map(Within::term).into_iter().chain(self.hours.map(Hours::term)));
-        parts.retain(|part| !part.is_empty());
-        parts.join(" ")
+        let mut filters =
+            Vec::from_iter((self.exact && !self.text.is_empty()).then(|| "match:exact".to_owned()));
+        filters.extend(self.without.iter().map(|name| format!("without:\"{}\"", name.replace('"', " "))));
+        filters.extend(self.near.map(Within::term).into_iter().chain(self.hours.map(Hours::term)));
+        let Query {
+            text: query, role, top, deadline_ms, purpose, retention_days, contact, fetch, notes, ..
+        } = self;
+        let beside = Beside { job: role, filters, ..Beside::default() };
+        (QueryOrder { query, beside, top, deadline_ms, purpose, retention_days, contact, fetch }, notes)
     }
 }
 
@@ -143,10 +141,44 @@ impl Search<'_> {
     /// Runs a query with every setting given.
     #[doc(hidden)]
     pub async fn run(&self, order: QueryOrder) -> Result<SearchReport, Error> {
-        let subject =
-            Subject::Query { order: order.clone(), profiles: order.top.max(SEARCH_PROFILES), first: None };
-        let hubs = self.client.hub().search(subject).await?;
+        let profiles = order.top.max(SEARCH_PROFILES);
+        let report = self.run_once(order.clone(), profiles).await?;
+        let listed = Vec::from_iter(report.results.iter().map(|row| (row.view.as_str(), row.is_further)));
+        match self.for_lost_matches(&order, profiles, &report, &listed).await? {
+            Some(order) => self.run_once(order, profiles).await,
+            None => Ok(report),
+        }
+    }
+
+    async fn run_once(&self, order: QueryOrder, profiles: usize) -> Result<SearchReport, Error> {
+        let hubs =
+            self.client.hub().search(Subject::Query { order: order.clone(), profiles, first: None }).await?;
         self.client.call(RunSearch { order, hubs }).await
+    }
+
+    /// The order for the matches alone, if further people have taken places of matches in a full list. A list is cut by
+    /// points, of which somebody with a related skill can have more than a match.
+    pub(crate) async fn for_lost_matches(
+        &self,
+        order: &QueryOrder,
+        profiles: usize,
+        report: &SearchReport,
+        listed: &[(&str, bool)],
+    ) -> Result<Option<QueryOrder>, Error> {
+        let is_ranked =
+            |reading: &Reading| reading.terms().iter().any(|(term, _)| term.kind == TermKind::Job);
+        let is_strict = order.beside.job.is_empty() && !report.reading.as_ref().is_none_or(is_ranked);
+        if !is_strict || listed.len() < order.top || !listed.iter().any(|(_, is_further)| *is_further) {
+            return Ok(None);
+        }
+        let mut order = order.clone();
+        order.beside.only_matches = true;
+        let hubs =
+            self.client.hub().search(Subject::Query { order: order.clone(), profiles, first: None }).await?;
+        let (mut matches, _) = self.client.call(ListLeads { order: order.clone(), hubs }).await?;
+        matches.retain(|view| listed.iter().all(|(one, _)| one != view));
+        matches.retain(|view| report.withheld.iter().all(|row| row.view != *view));
+        Ok((!matches.is_empty()).then_some(order))
     }
 
     /// Says how a query is read, and asks nobody.
@@ -154,12 +186,14 @@ impl Search<'_> {
     /// # Errors
     /// When the query cannot be read.
     pub fn explain(&self, query: Query) -> Result<Explanation, Error> {
-        let text = query.full_text();
-        let parsed = read_query(&text, &taxonomies::vocabulary(self.client.home()?))?;
+        let (order, notes) = query.into_order();
+        let typed =
+            TypedSearch::read(&order.query, &order.beside, &taxonomies::vocabulary(self.client.home()?))?;
         Ok(Explanation {
-            query: text,
-            canonical: parsed.query.to_string(),
-            understood: [parsed.reading.notes(), query.notes].concat(),
+            query: typed.text,
+            canonical: typed.query.to_string(),
+            reading: typed.reading,
+            understood: [typed.understood, notes].concat(),
         })
     }
 }

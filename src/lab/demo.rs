@@ -434,6 +434,7 @@ fn question(query: String) -> QueryOrder {
     QueryOrder {
         query,
         top: 10,
+        beside: Default::default(),
         // Presentations take longer on a busy machine.
         deadline_ms: 20_000,
         purpose: "demonstration of a recruitment query".into(),

@@ -116,6 +116,19 @@ impl Job {
         (!seen.is_empty() || !words.is_empty()).then_some(Job { occupations, requirements, words })
     }
 
+    /// Its likeliest occupation.
+    pub fn occupation(&self) -> Option<&SkillId> {
+        self.occupations.first().map(|(id, _)| id)
+    }
+
+    /// The alternatives of each requirement. A skill that only has the name of the job is none.
+    pub fn skills(&self) -> impl Iterator<Item = &[SkillId]> {
+        self.requirements
+            .iter()
+            .filter(|(_, weight)| *weight > NAMESAKE_SHARE)
+            .map(|(any_of, _)| any_of.as_slice())
+    }
+
     /// Whether it names an occupation or a skill.
     pub fn names(&self, id: &SkillId) -> bool {
         self.members().any(|member| member == id)

@@ -3,6 +3,7 @@
 mod fairness;
 mod matching;
 mod network;
+mod searches;
 mod skills;
 mod soak;
 
@@ -30,6 +31,7 @@ enum Action {
     Fairness(fairness::Args),
     Matching(matching::Args),
     Network(network::Args),
+    Searches(searches::Args),
     Skills(skills::Args),
     Soak(soak::Args),
 }
@@ -40,6 +42,7 @@ impl Args {
             Action::Fairness(args) => args.run(screen),
             Action::Matching(args) => args.run(screen),
             Action::Network(args) => args.run(screen).await,
+            Action::Searches(args) => args.run(screen),
             Action::Skills(args) => args.run(screen),
             Action::Soak(args) => args.run(screen).await,
         }

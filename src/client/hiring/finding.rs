@@ -2,21 +2,26 @@
 
 use std::collections::BTreeSet;
 
-use knackmesh_node::hiring::fit::{Criteria, result_holdings};
+use knackmesh_node::{
+    hiring::fit::{Criteria, result_holdings},
+    search::typed::{TypedSearch, Unreadable, need_of},
+};
 use knackmesh_protocol::{
     growth::Need,
     key::PublicKey,
-    limits::{PAGE_RESULT_UNCHECKED_MS, SAVED_JOB_MATCHES_MAX, SEARCH_PROFILES},
-    place::Within,
-    query::Condition,
+    limits::{
+        PAGE_RESULT_UNCHECKED_MS, PURPOSE_BYTES_MAX, SAVED_JOB_MATCHES_MAX, SEARCH_PROFILES, TITLE_BYTES_MAX,
+    },
+    place::{Town, Within},
+    query::{Condition, Reading, Tree},
     skill::{Level, Tier},
     terms::{Language, Region},
+    text::shown,
     time::Timestamp,
-    titles,
-    vocabulary::{Kind, Meaning, Vocabulary, licence},
+    vocabulary::{Vocabulary, worded},
 };
 
-use super::{CandidateClaim, CandidateProfile, Hiring, Support, Verification};
+use super::{CandidateClaim, CandidateProfile, Hiring, JobDraft, SearchFilters, Support, Verification};
 use crate::{
     api::{
         ClaimRow, Error, QueryOrder,
@@ -24,8 +29,9 @@ use crate::{
         hub::search::{Held, Holding, Subject},
         jobs::Advert,
         search::{
-            ExplainResults, ListLeads, ListResults, RefreshResults, RememberAdvert,
+            Beside, ExplainResults, ListLeads, ListResults, RefreshResults, RememberAdvert,
             listing::{Entry, ListPresence, Listing, Presence},
+            reading::{Demand, demands},
         },
     },
     clock::now,
@@ -38,16 +44,27 @@ pub const TOP: usize = 200;
 /// What is searched for.
 #[derive(Clone, Debug, Default)]
 pub struct Find {
-    /// The occupation and the skills.
-    pub advert: Advert,
-    /// Words that are looked for in the text of profiles, even if they name an occupation. `A OR B` asks for either.
-    pub words: Vec<String>,
+    /// As it was typed. Beside an advert it narrows the list.
+    pub text: String,
+    /// The advert that was pasted, if any.
+    pub advert: Option<Advert>,
+    /// The least level of the skills that the text names.
+    pub level: Option<Level>,
+    /// From where distances are given.
+    pub town: Option<Town>,
     pub within: Option<Within>,
     pub region: Option<Region>,
     pub languages: Vec<Language>,
     pub conditions: Vec<Condition>,
     /// How often more of the hubs' profiles were asked for.
     pub more: usize,
+}
+
+/// A search whose text has been read.
+#[derive(Clone, Debug)]
+pub struct ReadFind {
+    pub find: Find,
+    pub typed: TypedSearch,
 }
 
 /// A part of a search that can be left out.
@@ -77,73 +94,50 @@ pub struct Findings {
 }
 
 impl Find {
-    /// A job ranks people by how much of it they meet. A list of skills asks for all of them.
-    pub fn job(&self) -> Option<&Advert> {
-        Some(&self.advert).filter(|advert| advert.occupation.is_some() || !advert.text.is_empty())
+    /// Whether what was entered in the field is a pasted advert: long, and mostly words without an operator between them.
+    pub fn is_advert(text: &str) -> bool {
+        let is_marked = |word: &&str| {
+            word.contains(['"', '“', '”', ',', ';', '|', '*', '(', ')'])
+                || word.starts_with(['-', '+']) && word.len() > 1
+                || ["and", "or", "not"].iter().any(|operator| word.eq_ignore_ascii_case(operator))
+        };
+        let words = || text.split_whitespace();
+        text.len() > TITLE_BYTES_MAX && 3 * words().filter(is_marked).count() < words().count()
     }
 
-    /// The names that `OR` joins in one of the [`words`](Find::words), or else those words alone.
-    #[doc(hidden)]
-    pub fn alternatives(words: &str) -> Vec<&str> {
-        let bare = words.strip_prefix('(').and_then(|rest| rest.strip_suffix(')')).unwrap_or(words);
-        let names = Vec::from_iter(bare.split(" OR ").map(str::trim));
-        let is_whole =
-            |name: &&str| name.contains(char::is_alphanumeric) && name.matches('"').count().is_multiple_of(2);
-        if names.len() > 1 && names.iter().all(is_whole) { names } else { vec![words] }
+    /// Reads the text. A job title beside an advert names the advert's occupation.
+    pub fn read(mut self, vocabulary: &Vocabulary) -> Result<ReadFind, Unreadable> {
+        let alone = Beside { level: self.level, ..Beside::default() };
+        if let Some(advert) = &mut self.advert
+            && let Ok(TypedSearch { job: Some(named), reading: Some(Tree::Term(_)), .. }) =
+                TypedSearch::read(&self.text, &alone, vocabulary)
+        {
+            let is_other = |need: &Need| named.required.iter().all(|one| one.skill() != need.skill());
+            advert.required.retain(is_other);
+            advert.preferred.retain(is_other);
+            advert.required.extend(named.required);
+            advert.occupation = named.occupation;
+            if advert.title.is_empty() {
+                advert.title = named.title;
+            }
+            self.text.clear();
+        }
+        let typed = TypedSearch::read(&self.text, &self.beside(vocabulary), vocabulary)?;
+        Ok(ReadFind { find: self, typed })
     }
 
-    /// The query.
-    pub fn text(&self, vocabulary: &Vocabulary) -> String {
-        let quoted = |name: &str| format!("\"{}\"", name.replace(['"', '\\'], " ").trim());
-        let is_product = |label: &str| matches!(vocabulary.meaning(label), Some(Meaning::Skill(one)) if one.kind == Kind::Technology);
-        // A query reads `Postman` as a job title, and `~Postman` as the product.
-        let named = |label: &str| {
-            format!(
-                "{}{}",
-                if is_product(label) && titles::is_title(label) { "~" } else { "" },
-                quoted(label)
-            )
-        };
-        let skill = |need: &Need| match (
-            licence::credential_name(need.skill()),
-            named(vocabulary.label(need.skill())),
-        ) {
-            (Some(title), _) => format!("credential:{}", quoted(&title)),
-            (None, name) if need.level() > Level::MIN => format!("{name}>={}", need.level().get()),
-            (None, name) => name,
-        };
-        let mut terms = match self.job() {
-            Some(advert) => Vec::from_iter(advert.query(vocabulary).map(|job| job.to_string())),
-            None => self.advert.required.iter().map(skill).collect(),
-        };
-        // Several plain words are an unknown title, which ranks by its words.
-        let is_plain =
-            |word: &str| word.chars().all(char::is_alphanumeric) && !["AND", "OR", "NOT"].contains(&word);
-        let is_occupation = |words: &str| {
-            matches!(vocabulary.meaning(words), Some(Meaning::Occupation(_) | Meaning::Occupations(_)))
-        };
-        let is_title = |words: &str| words.contains(' ') && words.split(' ').all(is_plain);
-        let alternative = |name: &str| match name.trim_matches('"') {
-            bare if is_occupation(bare) || bare != name => format!("{0} OR text:{0}", quoted(bare)),
-            _ if is_title(name) => format!("({name})"),
-            _ => quoted(name),
-        };
-        let term = |words: &String| match Find::alternatives(words) {
-            names if names.len() > 1 => {
-                format!("AND ({})", Vec::from_iter(names.into_iter().map(alternative)).join(" OR "))
-            }
-            _ if is_occupation(words) || (words.starts_with('"') && words.ends_with('"')) => {
-                format!("text:{}", quoted(words))
-            }
-            _ if is_title(words) => format!("AND ({words})"),
-            _ => quoted(words),
-        };
-        terms.extend(self.words.iter().map(term));
-        terms.extend(self.within.map(Within::term));
-        terms.extend(self.region.iter().map(|region| format!("region:{region}")));
-        terms.extend(self.languages.iter().map(|language| format!("lang:{language}")));
-        terms.extend(self.conditions.iter().map(ToString::to_string));
-        terms.join(" ").trim_start().trim_start_matches("AND ").to_owned()
+    fn beside(&self, vocabulary: &Vocabulary) -> Beside {
+        let mut filters = Vec::from_iter(self.within.map(Within::term));
+        filters.extend(self.region.iter().map(|region| format!("region:{region}")));
+        filters.extend(self.languages.iter().map(|language| format!("lang:{language}")));
+        filters.extend(self.conditions.iter().map(ToString::to_string));
+        let job = self.advert.as_ref().and_then(|advert| advert.query(vocabulary));
+        Beside {
+            job: job.map(|job| job.to_string()).unwrap_or_default(),
+            filters,
+            level: self.level,
+            only_matches: false,
+        }
     }
 
     /// `None` if it has no such filter.
@@ -153,12 +147,54 @@ impl Find {
             Filter::Distance => find.within.take().is_some(),
             Filter::Country => find.region.take().is_some(),
             Filter::Languages => !std::mem::take(&mut find.languages).is_empty(),
-            Filter::Level => {
-                find.advert.required.iter_mut().for_each(|need| *need = Advert::need(need.skill().clone()));
-                self.job().is_none() && find.advert != self.advert
-            }
+            Filter::Level => find.level.take().is_some(),
         };
         had_it.then_some(find)
+    }
+}
+
+impl ReadFind {
+    /// The advert, or the job that a title names. It ranks people by how much of it they meet.
+    pub fn job(&self) -> Option<&Advert> {
+        self.find.advert.as_ref().or(self.typed.job.as_ref())
+    }
+
+    /// The search as a job to save. It keeps a text that says more than a job title, so that it has the same matches.
+    pub fn draft(&self) -> JobDraft {
+        let Find { text, level, town, within, region, languages, conditions, .. } = self.find.clone();
+        let mut advert = self.job().cloned().unwrap_or_else(|| self.demanded());
+        advert.town = town;
+        while advert.title.len() > PURPOSE_BYTES_MAX {
+            advert.title.pop();
+        }
+        if !languages.is_empty() {
+            advert.languages = languages;
+        }
+        let is_title = self.typed.job.is_some() && matches!(self.typed.reading, Some(Tree::Term(_)));
+        let search = Some(text).filter(|text| !text.is_empty() && !is_title);
+        let filters = SearchFilters { level: level.filter(|_| search.is_some()), search, region, conditions };
+        let filters = Some(filters).filter(|one| *one != SearchFilters::default());
+        JobDraft { advert, distance_km: within.map(|within| within.km), filters }
+    }
+
+    /// What a strict search asks of everybody, as requirements with which applicants are compared.
+    fn demanded(&self) -> Advert {
+        let id = |part: &Reading| match part {
+            Tree::Term(term) => term.ids.first().cloned().or_else(|| worded::id(&term.typed).ok()),
+            _ => None,
+        };
+        let need = |demand| match demand {
+            Demand::With(Tree::Any(parts)) => {
+                need_of(&parts.iter().map(id).collect::<Option<Vec<_>>>()?, self.find.level)
+            }
+            Demand::With(part) => need_of(&[id(part)?], self.find.level),
+            Demand::Like(term) => term.ids.first().cloned().map(Need::of),
+            Demand::Without(_) | Demand::Filter(_) => None,
+        };
+        let mut required = Vec::from_iter(self.typed.reading.iter().flat_map(demands).filter_map(need));
+        let at = required.iter().position(|need| matches!(need.any_of(), [one] if one.is_occupation()));
+        let occupation = at.map(|at| required.remove(at).skill().clone());
+        Advert { title: shown(&self.find.text), occupation, required, ..Advert::default() }
     }
 }
 
@@ -166,44 +202,70 @@ impl Find {
 impl Hiring<'_> {
     /// Searches as `knack query` does, with presentations, and becomes the last query.
     #[doc(hidden)]
-    pub async fn find(&self, find: &Find, vocabulary: &Vocabulary) -> Result<Findings, Error> {
+    pub async fn find(&self, asked: &ReadFind, vocabulary: &Vocabulary) -> Result<Findings, Error> {
+        let (find, job) = (&asked.find, asked.job());
         // A self-declared licence earns few points, so its holders can be far down.
-        let holders = find.job().and_then(|job| Criteria::new(job, vocabulary).holders_query());
+        let holders = job.and_then(|job| Criteria::new(job, vocabulary).holders_query());
         let profiles = find.more.saturating_add(1).saturating_mul(SEARCH_PROFILES).min(SAVED_JOB_MATCHES_MAX);
         let top = if holders.is_some() { SAVED_JOB_MATCHES_MAX } else { TOP.max(profiles) };
-        let query = Query { top, ..Query::new(find.text(vocabulary)) };
-        let (order, _) = query.into_order();
-        let filters = Find { advert: Advert::default(), ..find.clone() }.text(vocabulary);
-        let first = holders.map(|holders| format!("{holders} {filters}"));
+        let (order, _) = Query { top, ..Query::new(find.text.clone()) }.into_order();
+        let order = QueryOrder { beside: find.beside(vocabulary), ..order };
+        let first = holders.map(|holders| format!("{holders} {}", order.beside.filters.join(" ")));
+        let mut found = self.list_found(order, profiles, first, job).await?;
+        let (entries, search) = (&found.listing.entries, self.client.search());
+        let listed = Vec::from_iter(entries.iter().map(|entry| (entry.view.as_str(), entry.is_further)));
+        let lost = search.for_lost_matches(&found.order, profiles, &found.listing.report, &listed).await?;
+        if let Some(order) = lost {
+            found = self.list_found(order, profiles, None, job).await?;
+        }
+        let is_empty = found.listing.matches() == 0;
+        for filter in [Filter::Distance, Filter::Country, Filter::Languages, Filter::Level] {
+            let Some(wider) = find.without(filter).filter(|_| is_empty) else { continue };
+            let beside = Beside { only_matches: true, ..wider.beside(vocabulary) };
+            // A level changes no job, and an exclusion may need its filter.
+            let Ok(TypedSearch { query, .. }) = TypedSearch::read(&find.text, &beside, vocabulary) else {
+                continue;
+            };
+            if query == asked.typed.query.without_near() {
+                continue;
+            }
+            let here =
+                self.client.call(CountLeads { query: query.to_string(), advert: job.cloned() }).await?;
+            let at_hubs =
+                self.client.hub().count_profiles(QueryOrder { beside, ..found.order.clone() }).await?;
+            // A hub also counts people who only come near a job.
+            let is_exact = at_hubs == 0 || job.is_none();
+            found
+                .without
+                .extend((here + at_hubs > 0).then_some((filter, is_exact.then_some(here + at_hubs))));
+        }
+        Ok(found)
+    }
+
+    async fn list_found(
+        &self,
+        order: QueryOrder,
+        profiles: usize,
+        first: Option<String>,
+        job: Option<&Advert>,
+    ) -> Result<Findings, Error> {
         let hubs = self.client.hub().search(Subject::Query { order: order.clone(), profiles, first }).await?;
         let read = hubs.iter().flat_map(|answers| &answers.profiles).map(|profile| &profile.0);
         let read: Held = read.map(|profile| (profile.body().view(), Holding::of(profile))).collect();
-        let asked = ListResults { order, hubs, advert: find.job().cloned() };
-        let listing = self.client.call(asked.clone()).await?;
+        let listing =
+            self.client.call(ListResults { order: order.clone(), hubs, advert: job.cloned() }).await?;
         let mut held = self.presence(&listing).await?;
         held.retain(|(_, presence)| *presence == Presence::Held);
-        let is_empty = listing.matches() == 0;
-        let mut without = Vec::new();
-        for filter in [Filter::Distance, Filter::Country, Filter::Languages, Filter::Level] {
-            let Some(wider) = find.without(filter).filter(|_| is_empty) else { continue };
-            let count = CountLeads { query: wider.text(vocabulary), advert: wider.job().cloned() };
-            let order = QueryOrder { query: count.query.clone(), ..asked.order.clone() };
-            let (here, at_hubs) =
-                (self.client.call(count).await?, self.client.hub().count_profiles(order).await?);
-            // A hub also counts people who only come near a job.
-            let is_exact = at_hubs == 0 || wider.job().is_none();
-            without.extend((here + at_hubs > 0).then_some((filter, is_exact.then_some(here + at_hubs))));
-        }
         Ok(Findings {
-            has_more: (listing.ranked == top || (listing.ranked >= TOP && listing.report.partial))
-                && !is_empty,
+            has_more: (listing.ranked == order.top || (listing.ranked >= TOP && listing.report.partial))
+                && listing.matches() > 0,
             listing,
-            without,
+            without: Vec::new(),
             gone: 0,
             unchecked: 0,
             held: (now(), held.into_iter().map(|(view, _)| view).collect()),
             read,
-            order: asked.order,
+            order,
         })
     }
 
@@ -281,7 +343,7 @@ impl Hiring<'_> {
     #[doc(hidden)]
     pub async fn explain_found(
         &self,
-        find: &Find,
+        asked: &ReadFind,
         listing: &Listing,
         entries: Vec<Entry>,
         vocabulary: &Vocabulary,
@@ -290,7 +352,8 @@ impl Hiring<'_> {
         let refresh = RefreshResults { entries };
         self.client.call(refresh.clone()).await?;
         let mut rows = self.client.call(ExplainResults { scoring, entries: refresh.entries }).await?;
-        let profiles = compare(&mut rows, &find.advert, vocabulary);
+        let job = Advert { town: asked.find.town, ..asked.job().cloned().unwrap_or_default() };
+        let profiles = compare(&mut rows, &job, vocabulary);
         Ok(rows.into_iter().zip(profiles).collect())
     }
 }

@@ -1,6 +1,10 @@
-//! The profile of somebody who changes nothing in the web UI, without a home or a network.
+//! The profile of somebody who changes nothing in the web UI, and the list of a search, without a home or a network.
 
-use knackmesh_client::wallet::{claims, draft::ProfileDraft};
+use knackmesh_client::{
+    hiring::finding::ReadFind,
+    wallet::{claims, draft::ProfileDraft},
+};
+use knackmesh_node::search::typed::{Part, Placer};
 use knackmesh_protocol::{
     consent::{Consent, Present},
     credential::cv::CvFormat,
@@ -8,6 +12,7 @@ use knackmesh_protocol::{
     key::SecretKey,
     keywords::OwnWords,
     limits::LEASE_DEFAULT_MS,
+    ranking::{self, Ranker},
     signed::Signed,
     summary::{Particulars, Reach, Selection, Summary, Terms},
     vocabulary::Vocabulary,
@@ -30,6 +35,10 @@ pub(super) fn read_in(year: Option<u16>, text: &str, vocabulary: &Vocabulary) ->
 pub(super) fn summary(draft: &ProfileDraft, words: OwnWords, vocabulary: &Vocabulary) -> Option<Summary> {
     let (key, now) = (SecretKey::from_seed([1; 32]), now());
     let mut selection = Selection::new(&[], &draft.claims(), vocabulary, &key);
+    // Whoever confirms no words publishes no list either.
+    if !words.is_empty() {
+        selection.set_word_list(draft.word_list());
+    }
     selection.set_words(words);
     selection.set_particulars(Particulars {
         experience: draft.experience.as_ref().map(|one| one.value),
@@ -40,4 +49,31 @@ pub(super) fn summary(draft: &ProfileDraft, words: OwnWords, vocabulary: &Vocabu
     let consent = Consent::give(key.public(), content, Present::Ask, now, LEASE_DEFAULT_MS).ok()?;
     let node = NodeId::from_bytes(vec![0; 34])?;
     Summary::new(&Signed::sign(consent, &key), 1, Reach::Direct(node), now).ok()
+}
+
+/// Somebody in a search's list.
+pub struct Listed {
+    /// The place among the people who were searched.
+    pub at: usize,
+    pub points: i64,
+    pub part: Part,
+}
+
+/// The people whom Search lists, in their order.
+pub fn list(asked: &ReadFind, people: &[Option<Summary>], vocabulary: &Vocabulary) -> Vec<Listed> {
+    let query = &asked.typed.query;
+    let (ranker, placer) =
+        (Ranker::new(query, vocabulary, now()), Placer::new(query, asked.job(), vocabulary, now()));
+    let listed = |(at, summary): (usize, &Option<Summary>)| {
+        let summary = summary.as_ref()?;
+        let standing = ranking::stated_for_anyone(summary);
+        ranking::matches(query, summary, &standing, vocabulary).then(|| Listed {
+            at,
+            points: ranker.points(summary, &standing),
+            part: placer.part(summary, &standing, &[]),
+        })
+    };
+    let mut all = Vec::from_iter(people.iter().enumerate().filter_map(listed));
+    all.sort_by_key(|one| (one.part, std::cmp::Reverse(one.points)));
+    all
 }

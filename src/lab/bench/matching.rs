@@ -10,16 +10,9 @@ use std::{
     time::Instant,
 };
 
-use knackmesh_node::hiring::fit::{Criteria, Group, holdings};
+use knackmesh_node::search::typed::Part;
 use knackmesh_protocol::{
-    id::Id,
-    keywords::OwnWords,
-    linking::Linker,
-    query::Query,
-    ranking::{self, Ranker},
-    summary::Summary,
-    titles,
-    vocabulary::Vocabulary,
+    id::Id, keywords::OwnWords, linking::Linker, summary::Summary, titles, vocabulary::Vocabulary,
 };
 use serde::{Deserialize, Serialize};
 
@@ -30,14 +23,12 @@ use super::{
 use crate::{
     api::{Error, Exit},
     client::{
-        hiring::finding::Find,
-        jobs::{Advert, Input},
+        hiring::finding::{Find, ReadFind},
+        jobs::Input,
         readers::advert::Reading,
         wallet::draft::ProfileDraft,
     },
-    clock::now,
     files::{document, encoding},
-    node::read_query,
 };
 
 /// Texts by id, and the relevant CVs of each job.
@@ -95,7 +86,7 @@ pub struct SearchRow {
     pub knackmesh: Quality,
     /// An alias of `knackmesh`.
     pub listed: Quality,
-    /// The same people by score alone, as `knack query` orders them.
+    /// The same people by score alone.
     pub by_score: Quality,
     pub bm25: Quality,
     /// The median time to read one CV.
@@ -142,22 +133,14 @@ fn searches(
     }
     let mut linker = Linker::new();
     let mut read = |asked_by: &str, text: &str| {
+        let mut find = Find::default();
         if asked_by == "advert" {
-            let advert =
-                Reading::of(&Input::new("advert.txt", text.as_bytes()).ok()?, &mut linker, vocabulary)
-                    .ok()?
-                    .advert;
-            return Some(Find { advert, ..Find::default() });
+            let input = Input::new("advert.txt", text.as_bytes()).ok()?;
+            find.advert = Some(Reading::of(&input, &mut linker, vocabulary).ok()?.advert);
+        } else {
+            find.text = text.trim().to_owned();
         }
-        let occupation =
-            titles::is_title(text).then(|| titles::read(text, None).occupations.into_iter().next());
-        let occupation = occupation.flatten().map(|(id, _)| id);
-        let words = Vec::from_iter(occupation.is_none().then(|| text.to_owned()));
-        Some(Find {
-            advert: Advert { title: text.to_owned(), occupation, ..Advert::default() },
-            words,
-            ..Find::default()
-        })
+        find.read(vocabulary).ok()
     };
     let (ids, cvs): (Vec<&String>, Vec<String>) =
         cvs.iter().map(|(id, cv)| (id, without_placeholders(cv))).unzip();
@@ -184,8 +167,7 @@ fn searches(
                 return Err(unusable(file, format!("`relevant` names no CV for the job `{id}`")));
             };
             let text = without_placeholders(text);
-            let query = read(asked_by, &text)
-                .and_then(|find| Some((read_query(&find.text(vocabulary), vocabulary).ok()?.query, find)));
+            let query = read(asked_by, &text);
             searches.push(Search { id, text, query, cvs: &ids, relevant });
         }
         for (people, baseline, rows) in populations.iter_mut().filter(|_| !searches.is_empty()) {
@@ -216,14 +198,14 @@ fn searches(
 }
 
 /// The part of a list in which each person stands.
-type Groups = BTreeMap<usize, Group>;
+type Groups = BTreeMap<usize, Part>;
 
 /// One advert or title of a collection. People are numbered by their place in `cvs`.
 struct Search<'a> {
     id: &'a str,
     text: String,
     /// `None` if the text was refused.
-    query: Option<(Query, Find)>,
+    query: Option<ReadFind>,
     cvs: &'a [&'a String],
     relevant: &'a BTreeSet<String>,
 }
@@ -231,20 +213,8 @@ struct Search<'a> {
 impl Search<'_> {
     /// The people who are found, with their scores, and their parts of the list.
     fn run(&self, people: &[Option<Summary>], vocabulary: &Vocabulary) -> (Vec<(usize, f64)>, Groups) {
-        let (mut found, mut groups) = (Vec::new(), Groups::new());
-        let Some((query, find)) = &self.query else { return (found, groups) };
-        let ranker = Ranker::new(query, vocabulary, now());
-        let criteria = find.job().map(|job| Criteria::new(job, vocabulary));
-        for (at, summary) in people.iter().enumerate().filter_map(|(at, one)| Some((at, one.as_ref()?))) {
-            let standing = ranking::stated_for_anyone(summary);
-            if ranking::matches(query, summary, &standing, vocabulary) {
-                found.push((at, ranker.points(summary, &standing) as f64));
-                let band = ranker.closeness(summary).map(|closeness| closeness.band);
-                let group = |job: &Criteria<'_>| job.group(&job.person_of(holdings(summary), summary), band);
-                groups.extend(criteria.as_ref().map(|job| (at, group(job))));
-            }
-        }
-        (found, groups)
+        let listed = self.query.iter().flat_map(|asked| applicant::list(asked, people, vocabulary));
+        listed.map(|one| ((one.at, one.points as f64), (one.at, one.part))).unzip()
     }
 
     /// Of the list in the order of `groups`, and by score within each.
@@ -273,7 +243,7 @@ fn title_row(file: &Path) -> Result<TitleRow, Error> {
 }
 
 /// Removes the marks of anonymisation, such as `[NAME]`.
-fn without_placeholders(text: &str) -> String {
+pub(super) fn without_placeholders(text: &str) -> String {
     let mut pieces = text.split('[');
     let mut kept = pieces.next().unwrap_or_default().to_owned();
     for piece in pieces {
@@ -295,16 +265,16 @@ fn files(folder: &Path, extension: &str) -> Result<Vec<PathBuf>, Error> {
     Ok(files)
 }
 
-fn text(file: &Path) -> Result<String, Error> {
+pub(super) fn text(file: &Path) -> Result<String, Error> {
     let bytes = fs::read(file).map_err(|e| unusable(file, e))?;
     encoding::decode(&bytes, None).map(|decoded| decoded.text).map_err(|_| unusable(file, "it is not text"))
 }
 
-fn name(file: &Path) -> String {
+pub(super) fn name(file: &Path) -> String {
     file.file_name().unwrap_or_default().to_string_lossy().into_owned()
 }
 
-fn unusable(path: &Path, cause: impl Display) -> Error {
+pub(super) fn unusable(path: &Path, cause: impl Display) -> Error {
     let message = format!("{} cannot be measured: {cause}", path.display());
-    Error::new(Exit::Usage, message, "`knack bench matching --help` describes the files")
+    Error::new(Exit::Usage, message, "the command's --help describes the files")
 }

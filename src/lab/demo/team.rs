@@ -167,6 +167,7 @@ pub async fn run(say: impl Fn(Progress<'_>)) -> Result<TeamReport, Error> {
     let order = QueryOrder {
         query: QUERY.to_owned(),
         top: 10,
+        beside: Default::default(),
         deadline_ms: 20_000,
         purpose: "demonstration of a recruitment query".into(),
         retention_days: 1,

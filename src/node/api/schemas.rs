@@ -473,6 +473,61 @@ pub struct Offers {
     waiting: Vec<String>,
 }
 
+/// The terms of a search under its operators.
+#[derive(JsonSchema)]
+#[serde(rename_all = "lowercase")]
+pub enum Reading {
+    All(Vec<Reading>),
+    Any(Vec<Reading>),
+    Not(Box<Reading>),
+    Term(ReadTerm),
+}
+
+/// How one term of a search was read.
+#[derive(JsonSchema)]
+pub struct ReadTerm {
+    /// As it was typed; a phrase without its quotation marks.
+    typed: String,
+    /// Where it begins, in bytes of the typed text.
+    at: usize,
+    /// How many bytes it spans.
+    length: usize,
+    /// `job` for work like this; in a strict search `title`, `skill`, `licence`, `words`, `start` or `inside`; or `filter`.
+    kind: String,
+    /// The URIs of the occupations, skills or licences that it names, the likeliest first.
+    ids: Vec<String>,
+    /// Their names.
+    names: Vec<String>,
+    /// The likely spelling, to put in its place. It was not searched for.
+    correction: Option<String>,
+    /// For a job title: what to put in its place to search for its exact words.
+    exact: Option<String>,
+    /// The same in English sentences.
+    notes: Vec<String>,
+}
+
+/// A term of a search, and what a person has for it.
+#[derive(JsonSchema)]
+pub struct TermMet {
+    /// Its words in lower case, or the name of its skill.
+    term: String,
+    /// Null if they have nothing for it.
+    by: Option<MetBy>,
+}
+
+/// A claim or own words.
+#[derive(JsonSchema)]
+pub struct MetBy {
+    /// `claim`, `words`, `unstated_licence` for words that name a licence, or `related` for a claim that does not meet the term.
+    kind: String,
+    /// The URI of the claim.
+    skill: Option<String>,
+    /// Its name.
+    label: Option<String>,
+    /// The title, keyword or term that has the words.
+    text: Option<String>,
+}
+
 /// One term of a score, as data.
 #[derive(JsonSchema)]
 pub struct ScoreLine {

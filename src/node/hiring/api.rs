@@ -75,6 +75,12 @@ pub struct SearchFilters {
     pub region: Option<Region>,
     /// Experience, education, contract, work permit and pay.
     pub conditions: Vec<Condition>,
+    /// What was typed, if it says more than a job title. It decides who is a match.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub search: Option<String>,
+    /// The least level of the skills that `search` names.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub level: Option<Level>,
 }
 
 impl SearchFilters {
@@ -100,6 +106,10 @@ impl JobDraft {
 
     pub(crate) fn filter_terms(&self) -> Vec<String> {
         self.filters.iter().flat_map(SearchFilters::terms).collect()
+    }
+
+    pub(crate) fn search(&self) -> Option<&str> {
+        self.filters.as_ref()?.search.as_deref()
     }
 
     /// The place that candidates are filtered by.

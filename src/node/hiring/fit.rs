@@ -120,7 +120,7 @@ impl<'a> Criteria<'a> {
         let (held, band) = (in_force(result_holdings(row), &row.proofs), row.closeness.map(|one| one.band));
         let person = self.person(held, &row.own_words, &row.words);
         let (placement, shown) = (self.place(&person, band), self.band(&person, band));
-        row.is_further = !placement.is_match;
+        row.is_further |= !placement.is_match;
         if let Some((closeness, band)) = row.closeness.as_mut().zip(shown) {
             closeness.band = band;
         }

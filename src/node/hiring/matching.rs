@@ -12,7 +12,7 @@ use knackmesh_protocol::{
     limits::SAVED_JOB_MATCHES_MAX,
     published::Proofs,
     query::Query,
-    ranking::{self, Ranker},
+    ranking::{self, Ranker, Standing},
     retrieval::Tag,
     signed::Signed,
     skill::SkillId,
@@ -20,7 +20,7 @@ use knackmesh_protocol::{
 };
 
 use super::{
-    fit::{Criteria, holdings, in_force},
+    fit::{Criteria, Placement, holdings, in_force},
     order::{MatchOrder, rating},
 };
 use crate::{
@@ -236,6 +236,23 @@ impl<'a> Scorer<'a> {
         others
     }
 
+    /// A job that keeps its search has the matches of that search.
+    fn placed(
+        &self,
+        placement: Placement,
+        summary: &Summary,
+        standing: &dyn Fn() -> Vec<Standing>,
+    ) -> Placement {
+        if self.draft.search().is_none() {
+            return placement;
+        }
+        let is_found = ranking::finding(self.query, summary, &standing(), &self.home.vocabulary).is_match;
+        Placement {
+            is_match: is_found && (placement.is_match || self.query.jobs().next().is_none()),
+            ..placement
+        }
+    }
+
     fn score(&self, summary: Signed<Summary>, reader: &mut ProofReader<'_>) -> Result<Match, Verdict> {
         let ranker = self.ranker.get_or_init(|| Ranker::new(self.query, &self.home.vocabulary, now()));
         if self.draft.filters.as_ref().is_some_and(|filters| !filters.keep(summary.body().content())) {
@@ -250,21 +267,18 @@ impl<'a> Scorer<'a> {
             (None, None) => true,
         });
         if !is_reached {
-            return Err(
-                if self.criteria.place(&self.criteria.person_of(held, summary.body()), band).is_match {
-                    Verdict::TooFar
-                } else {
-                    Verdict::Unfit
-                },
-            );
+            let person = self.criteria.person_of(held, summary.body());
+            let stated = || ranking::stated_for_anyone(summary.body());
+            let is_match = self.placed(self.criteria.place(&person, band), summary.body(), &stated).is_match;
+            return Err(if is_match { Verdict::TooFar } else { Verdict::Unfit });
         }
         let km = area.zip(self.draft.advert.town).map(|(area, town)| area.km_from(town));
         let (standing, proofs) = reader.judge(summary.body());
         let person = self.criteria.person_of(in_force(held, &proofs), summary.body());
-        let placement = self.criteria.place(&person, band);
+        let placement = self.placed(self.criteria.place(&person, band), summary.body(), &|| standing.clone());
         // Somebody from an earlier search, before the job or the profile changed.
         if !placement.is_match
-            && self.criteria.words_met(&person) == 0
+            && (self.draft.search().is_some() || self.criteria.words_met(&person) == 0)
             && !ranking::matches(self.query, summary.body(), &standing, &self.home.vocabulary)
         {
             return Err(Verdict::Unfit);

@@ -233,7 +233,13 @@ impl OpenHome {
             town: advert.town.map(|town| town.label(false)),
             is_remote: advert.modes == [WorkMode::Remote],
             distance_km: record.draft.within().map(|within| within.km),
-            filters: record.draft.filter_terms(),
+            filters: record
+                .draft
+                .search()
+                .map(str::to_owned)
+                .into_iter()
+                .chain(record.draft.filter_terms())
+                .collect(),
             required: names(&advert.required),
             preferred: names(&advert.preferred),
             unread: advert.unread.clone(),
@@ -285,7 +291,11 @@ pub fn check(draft: &JobDraft) -> Result<(), Error> {
         "no job title was found: enter one, or put it on the advert's first line".to_owned()
     } else if advert.title.len() > PURPOSE_BYTES_MAX || title.contains(char::is_control) {
         format!("the job title must be one line of 1 to {PURPOSE_BYTES_MAX} bytes")
-    } else if advert.occupation.is_none() && advert.required.is_empty() && advert.preferred.is_empty() {
+    } else if advert.occupation.is_none()
+        && advert.required.is_empty()
+        && advert.preferred.is_empty()
+        && draft.search().is_none()
+    {
         "the job names no occupation and no skill".to_owned()
     } else if draft.distance_km.is_some_and(|km| !(1..=Within::KM_MAX).contains(&km)) {
         format!("the distance must be 1 to {} km", Within::KM_MAX)

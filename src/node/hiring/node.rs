@@ -27,6 +27,7 @@ use crate::{
         hub::search::HubAnswers,
         jobs::Advert,
         method::{Sender, encode},
+        search::Beside,
     },
     clock::now,
     hiring::{
@@ -35,6 +36,7 @@ use crate::{
         reading::outlasts,
     },
     runtime::{Node, NodeError, read_query, requests::Wait},
+    search::typed::TypedSearch,
     shared_index::SharedIndex,
 };
 
@@ -159,18 +161,23 @@ impl Node {
 
     fn job_queries_near(&self, number: u64, place: impl Fn(Within) -> String) -> Result<JobQueries, Error> {
         let draft = self.own.open_job(number)?;
-        let text = draft.advert.query(&self.own.vocabulary).map(|job| job.to_string()).unwrap_or_default();
-        let filters = draft.filter_terms().join(" ");
-        let read = |text: &str| {
-            read_query(format!("{text} {filters}").trim_end(), &self.own.vocabulary)
-                .map(|parsed| parsed.query)
+        let vocabulary = &self.own.vocabulary;
+        // The requirements of a job without an advert only repeat its search.
+        let advert = Some(&draft.advert).filter(|advert| draft.search().is_none() || !advert.text.is_empty());
+        let job =
+            advert.and_then(|advert| advert.query(vocabulary)).map(|job| job.to_string()).unwrap_or_default();
+        let level = draft.filters.as_ref().and_then(|filters| filters.level);
+        let read = |job: String, within: Option<Within>| {
+            let filters = within.map(&place).into_iter().chain(draft.filter_terms()).collect();
+            let beside = Beside { job, filters, level, only_matches: false };
+            TypedSearch::read(draft.search().unwrap_or_default(), &beside, vocabulary)
+                .map(|typed| typed.query)
         };
-        let near = |text: &str| draft.within().map(|within| read(&format!("{text} {}", place(within))));
-        let holders = Criteria::new(&draft.advert, &self.own.vocabulary).holders_query();
+        let holders = advert.and_then(|advert| Criteria::new(advert, vocabulary).holders_query());
         Ok(JobQueries {
-            anywhere: read(&text)?,
-            nearby: near(&text).transpose()?,
-            holders: holders.map(|text| near(&text).unwrap_or_else(|| read(&text))).transpose()?,
+            anywhere: read(job.clone(), None)?,
+            nearby: draft.within().map(|within| read(job, Some(within))).transpose()?,
+            holders: holders.map(|holders| read(holders, draft.within())).transpose()?,
         })
     }
 

@@ -3,7 +3,7 @@
 use knackmesh_protocol::{
     limits::MEMBER_CLOCK_AHEAD_MAX_MS,
     peer::{ClockDifference, Reply as PeerReply, SearchError, SearchTrace},
-    query::{self, Parsed},
+    query::Parsed,
     summary::Summary,
     time::Timestamp,
     vocabulary::Vocabulary,
@@ -19,7 +19,8 @@ use crate::{
         publication::report::{PublishReport, WithdrawReport},
         search::candidate::SearchReport,
     },
-    clock::now,
+    hiring::fit::Criteria,
+    search::typed::{self, TypedSearch},
 };
 
 /// A request that waits for the peer.
@@ -41,8 +42,7 @@ pub(crate) enum Wait {
     Leads(Sender<(Vec<String>, bool)>, HubAnswers),
     Query {
         searcher: Searcher,
-        text: String,
-        understood: Vec<String>,
+        typed: Box<TypedSearch>,
         /// Whether servers may be asked for what verifications lack.
         fetch: bool,
         /// When it ends at the latest.
@@ -186,8 +186,7 @@ impl Node {
             (
                 Wait::Query {
                     searcher,
-                    text,
-                    understood,
+                    typed,
                     fetched,
                     retention_days,
                     hubs: HubAnswers { hubs, waited_ms, has_more, unread, .. },
@@ -201,7 +200,10 @@ impl Node {
                         outcome.coverage.matched += unread;
                         // A member asks its hubs and no shards.
                         outcome.coverage.cells.take_if(|_| self.is_hub_member());
+                        let TypedSearch { text, reading, understood, job, .. } = *typed;
+                        self.own.put_matches_first(&mut outcome, job.as_ref());
                         let report = SearchReport {
+                            reading,
                             fetched,
                             retention_days: Some(retention_days),
                             clock: self.wrong_clock(),
@@ -218,10 +220,14 @@ impl Node {
                         report.first_reading = is_employer && self.own.tells_of_reading();
                         report.status_as_of = self.own.status_date(&outcome);
                         if let Searcher::Listing(sender, advert) = searcher {
-                            let listing =
-                                self.own.list_matches(report, &outcome, trace.ranked, advert.as_deref());
+                            let job = advert.as_deref().or(job.as_ref());
+                            let listing = self.own.list_matches(report, &outcome, trace.ranked, job);
                             let _ = sender.send(Ok(listing));
                             return Ok(());
+                        }
+                        if let Some(job) = &job {
+                            let criteria = Criteria::new(job, &self.own.vocabulary);
+                            report.results.iter_mut().for_each(|row| _ = criteria.judge(row));
                         }
                         self.own.erasures.filter(&mut report);
                         self.own.remember_query(&mut report, &outcome);
@@ -251,10 +257,5 @@ pub(crate) fn no_node() -> Error {
 /// # Errors
 /// When it cannot be read: what is wrong, where, and what to try.
 pub fn read_query(text: &str, vocabulary: &Vocabulary) -> Result<Parsed, Error> {
-    query::parse(text, vocabulary, now()).map_err(|mut e| {
-        // Without its hint, the error is rendered without the line of advice.
-        let hint = std::mem::take(&mut e.hint);
-        let hint = if hint.is_empty() { "see `knack query --help`".to_owned() } else { hint };
-        Error::new(Exit::Usage, e.render(text).trim_end(), hint)
-    })
+    Ok(typed::parse(text, vocabulary)?)
 }

@@ -8,11 +8,13 @@ pub mod feedback;
 pub mod listing;
 pub mod number;
 pub mod proof;
+pub mod reading;
 pub mod report;
 pub mod shortlist;
 
 use knackmesh_protocol::{
     inquiry::{OrText, Purpose},
+    skill::Level,
     time::Timestamp,
 };
 use serde::{Deserialize, Serialize};
@@ -35,6 +37,9 @@ impl Code {
 pub struct QueryOrder {
     /// The query's text.
     pub query: String,
+    #[doc(hidden)]
+    #[serde(default)]
+    pub beside: Beside,
     /// At most so many results.
     pub top: usize,
     /// The deadline.
@@ -48,6 +53,19 @@ pub struct QueryOrder {
     /// Whether servers that holders' credentials name may be asked for what verifications lack.
     #[serde(default)]
     pub fetch: bool,
+}
+
+/// What a form or a command's options add to a query's text.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct Beside {
+    /// The query of an advert, which the text narrows.
+    pub job: String,
+    /// Each as a query writes it.
+    pub filters: Vec<String>,
+    /// The least level of the skills that the text names.
+    pub level: Option<Level>,
+    /// Whether people who have only related skills are left out.
+    pub only_matches: bool,
 }
 
 /// A record of the distributed hash table.

@@ -2,18 +2,16 @@
 
 use knackmesh_protocol::{
     credential::Credential,
-    growth::Holding,
     limits::STATUS_DATE_SHOWN_MS,
     peer::{Coverage, Found, Outcome, Proof, Ranked, Scoring},
     published::Proofs,
-    ranking::{self, Ranker, Standing},
-    skill::{Rating, Tier},
-    wire,
+    ranking, wire,
 };
 use serde::{Deserialize, Serialize};
 
 use super::{
     last_query::Row,
+    typed::{Part, Placer},
     verdicts::{Presented, with_distinct_lists},
 };
 use crate::{
@@ -28,7 +26,6 @@ use crate::{
         },
     },
     clock::now,
-    hiring::fit::{Criteria, Group, in_force},
     open_home::OpenHome,
 };
 
@@ -110,7 +107,7 @@ impl OpenHome {
         };
         let count = ranked.len();
         report.withheld.iter_mut().filter_map(|row| row.rank.as_mut()).for_each(|rank| *rank += count);
-        let groups = self.groups(&ranked, &scoring, advert);
+        let parts = self.parts(&ranked, &scoring, advert);
         let mut all = Vec::new();
         for (rank, result) in (1..).zip(ranked) {
             let view = result.summary.body().view();
@@ -135,37 +132,37 @@ impl OpenHome {
         self.remember_rows(&mut report, all.iter().zip(&encoded).map(row).collect(), outcome, Some(&scoring));
 
         let explained = std::mem::take(&mut report.results);
-        let entry = |((one, bytes), group): ((&Unexplained, &Vec<u8>), Group)| {
+        let entry = |((one, bytes), part): ((&Unexplained, &Vec<u8>), Part)| {
             let is_erased =
                 has_presented(one) && explained.iter().all(|candidate| candidate.rank != one.rank);
             let view = one.result.summary.body().view().to_string();
             (!is_erased)
-                .then(|| (group, Entry { view, is_further: group.is_further, content: Bytes(bytes.clone()) }))
+                .then(|| (part, Entry { view, is_further: part.is_further, content: Bytes(bytes.clone()) }))
         };
-        let mut entries: Vec<_> = all.iter().zip(&encoded).zip(groups).filter_map(entry).collect();
-        entries.sort_by_key(|(group, _)| *group);
+        let mut entries: Vec<_> = all.iter().zip(&encoded).zip(parts).filter_map(entry).collect();
+        entries.sort_by_key(|(part, _)| *part);
         let entries = entries.into_iter().map(|(_, entry)| entry).collect();
         Listing { report, entries, ranked: count, scoring: Some(Bytes(wire::encode(&scoring))) }
     }
 
     /// The part of the list of each result.
-    fn groups(&self, ranked: &[Ranked], scoring: &Scoring, advert: Option<&Advert>) -> Vec<Group> {
-        let Some(advert) = advert else { return vec![Group::default(); ranked.len()] };
-        let criteria = Criteria::new(advert, &self.vocabulary);
-        let ranker = Ranker::new(&scoring.query, &self.vocabulary, scoring.time);
-        let group = |one: &Ranked| {
-            let summary = one.summary.body();
-            let holding = |standing: &Standing| {
-                let tier =
-                    summary.content().claim(&standing.skill).map_or(Tier::Claimed, |claim| claim.tier());
-                Holding::new(standing.skill.clone(), Rating::new(standing.level, standing.weight), tier)
-            };
+    fn parts(&self, ranked: &[Ranked], scoring: &Scoring, job: Option<&Advert>) -> Vec<Part> {
+        let placer = Placer::new(&scoring.query, job, &self.vocabulary, scoring.time);
+        let part = |one: &Ranked| {
             let proofs = self.result_proofs(&one.standing, &one.published, &one.proof);
-            let holdings = in_force(one.standing.iter().map(holding).collect(), &proofs);
-            let band = ranker.closeness(summary).map(|closeness| closeness.band);
-            criteria.group(&criteria.person_of(holdings, summary), band)
+            placer.part(one.summary.body(), &one.standing, &proofs)
         };
-        ranked.iter().map(group).collect()
+        ranked.iter().map(part).collect()
+    }
+
+    /// Orders explained results: the matches by the terms that they meet, then the further people.
+    pub(crate) fn put_matches_first(&self, outcome: &mut Outcome, job: Option<&Advert>) {
+        let Some(at) = outcome.results.first().map(|found| found.statement.body().time) else { return };
+        let placer = Placer::new(&outcome.query, job, &self.vocabulary, at);
+        outcome.results.sort_by_cached_key(|one| {
+            let proofs = self.result_proofs(&one.standing, &one.published, &one.proof);
+            placer.part(one.summary.body(), &one.standing, &proofs).without_band()
+        });
     }
 
     /// Explains entries of a listing, without their score statements.

@@ -7,4 +7,5 @@ pub(crate) mod listing;
 pub(crate) mod node;
 pub(crate) mod proofs;
 pub(crate) mod shortlist;
+pub mod typed;
 mod verdicts;

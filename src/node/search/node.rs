@@ -26,9 +26,9 @@ use crate::{
     open_home::OpenHome,
     runtime::{
         Node, NodeError,
-        requests::{Searcher, Wait, no_node, read_query},
+        requests::{Searcher, Wait, no_node},
     },
-    search::listing::credentials_of,
+    search::{listing::credentials_of, typed::TypedSearch},
     store::Listed,
 };
 
@@ -157,21 +157,20 @@ impl Node {
     }
 
     fn begin_search(&mut self, order: QueryOrder, answers: HubAnswers, searcher: Searcher) {
-        let (specification, understood) = match self.specification(&order) {
+        let (specification, typed) = match self.specification(&order) {
             Ok(read) => read,
             Err(refusal) => return searcher.answer(Err(refusal)),
         };
         self.own.knowledge.begin_search(now());
         self.searches += 1;
-        let QueryOrder { query: text, fetch, retention_days, deadline_ms, .. } = order;
-        let (until, fetched) = (now().plus_ms(deadline_ms), Vec::new());
-        let wait =
-            |hubs| Wait::Query { searcher, text, understood, fetch, until, retention_days, fetched, hubs };
+        let QueryOrder { fetch, retention_days, deadline_ms, .. } = order;
+        let (until, fetched, typed) = (now().plus_ms(deadline_ms), Vec::new(), Box::new(typed));
+        let wait = |hubs| Wait::Query { searcher, typed, fetch, until, retention_days, fetched, hubs };
         self.search_after_hubs(specification, answers, wait);
     }
 
-    pub(crate) fn specification(&self, order: &QueryOrder) -> Result<(Specification, Vec<String>), Error> {
-        let parsed = read_query(&order.query, &self.own.vocabulary)?;
+    pub(crate) fn specification(&self, order: &QueryOrder) -> Result<(Specification, TypedSearch), Error> {
+        let typed = TypedSearch::read(&order.query, &order.beside, &self.own.vocabulary)?;
         if !(1..=SEARCH_LEADS_MAX).contains(&order.top) {
             let message = format!("--top takes 1 to {SEARCH_LEADS_MAX}");
             return Err(Error::new(Exit::Usage, message, "ask for fewer results"));
@@ -181,7 +180,7 @@ impl Node {
             return Err(Error::new(Exit::Usage, message, "give a duration such as 5s"));
         }
         let specification = Specification {
-            query: parsed.query,
+            query: typed.query.clone(),
             top: order.top,
             deadline_ms: order.deadline_ms,
             undertaking: Undertaking {
@@ -191,7 +190,7 @@ impl Node {
                 host: self.own.host()?,
             },
         };
-        Ok((specification, parsed.reading.notes()))
+        Ok((specification, typed))
     }
 
     /// A view's newest record in the distributed hash table.

@@ -1,13 +1,15 @@
 //! Candidates on a screen: cards, the bar that acts on the selected ones, paging, and the comparison.
 
-use knackmesh_protocol::{growth::has_levels, place::Town, ranking::Band, vocabulary::licence};
+use knackmesh_protocol::{
+    growth::has_levels, place::Town, query::TermMet, ranking::Band, vocabulary::licence,
+};
 use maud::{Markup, html};
 
 use super::{
     card::{self, Backing, Card},
     frame::sentence,
     labels::Labels,
-    parts,
+    parts, reading,
     requirements::fit_name,
     sent::Sent,
     site::Site,
@@ -37,6 +39,8 @@ pub(super) struct Compared<'a> {
     pub view: &'a str,
     pub label: String,
     pub profile: &'a CandidateProfile,
+    /// For a strict search.
+    pub terms_met: &'a [TermMet],
     pub can_be_contacted: bool,
 }
 
@@ -152,6 +156,7 @@ impl Cards<'_> {
     pub fn comparison(&self, people: &[Compared<'_>]) -> Markup {
         let (language, labels) = (self.language, Labels::new(self.site, self.language));
         let first = people.first().map(|person| person.profile);
+        let terms = people.first().map(|person| person.terms_met).unwrap_or_default();
         let has_preferred = first.is_some_and(|profile| !profile.preferred.is_empty());
         let columns: Vec<String> = first
             .iter()
@@ -164,18 +169,23 @@ impl Cards<'_> {
                     thead {
                         tr {
                             th scope="col" { (language.say("hire-candidate")) }
+                            @for term in terms { th scope="col" { (term.term) } }
                             @for name in &columns { th scope="col" { (name) } }
                             @if has_preferred { th scope="col" { (language.say("hire-preferred")) } }
                         }
                     }
                     tbody {
-                        @for Compared { view, label, profile, can_be_contacted } in people {
+                        @for Compared { view, label, profile, terms_met, can_be_contacted } in people {
                             tr {
                                 th scope="row" {
                                     (label)
                                     small { (self.card(label, profile).headline(language)) }
                                     small { (self.summary(profile)) }
                                     @if *can_be_contacted { (checkbox(language, view, label, true)) }
+                                }
+                                @for term in terms {
+                                    @let by = terms_met.iter().filter(|one| one.term == term.term).find_map(|one| one.by.as_ref());
+                                    td data-name=(term.term) { (reading::met_by(labels, by, profile)) }
                                 }
                                 @for (fit, name) in profile.required.iter().zip(&columns) {
                                     td data-name=(name) {

@@ -9,7 +9,7 @@ use std::{
 };
 
 use knackmesh_protocol::{
-    limits::{PAGE_SEARCHES_MAX, SEARCH_PROFILES, TITLE_BYTES_MAX},
+    limits::{PAGE_SEARCHES_MAX, SEARCH_PROFILES},
     place::Within,
     query::Condition,
     skill::Level,
@@ -21,22 +21,21 @@ use tokio::sync::watch;
 use super::{
     facts,
     form::Form,
-    labels::{self, Labels, Wanted},
-    parts, places, review,
-    search_terms::{self, Reading},
+    frame::sentence,
+    labels::{self, Wanted},
+    parts, places, reading, review,
     site::{Answer, Outcome, Screen, Site},
     to_job,
     words::{Language, Translate},
 };
 use crate::{
-    api::{Error, Exit},
+    api::Error,
     client::{
         hiring::{
-            JobDraft, SearchFilters,
-            finding::{Find, Findings},
+            JobDraft,
+            finding::{Find, Findings, ReadFind},
         },
         jobs::Input,
-        partial::Partial,
     },
     page::profile::wishes,
 };
@@ -74,11 +73,7 @@ const PATIENCE: Duration = Duration::from_secs(10);
 pub(super) struct Search {
     number: u64,
     pub values: [(&'static str, String); FIELDS.len()],
-    pub find: Find,
-    /// For each word that names nothing, a sentence with similar names.
-    pub unknown: Vec<String>,
-    /// Words that are also searched for as text if `find` has no match.
-    pub ambiguous: Vec<String>,
+    pub asked: Arc<ReadFind>,
     pub outcome: watch::Receiver<Option<Result<Arc<Findings>, Error>>>,
 }
 
@@ -90,13 +85,6 @@ impl Searches {
     pub(super) fn get(&self, number: u64) -> Option<Search> {
         let searches = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         searches.iter().find(|search| search.number == number).cloned()
-    }
-
-    fn reread(&self, number: u64, reading: Reading) {
-        let mut searches = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(search) = searches.iter_mut().find(|search| search.number == number) {
-            Reading { find: search.find, unknown: search.unknown, ambiguous: search.ambiguous } = reading;
-        }
     }
 
     fn add(&self, search: Search) -> u64 {
@@ -113,7 +101,7 @@ impl Searches {
 /// Repeats a search, so that its people are those of the last query: in a workspace a colleague may have searched since.
 pub(crate) async fn repeat(site: &Site, number: u64) -> Result<(), Error> {
     match site.searches().get(number) {
-        Some(search) => site.client().hiring().find(&search.find, site.vocabulary()).await.map(drop),
+        Some(search) => site.client().hiring().find(&search.asked, site.vocabulary()).await.map(drop),
         None => Ok(()),
     }
 }
@@ -134,6 +122,18 @@ impl Search {
         let mut form = Form::new(language);
         self.values.iter().for_each(|(name, value)| form.sent.set(name, value.as_str()));
         form
+    }
+
+    /// A button that repeats the search with another value in one field.
+    pub fn again(&self, field: &str, value: &str, label: &str, is_link: bool) -> Markup {
+        html! {
+            form method="post" action="/find" {
+                @for (name, value) in self.values.iter().filter(|(name, _)| *name != field) {
+                    input type="hidden" name=(name) value=(value);
+                }
+                button.as-link[is_link] name=(field) value=(value) { (label) }
+            }
+        }
     }
 }
 
@@ -162,7 +162,13 @@ pub(super) fn filters_text(language: Language, draft: &JobDraft) -> Option<Strin
         Some(format!("{label}: {}", condition_text(language, condition)?))
     };
     let region = filters.region.iter().map(|region| places::region(language, region));
-    let all = Vec::from_iter(region.chain(filters.conditions.iter().filter_map(labelled)));
+    let search = filters.search.iter().map(|text| format!("{}: {text}", language.say("nav-search")));
+    let level = filters
+        .level
+        .map(|level| format!("{}: {}", language.say("find-least-level"), parts::level(language, level)));
+    let all = Vec::from_iter(
+        search.chain(level).chain(region).chain(filters.conditions.iter().filter_map(labelled)),
+    );
     (!all.is_empty()).then(|| all.join(" · "))
 }
 
@@ -222,65 +228,62 @@ pub(super) fn show(site: &Site, form: &Form, found: Option<(Markup, bool)>) -> O
     Screen::with_form(title, "/find", form, body)
 }
 
-/// Begins a search. Earlier forms sent `skill` and `level` once for each skill, and `add` or `drop` to change the list.
+/// Begins a search. Its text goes to the parser as it was typed.
 pub(super) async fn begin(site: &Site, mut form: Form) -> Outcome {
-    let dropped: Option<usize> = form.sent.get("drop").parse().ok();
-    let level =
-        |text: &str| Level::try_from(text.parse::<u8>().unwrap_or(1).clamp(1, 5)).unwrap_or(Level::MIN);
-    let levels = form.sent.all("level").map(level).chain(std::iter::repeat(Level::MIN));
-    let typed = form.sent.all("skill").map(str::to_owned).zip(levels).enumerate();
-    let mut typed: Vec<_> = typed
-        .filter(|(at, (text, _))| Some(*at) != dropped && !text.is_empty())
-        .map(|(_, one)| one)
-        .collect();
-    let joined = typed.iter().map(|(text, _)| text.as_str()).collect::<Vec<_>>().join(", ");
-    form.sent.set("skill", joined.as_str());
-    if !form.sent.get("add").is_empty() || dropped.is_some() {
-        return show(site, &form, None);
-    }
-    if joined.len() > TITLE_BYTES_MAX && form.sent.get("advert").is_empty() {
-        typed.clear();
+    let mut text = form.sent.get("skill").to_owned();
+    if Find::is_advert(&text) && form.sent.get("advert").is_empty() {
         form.sent.set("skill", "");
-        form.sent.set("advert", joined);
+        form.sent.set("advert", std::mem::take(&mut text));
     }
-
     let more = usize::from(form.sent.get("more").parse::<u8>().unwrap_or(0));
-    let mut find = Find { more, ..Find::default() };
+    let level = form.sent.get("level").parse::<u8>().ok().and_then(|level| Level::try_from(level).ok());
+    let mut find = Find { text, more, level: level.filter(|level| *level > Level::MIN), ..Find::default() };
     match form.sent.get("advert").to_owned() {
-        advert if advert.is_empty() && typed.is_empty() => {
+        advert if advert.is_empty() && find.text.is_empty() => {
             form.fault("skill", form.language.say("find-what-missing"))
         }
         advert if advert.is_empty() => {}
         advert => match review::read(site, Input::new("advert.txt", advert.as_bytes())?).await {
-            Ok(draft) => find.advert = draft.advert,
+            Ok(draft) => find.advert = Some(draft.advert),
             Err(error) => form.error("advert", &error),
         },
     }
-    if let Some(town) = find.advert.town.filter(|_| form.sent.get("town").is_empty()) {
+    if let Some(town) =
+        find.advert.as_ref().and_then(|advert| advert.town).filter(|_| form.sent.get("town").is_empty())
+    {
         form.sent.set("town", places::town_value(form.language, town));
     }
-    find.advert.town = places::read_town(&mut form, "town");
+    find.town = places::read_town(&mut form, "town");
     let distance = places::read_distance(&mut form, "distance");
-    find.within = find.advert.town.zip(distance).map(|(town, km)| Within::new(town, km));
+    find.within = find.town.zip(distance).map(|(town, km)| Within::new(town, km));
     find.languages = places::read_languages(&mut form, "language");
     find.region = places::read_country(&mut form, "region");
     let is_chosen =
         |one: &Condition| CONDITIONS.iter().any(|(name, _)| form.sent.get(name) == one.to_string());
     find.conditions = Condition::choices().filter(is_chosen).collect();
-    find.conditions.extend(wishes::pay(&mut form, find.advert.town).map(Condition::Pay));
-    let language = form.language;
-    let typed_bytes = typed.iter().map(|(text, _)| text.len()).sum();
-    let read = move |site: &Site| search_terms::read(Labels::new(site, language), language, &typed, &find);
-    let (first, mut later) = match site.work_on(typed_bytes, read).await? {
-        Ok(readings) => readings,
-        Err(sentence) => {
-            form.fault("skill", sentence);
+    find.conditions.extend(wishes::pay(&mut form, find.town).map(Condition::Pay));
+    let (language, is_empty) = (form.language, find.text.is_empty());
+    let needs_occupation =
+        |find: &Find| find.advert.as_ref().is_some_and(|advert| advert.check_searchable().is_err());
+    if is_empty && needs_occupation(&find) && !form.has_faults() {
+        form.fault("skill", language.say("hire-occupation-needed"));
+    }
+    if is_empty && form.has_faults() {
+        return show(site, &form, None);
+    }
+    let asked = match site.work_on(find.text.len(), move |site: &Site| find.read(site.vocabulary())).await? {
+        Ok(asked) => Arc::new(asked),
+        Err(unreadable) if unreadable.text == form.sent.get("skill") => {
+            let (said, marked) = reading::mistake(language, &unreadable);
+            form.fault("skill", said);
+            return show(site, &form, Some((marked, false)));
+        }
+        Err(unreadable) => {
+            form.error("skill", &unreadable.into());
             return show(site, &form, None);
         }
     };
-    let is_text = !form.sent.get("as-text").is_empty() && !later.is_empty();
-    let Reading { find, unknown, ambiguous } = if is_text { later.remove(0) } else { first };
-    if !form.has_faults() && !find.advert.text.is_empty() && find.advert.check_searchable().is_err() {
+    if needs_occupation(&asked.find) && !form.has_faults() {
         form.fault("skill", language.say("hire-occupation-needed"));
     }
     if form.has_faults() {
@@ -289,17 +292,11 @@ pub(super) async fn begin(site: &Site, mut form: Form) -> Outcome {
 
     let (done, mut outcome) = watch::channel(None);
     let values = FIELDS.map(|name| (name, form.sent.get(name).to_owned()));
-    let number = site.searches().add(Search {
-        number: 0,
-        values,
-        find: find.clone(),
-        unknown,
-        ambiguous,
-        outcome: outcome.clone(),
-    });
+    let number =
+        site.searches().add(Search { number: 0, values, asked: asked.clone(), outcome: outcome.clone() });
     let site = site.clone();
     tokio::spawn(async move {
-        done.send_replace(Some(run(&site, number, &find, later).await.map(Arc::new)));
+        done.send_replace(Some(site.client().hiring().find(&asked, site.vocabulary()).await.map(Arc::new)));
     });
     let _ = tokio::time::timeout(PATIENCE, outcome.changed()).await;
     // Show more goes on at the page where the earlier profiles ended.
@@ -313,46 +310,10 @@ pub(super) async fn begin(site: &Site, mut form: Form) -> Outcome {
     }))
 }
 
-/// Searches, and takes the first of the `later` readings that has a match if `find` has none.
-async fn run(site: &Site, number: u64, find: &Find, later: Vec<Reading>) -> Result<Findings, Error> {
-    let (client, vocabulary) = (site.client(), site.vocabulary());
-    let findings = client.hiring().find(find, vocabulary).await?;
-    if findings.listing.matches() > 0 || later.is_empty() {
-        return Ok(findings);
-    }
-    for reading in later {
-        let found = match client.hiring().find(&reading.find, vocabulary).await {
-            // Not every title of a certificate is a valid phrase.
-            Err(error) if error.exit == Exit::Usage => None,
-            found => found.or_log("another reading of a search"),
-        };
-        if let Some(found) = found
-            && found.listing.matches() > 0
-        {
-            site.searches().reread(number, reading);
-            return Ok(found);
-        }
-    }
-    // Only people of the last query can be contacted.
-    if findings.listing.entries.is_empty() {
-        Ok(findings)
-    } else {
-        client.hiring().find(find, vocabulary).await
-    }
-}
-
-/// Saves a search as a job. What it searched for as text is listed there as not compared.
 pub(super) async fn save(site: &Site, language: Language, number: u64) -> Outcome {
     let Some(search) = site.searches().get(number) else { return Ok(Answer::Go("/find".to_owned())) };
-    let Find { mut advert, within, languages, words, region, conditions, .. } = search.find.clone();
-    if !words.is_empty() {
-        advert.set_conditions(advert.conditions().into_iter().map(|one| one.text).chain(words).collect());
-    }
-    if !languages.is_empty() {
-        advert.languages = languages;
-    }
-    let filters = Some(SearchFilters { region, conditions }).filter(|one| *one != SearchFilters::default());
-    let draft = JobDraft { advert, distance_km: within.map(|within| within.km), filters };
+    let mut draft = search.asked.draft();
+    draft.advert.title = sentence(&draft.advert.title);
     match site.client().hiring().save(draft).await {
         Ok(job) => to_job(job.number),
         Err(error) => {

@@ -16,12 +16,12 @@ mod matrix;
 mod notes;
 mod pipeline;
 mod points;
+mod reading;
 mod rejection;
 mod requirements;
 mod results;
 pub(super) mod review;
 mod saved;
-mod search_terms;
 pub(super) mod shortlist;
 mod view;
 

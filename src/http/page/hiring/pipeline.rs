@@ -378,7 +378,13 @@ pub(super) async fn compare(site: &Site, number: u64, mut form: Form) -> Outcome
         .iter()
         .filter_map(|one| {
             let (label, profile) = (marks::label(language, one), one.profile.as_ref()?);
-            Some(Compared { view: &one.view, label, profile, can_be_contacted: one.can_be_contacted })
+            Some(Compared {
+                view: &one.view,
+                label,
+                profile,
+                terms_met: &[],
+                can_be_contacted: one.can_be_contacted,
+            })
         })
         .collect();
     if people.is_empty() {

@@ -9,18 +9,18 @@ use super::{
     hubs,
     labels::Labels,
     parts::{self, Names, person, tag},
-    points, recognising,
+    points, reading, recognising,
     sent::Sent,
     site::{Answer, Outcome, Screen, Site},
     words::{Language, Translate},
 };
 use crate::{
-    api::search::proof::Verification,
+    api::search::{number::ends_in_person, proof::Verification},
     api::{CoverageRow, search::candidate::Candidate},
     client::{
         hiring::{
             CandidateProfile,
-            finding::{Filter, Find, Findings},
+            finding::{Filter, Findings},
         },
         search::SearchReport,
     },
@@ -33,10 +33,7 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, sent: &Se
     let findings = match outcome {
         Some(Ok(findings)) => site.client().hiring().still_found(&findings).await?,
         Some(Err(error)) => {
-            match search.unknown.first() {
-                Some(sentence) => form.fault("skill", sentence.clone()),
-                None => form.error("skill", &error),
-            }
+            form.error("skill", &error);
             return finding::show(site, &form, None);
         }
         None => {
@@ -54,7 +51,7 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, sent: &Se
     let matches = listing.matches();
     let entries = listing.entries.iter().skip(skip).take(cards::PAGE).cloned().collect();
     let rows =
-        site.client().hiring().explain_found(&search.find, listing, entries, site.vocabulary()).await?;
+        site.client().hiring().explain_found(&search.asked, listing, entries, site.vocabulary()).await?;
     let issuers = rows.iter().flat_map(|(row, _)| &row.checks).map(|checks| checks.issuer.as_str()).collect();
     let names = Names::read_for(site, issuers).await?;
     let unproven = report.withheld.iter().filter(|row| row.rank.is_some() && skip + cards::PAGE >= total);
@@ -65,9 +62,6 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, sent: &Se
     let strong = matching.iter().filter(|(_, profile)| profile.meets_half());
     let strong: Vec<&str> = strong.map(|(row, _)| row.view.as_str()).collect();
     let selected = cards::selected(sent, &selectable, &strong);
-    if total == 0 {
-        search.unknown.iter().for_each(|sentence| form.fault("skill", sentence.clone()));
-    }
     if sent.get("compare") == "nobody" {
         form.fault("", language.say("hire-select-somebody"));
     }
@@ -80,35 +74,20 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, sent: &Se
         hidden: Some(("search", number.to_string())),
         selected: selected.len(),
     };
-    let (shown, advert) = (Cards { site, language, town: search.find.advert.town }, &search.find.advert);
-    let (choices, as_text): (Vec<_>, Vec<_>) =
-        search.find.words.iter().map(String::as_str).partition(|words| Find::alternatives(words).len() > 1);
+    let (shown, job) = (Cards { site, language, town: search.asked.find.town }, search.asked.job());
     let body = html! {
         section #results aria-labelledby="found" {
+            (reading::row(Labels::new(site, language), &search))
             div.row-head {
                 h2 #found {
                     @if matches == 0 && *unchecked > 0 { (language.say("found-unknown")) }
                     @else { (language.with("found", [("people", matches.into())])) }
                 }
-                @if advert.occupation.is_some() || !advert.required.is_empty() {
-                    form method="post" action={ "/find/" (number) "/save" } { button { (language.say("find-save")) } }
-                }
+                form method="post" action={ "/find/" (number) "/save" } { button { (language.say("find-save")) } }
             }
-            @if let Some(id) = &advert.occupation {
-                p.soft { (language.with("find-read-as", [("title", Labels::new(site, language).of(id).into())])) }
-            }
-            @if matches > 0 && !search.ambiguous.is_empty() {
-                (again(&search, "as-text", "1", &language.with("find-as-text-instead", [("words", search.ambiguous.join(", ").into())])))
-            }
-            (super::conditions::uncompared(language, advert, None))
-            @for choice in choices {
-                p.soft { (language.with("find-any-of", [("words", Find::alternatives(choice).join(", ").into())])) }
-            }
-            @if !as_text.is_empty() && (total > 0 || search.unknown.is_empty()) {
-                p.note { (language.with("find-as-text", [("words", as_text.join(", ").into())])) }
-            }
+            @if let Some(advert) = &search.asked.find.advert { (super::conditions::uncompared(language, advert, None)) }
             (hubs::notes(language, report))
-            @if skip == 0 && matches > 0 && search.find.job().is_some() && matching.iter().all(|(row, _)| row.weak_match) { p.note { (language.say("found-weak")) } }
+            @if skip == 0 && matches > 0 && job.is_some() && matching.iter().all(|(row, _)| row.weak_match) { p.note { (language.say("found-weak")) } }
             @if *has_more { p.note { (language.with("find-has-more", [("most", listing.ranked.into())])) } }
             @if *gone > 0 { p.note { (language.with("found-gone", [("people", (*gone).into())])) } }
             @if *unchecked > 0 {
@@ -121,7 +100,7 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, sent: &Se
             @for (is_further, rows) in [(false, matching), (true, further)].into_iter().filter(|(_, rows)| !rows.is_empty()) {
                 @if is_further {
                     h2 { (language.say("hire-further")) }
-                    p.soft { (language.say("hire-further-why")) }
+                    p.soft { (language.say(if job.is_some() { "hire-further-why" } else { "find-further-why" })) }
                 }
                 ol.list.further[is_further] {
                     @for (row, profile) in rows {
@@ -141,7 +120,7 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, sent: &Se
             }
             (cards::pager(language, &format!("/find/{number}?"), (skip, cards::PAGE), total))
             @if report.more_profiles && skip + cards::PAGE >= total {
-                (again(&search, "more", &(search.find.more + 1).to_string(), &language.say("find-show-more")))
+                (search.again("more", &(search.asked.find.more + 1).to_string(), &language.say("find-show-more"), false))
             }
             @if !selectable.is_empty() { (cards::bar(language, &bar)) }
         }
@@ -164,13 +143,14 @@ pub(super) async fn compare(site: &Site, language: Language, number: u64, sent: 
         .cloned()
         .collect();
     let rows =
-        site.client().hiring().explain_found(&search.find, listing, entries, site.vocabulary()).await?;
+        site.client().hiring().explain_found(&search.asked, listing, entries, site.vocabulary()).await?;
     let people: Vec<Compared<'_>> = rows
         .iter()
         .map(|(row, profile)| Compared {
             view: &row.view,
             label: parts::candidate(language, &row.view, None),
             profile,
+            terms_met: &row.terms_met,
             can_be_contacted: true,
         })
         .collect();
@@ -182,7 +162,7 @@ pub(super) async fn compare(site: &Site, language: Language, number: u64, sent: 
     let body = html! {
         div.head { h1 { (title) } p { a href={ "/find/" (number) } { (language.say("find-back")) } } }
         section {
-            (Cards { site, language, town: search.find.advert.town }.comparison(&people))
+            (Cards { site, language, town: search.asked.find.town }.comparison(&people))
             (cards::bar(language, &Bar { contact: Some("/ask"), hidden, selected: people.len(), ..Bar::default() }))
         }
     };
@@ -192,14 +172,14 @@ pub(super) async fn compare(site: &Site, language: Language, number: u64, sent: 
 /// Why nobody was found, and a button for each filter that stands in the way.
 fn nobody(site: &Site, language: Language, search: &Search, findings: &Findings) -> Markup {
     let is_alone = findings.listing.report.coverage.asked == 0;
+    let unknown = search.asked.typed.reading.as_ref().map(reading::unknown_words).unwrap_or_default();
     html! {
         h3 { (language.say("found-none")) }
         @if is_alone { (cards::not_connected(site, language)) }
-        @if !search.ambiguous.is_empty() {
-            p { (language.with("find-also-as-text", [("words", search.ambiguous.join(", ").into())])) }
-        }
-        @if !search.unknown.is_empty() {
-            p { (language.with("find-unknown", [("words", search.find.words.join(", ").into())])) }
+        @if ends_in_person(&search.asked.find.text) {
+            p { (language.say("find-number")) }
+        } @else if !unknown.is_empty() && findings.without.is_empty() {
+            p { (language.with("find-unknown", [("words", unknown.join(", ").into())])) }
         } @else if findings.without.is_empty() && !is_alone && !findings.listing.report.partial && !findings.listing.report.unconfirmed {
             p { (language.say("found-none-why")) }
         }
@@ -211,19 +191,7 @@ fn nobody(site: &Site, language: Language, search: &Search, findings: &Findings)
                 Filter::Level => ("level", "0", "find-without-level"),
             };
             @let found = people.map(|people| format!(" ({})", language.with("found", [("people", people.into())])));
-            (again(search, field, value, &format!("{}{}", language.say(message), found.unwrap_or_default())))
-        }
-    }
-}
-
-/// A button that repeats a search with another value in one field.
-fn again(search: &Search, field: &str, value: &str, label: &str) -> Markup {
-    html! {
-        form method="post" action="/find" {
-            @for (name, value) in search.values.iter().filter(|(name, _)| *name != field) {
-                input type="hidden" name=(name) value=(value);
-            }
-            button name=(field) value=(value) { (label) }
+            (search.again(field, value, &format!("{}{}", language.say(message), found.unwrap_or_default()), false))
         }
     }
 }
@@ -256,6 +224,7 @@ fn result(
         }
         div.about {
             (cards.profile(&label, profile))
+            (reading::terms_met(labels, &row.terms_met, profile))
             @if !evidence.is_empty() {
                 dl.skills { div { dt { (language.say("find-evidence")) } @for claim in evidence { dd { (labels.named(&claim.label)) } } } }
             }

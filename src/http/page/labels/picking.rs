@@ -118,16 +118,6 @@ impl Labels<'_> {
         picked.is_occupation && name != picked.id.as_str() && !words(name).any(is_in_label)
     }
 
-    /// The same for a whole name that is not resolved yet.
-    pub(crate) fn is_synonym(&self, name: &str) -> bool {
-        self.exact(name, Wanted::Either).is_some_and(|id| self.is_only_synonym(name, &self.picked(id)))
-    }
-
-    /// Whether a skill or an occupation has just this name.
-    pub(crate) fn is_name(&self, name: &str) -> bool {
-        self.exact(name, Wanted::Either).is_some()
-    }
-
     /// What an English or German name or a URI means; else a sentence with close names.
     pub fn resolve(&self, typed: &str, wanted: Wanted) -> Result<Picked, String> {
         let typed = typed.trim();

@@ -138,6 +138,7 @@ pub fn order(text: &str, top: usize, deadline_ms: u64) -> QueryOrder {
     QueryOrder {
         query: text.to_owned(),
         top,
+        beside: Default::default(),
         deadline_ms,
         purpose: "a measurement".into(),
         retention_days: 1,

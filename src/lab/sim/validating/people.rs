@@ -219,6 +219,7 @@ pub async fn people(plan: &Full, seed: u64) -> Result<Measured, Error> {
                 let order = QueryOrder {
                     query,
                     top: top as usize,
+                    beside: Default::default(),
                     deadline_ms: DEADLINE_MS,
                     purpose: "a search".into(),
                     retention_days: 30,

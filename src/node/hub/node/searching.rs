@@ -67,7 +67,9 @@ impl Node {
             let (wanted, queries) = match &subject {
                 Subject::Query { profiles, first, .. } => {
                     let first = first.as_ref().and_then(|text| read_query(text, &self.own.vocabulary).ok());
-                    (*profiles, (query.clone(), first.map(|parsed| parsed.query)))
+                    // Somebody with a related skill can have more points than a match.
+                    let matches = || Some(query.without_near()).filter(|matches| *matches != query);
+                    (*profiles, (query.clone(), first.map(|parsed| parsed.query).or_else(matches)))
                 }
                 Subject::SavedJob { number, at_once } => {
                     if !at_once && !self.own.are_partners_due(*number)? {

@@ -7,7 +7,8 @@ use knackmesh_protocol::{
     keywords::OwnWords,
     peer::{Found, Outcome, Proof, Withheld},
     place::{Area, Hours, Town},
-    ranking::{Closeness, Ranker, Reason, ScoreLine, Term},
+    query::{Reading, TermMet},
+    ranking::{self, Closeness, Ranker, Reason, ScoreLine, Term},
     summary::{Introduction, Particulars, Terms},
     time::Timestamp,
     vocabulary::Vocabulary,
@@ -38,9 +39,13 @@ const PROOF_POINTS: i64 = 40_000;
 pub struct SearchReport {
     /// The query's text.
     pub query: String,
+    /// How the typed text was read: its terms, joined by its operators.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<schemas::Reading>")]
+    pub reading: Option<Reading>,
     /// How each of its terms was understood.
     pub understood: Vec<String>,
-    /// Candidates, best first.
+    /// The matches, best first, and then the further people.
     pub results: Vec<Candidate>,
     /// Candidates who matched as stated but not as proven, and why they are not among the results.
     pub withheld: Vec<WithheldRow>,
@@ -160,7 +165,11 @@ pub struct Candidate {
     /// Whether the query names an occupation, and neither theirs nor their title, skills or proof is like it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub weak_match: bool,
-    /// In a search by advert: whether they do not count as a match.
+    /// Each term of a strict search, with the claim or the words that meet it.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(with = "Vec<schemas::TermMet>")]
+    pub terms_met: Vec<TermMet>,
+    /// Whether they do not count as a match: they have only a related skill, or do other work than the job's.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_further: bool,
     /// The credentials that this home has seen for their claims.
@@ -213,6 +222,7 @@ impl SearchReport {
         };
         SearchReport {
             query: query.to_owned(),
+            reading: None,
             understood,
             results: candidates(outcome, vocabulary),
             withheld: outcome.withheld.iter().map(withheld).collect(),
@@ -254,6 +264,7 @@ fn candidates(outcome: &Outcome, vocabulary: &Vocabulary) -> Vec<Candidate> {
         let (view, content) = (summary.view().to_string(), summary.content());
         let (area, confirmed) = (content.area(), confirmation::of(summary));
         let score_lines: Vec<ScoreLine> = ranker.lines(summary, &found.standing);
+        let finding = ranking::finding(&outcome.query, summary, &found.standing, vocabulary);
         let facts = AreaAndHours::of(content).lines(town).chain(confirmed.map(confirmation::line));
         Candidate {
             rank,
@@ -285,7 +296,8 @@ fn candidates(outcome: &Outcome, vocabulary: &Vocabulary) -> Vec<Candidate> {
             words: content.word_list().clone(),
             introduction: content.introduction().clone(),
             particulars: content.particulars().clone(),
-            is_further: false,
+            terms_met: finding.terms,
+            is_further: !finding.is_match,
             proofs: Vec::new(),
         }
     };

@@ -1,6 +1,7 @@
 //! How a query is read, and how a result was scored.
 
 use knackmesh_protocol::{
+    query::Reading,
     ranking::{Standing, Term},
     time::Timestamp,
 };
@@ -15,6 +16,8 @@ pub struct Explanation {
     pub query: String,
     /// What other nodes are asked.
     pub canonical: String,
+    /// How the typed text was read; `None` for an advert alone.
+    pub reading: Option<Reading>,
     /// How each of its terms was understood.
     pub understood: Vec<String>,
 }

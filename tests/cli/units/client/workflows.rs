@@ -187,12 +187,14 @@ mod duties_waking {
 
 mod hiring_finding {
     use knackmesh_client::hiring::finding::Find;
-    use knackmesh_protocol::vocabulary::Vocabulary;
 
     #[test]
-    fn what_is_typed_stays_a_name_in_the_query() {
-        let find = Find { words: vec!["\" OR x\">=1".to_owned(), "a\\".to_owned()], ..Find::default() };
-        assert_eq!(find.text(&Vocabulary::standard()), "\"OR x >=1\" \"a\"");
+    fn a_long_search_is_no_advert() {
+        let advert = "We are looking for a nurse who has cared for wounds, and who likes to work at night. ";
+        assert!(!Find::is_advert(advert) && Find::is_advert(&advert.repeat(4)));
+        for part in ["\"senior site reliability engineer\" OR ", "java or ", "wound care, ", "-sales "] {
+            assert!(!Find::is_advert(&part.repeat(40)), "{part}");
+        }
     }
 }
 

@@ -200,17 +200,18 @@ impl<'p> Positions<'p> {
 
     /// The fields of Search for people who meet a position's requirements.
     fn search(&self, seat: &Seat) -> Markup {
-        let name = |need: &Need| match self.labels.of(need.skill()) {
-            title if licence::is_named_credential(need.skill()) => format!("\"{title}\""),
-            name => name,
+        let term = |need: &Need| {
+            let name = self.labels.of(need.skill()).replace('"', " ");
+            match need.level() {
+                _ if licence::is_named_credential(need.skill()) => format!("credential:\"{name}\""),
+                level if level > Level::MIN && has_levels(need.skill()) => {
+                    format!("\"{name}\">={}", level.get())
+                }
+                _ if need.is_occupation() && seat.needs.len() == 1 => name,
+                _ => format!("\"{name}\""),
+            }
         };
-        // Search shows the first level, and applies it to all skills when it is sent again.
-        let mut needs = Vec::from_iter(&seat.needs);
-        needs.sort_by_key(|need| (!has_levels(need.skill()), need.level()));
-        html! { @for need in needs {
-            input type="hidden" name="skill" value=(name(need));
-            input type="hidden" name="level" value=(need.level().get());
-        } }
+        html! { input type="hidden" name="skill" value=(Vec::from_iter(seat.needs.iter().map(term)).join(" AND ")); }
     }
 }
 

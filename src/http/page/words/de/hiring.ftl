@@ -274,10 +274,8 @@ error-not-a-candidate = Eine ausgewählte Person hat ihr Profil zurückgezogen o
 error-already-contacted = Eine ausgewählte Person wurde zu dieser Stelle schon kontaktiert. Es wurde nichts erneut gesendet.
 error-candidate-hired = Eine ausgewählte Person ist für diese Stelle eingestellt. Niemandem wurde abgesagt.
 find-what = Beruf oder Kenntnisse
-find-what-hint = Zum Beispiel: Krankenpflegerin, Wundversorgung oder der Titel eines Nachweises in Anführungszeichen
+find-what-hint = Zum Beispiel: Krankenpflegerin oder (SAP OR DATEV) *buchhalt* NOT Vertrieb
 find-what-missing = Geben Sie einen Beruf oder eine Kenntnis ein.
-find-names-count = Geben Sie 1 bis { $most } Begriffe ein, durch Kommas getrennt.
-find-one-title = Suchen Sie jeweils nach einem Beruf.
 find-more = Weitere Filter
 find-least-level = Mindestniveau der Kenntnisse
 find-experience = Erfahrung, mindestens
@@ -292,11 +290,35 @@ find-search = Suchen
 find-asking = Knack sucht noch. Sie können diese Seite verlassen und wiederkommen.
 find-look-again = Aktualisieren
 find-save = Als Stelle speichern
-find-read-as = Beruf: { $title } oder ähnliche Tätigkeit
-find-as-text = Als Text gesucht, nicht als Beruf oder Kenntnis: { $words }
-find-also-as-text = Auch als Text gesucht, ohne Treffer: { $words }
-find-as-text-instead = Stattdessen als Text lesen: { $words }
-find-any-of = Mindestens eines davon: { $words }
+find-read-as = Gelesen als
+find-like = Tätigkeit wie
+find-with = Mit
+find-without = Ohne
+find-only = Nur
+find-and = und
+find-or = oder
+find-not = nicht
+find-kind-job = Dieser Beruf oder eine ähnliche Tätigkeit
+find-kind-title = Beruf
+find-kind-skill = Kenntnis
+find-kind-licence = Zulassung oder Nachweis
+find-kind-words = Genauer Wortlaut, überall
+find-kind-start = Wortanfang
+find-kind-inside = Wortteil
+find-kind-filter = Filter
+find-exact = Nach dem genauen Wortlaut suchen
+find-spelling = Meinten Sie { $words }?
+find-mistake = { $kind ->
+    [nothing_positive] Diese Suche schließt nur Personen aus. Ergänzen Sie, was sie mitbringen sollen.
+    [protected] Nach Alter, Geschlecht, Herkunft oder einem anderen geschützten Merkmal können Sie nicht suchen.
+    [too_large] Diese Suche ist zu lang. Teilen Sie sie auf.
+   *[other] Diese Suche hat bei Zeichen { $at } einen Fehler.
+}
+find-mistake-nothing = Es wurde nicht gesucht.
+find-terms-met = Ihre Begriffe: { $met } von { $all }
+find-own-words = „{ $words }“ in eigenen Worten
+find-further-why = Sie haben statt eines Ihrer Begriffe eine verwandte Kenntnis oder einen ähnlichen Beruf und zählen nicht als Treffer.
+find-number = Nach der Nummer einer Person lässt sich nicht suchen. Sehen Sie in Ihren Stellen, Nachrichten oder der engeren Auswahl nach.
 find-unknown = Knack kennt diesen Begriff nicht, und kein passendes Profil erwähnt ihn: { $words }
 find-has-more = Nur die besten { $most } Profile wurden geprüft. Grenzen Sie die Suche mit einem Ort oder einer Kenntnis ein.
 find-without-distance = Ohne Umkreis suchen

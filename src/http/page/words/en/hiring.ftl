@@ -274,10 +274,8 @@ error-not-a-candidate = A selected person has withdrawn their profile or no long
 error-already-contacted = A selected person was already contacted about this job. Nothing was sent again.
 error-candidate-hired = A selected person is hired for this job. Nobody was turned down.
 find-what = Job title or skills
-find-what-hint = Such as: nurse, wound care, or the title of a certificate in quotation marks
+find-what-hint = Such as: nurse, or (Java OR Python) "machine learning" NOT sales, or recruit*
 find-what-missing = Enter a job title or a skill.
-find-names-count = Enter 1 to { $most } names, separated by commas.
-find-one-title = Search for one job title at a time.
 find-more = More filters
 find-least-level = Minimum level of the skills
 find-experience = Experience, at least
@@ -292,11 +290,35 @@ find-search = Search
 find-asking = Knack is still searching. You can leave this page and come back.
 find-look-again = Refresh
 find-save = Save as a job
-find-read-as = Occupation: { $title }, or similar work
-find-as-text = Searched as text, not as a job title or skill: { $words }
-find-also-as-text = Also searched as text, without a match: { $words }
-find-as-text-instead = Read as text instead: { $words }
-find-any-of = At least one of: { $words }
+find-read-as = Read as
+find-like = Work like
+find-with = With
+find-without = Without
+find-only = Only
+find-and = and
+find-or = or
+find-not = not
+find-kind-job = This job, or similar work
+find-kind-title = Job title
+find-kind-skill = Skill
+find-kind-licence = Licence or certificate
+find-kind-words = Exact words, anywhere
+find-kind-start = Start of a word
+find-kind-inside = Part of a word
+find-kind-filter = Filter
+find-exact = Search for the exact words
+find-spelling = Did you mean { $words }?
+find-mistake = { $kind ->
+    [nothing_positive] This search only excludes people. Add what they should have.
+    [protected] You cannot search by age, sex, origin or another protected characteristic.
+    [too_large] This search is too long. Split it into several.
+   *[other] This search has a mistake at character { $at }.
+}
+find-mistake-nothing = Nothing was searched.
+find-terms-met = Your terms: { $met } of { $all }
+find-own-words = “{ $words }” in their own words
+find-further-why = They have a related skill or a similar occupation instead of one of your terms, and do not count as matches.
+find-number = Candidate numbers cannot be searched. Look for this person in your jobs, messages or shortlist.
 find-unknown = Knack does not know this job title or skill, and no matching profile mentions it: { $words }
 find-has-more = Only the best { $most } profiles were looked at. Add a town or a skill to narrow the search.
 find-without-distance = Search at any distance

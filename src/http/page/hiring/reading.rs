@@ -1,0 +1,154 @@
+//! How a search was read: the row above its list, a mistake at its place, and the terms that each person meets.
+
+use knackmesh_node::search::typed::Unreadable;
+use knackmesh_protocol::query::{MetBy, ReadTerm, Reading, TermKind, TermMet, Tree};
+use maud::{Markup, html};
+
+use super::{
+    card::Backing,
+    finding::Search,
+    frame::sentence,
+    labels::Labels,
+    words::{Language, Translate},
+};
+use crate::{
+    api::search::reading::{Demand, demands, retyped, wording},
+    client::hiring::CandidateProfile,
+};
+
+/// Occupations or skills that are named below a term.
+const NAMES_SHOWN: usize = 2;
+
+/// Each demand of the search, and the other searches that its text may mean.
+pub(super) fn row(labels: Labels<'_>, search: &Search) -> Markup {
+    let (language, typed) = (labels.language, &search.asked.find.text);
+    let of_advert = search.asked.find.advert.as_ref().and_then(|advert| advert.occupation.as_ref());
+    let reading = search.asked.typed.reading.as_ref();
+    let operators = ["find-and", "find-or", "find-not"].map(|id| language.say(id));
+    let words = |part: &Reading| wording(part, operators.each_ref().map(String::as_str));
+    let demand = |id: &str, words: &str, caption: String| {
+        html! { li.without[id == "find-without"] { span { (language.say(id)) " " b { (words) } } " " small { (caption) } } }
+    };
+    html! {
+        @if reading.is_some() || of_advert.is_some() {
+            div.read-as #reading {
+                span.soft #read-as { (language.say("find-read-as")) } " "
+                ul.demands aria-labelledby="read-as" {
+                    @if let Some(id) = of_advert { (demand("find-like", &labels.of(id), language.say("hire-advert"))) }
+                    @for one in reading.into_iter().flat_map(demands) {
+                        " "
+                        @match one {
+                            Demand::Like(term) => {
+                                @let work = term.ids.iter().find(|id| id.is_occupation()).map(|id| labels.of(id));
+                                (demand("find-like", work.as_deref().unwrap_or(&term.typed), language.say("find-kind-job")))
+                            }
+                            Demand::With(part) => { (demand("find-with", &words(part), caption(labels, part))) }
+                            Demand::Without(part) => { (demand("find-without", &words(part), caption(labels, part))) }
+                            Demand::Filter(term) => { (demand("find-only", &term.typed, language.say("find-kind-filter"))) }
+                        }
+                    }
+                }
+                @if let Some(text) = reading.and_then(|reading| retyped(typed, reading, |term| term.exact.as_deref())) {
+                    (search.again("skill", &text, &language.say("find-exact"), true))
+                }
+                @if let Some(text) = reading.and_then(|reading| retyped(typed, reading, |term| term.correction.as_deref())) {
+                    (search.again("skill", &text, &language.with("find-spelling", [("words", text.as_str().into())]), true))
+                }
+            }
+        }
+    }
+}
+
+/// "Skill: Microsoft Excel" for a term, and the kinds of the terms of anything else.
+fn caption(labels: Labels<'_>, part: &Reading) -> String {
+    let kind = |term: &ReadTerm| {
+        labels.language.say(match term.kind {
+            TermKind::Job => "find-kind-job",
+            TermKind::Title => "find-kind-title",
+            TermKind::Skill => "find-kind-skill",
+            TermKind::Licence => "find-kind-licence",
+            TermKind::Words => "find-kind-words",
+            TermKind::Start => "find-kind-start",
+            TermKind::Inside => "find-kind-inside",
+            TermKind::Filter => "find-kind-filter",
+        })
+    };
+    let (mut kinds, mut names) = (Vec::<String>::new(), Vec::<String>::new());
+    for one in part.terms().into_iter().map(|(term, _)| kind(term)) {
+        kinds.extend((!kinds.contains(&one)).then_some(one));
+    }
+    if let Tree::Term(term) = part
+        && matches!(term.kind, TermKind::Title | TermKind::Skill | TermKind::Licence)
+    {
+        names.extend(term.ids.iter().take(NAMES_SHOWN).map(|id| labels.of(id)));
+        names.retain(|name| !name.eq_ignore_ascii_case(&term.typed));
+    }
+    if names.is_empty() { kinds.join(" · ") } else { format!("{}: {}", kinds.concat(), names.join(", ")) }
+}
+
+/// The words that name nothing, and that a match must have.
+pub(super) fn unknown_words(reading: &Reading) -> Vec<&str> {
+    let terms =
+        reading.terms().into_iter().filter(|(term, excludes)| !excludes && term.kind == TermKind::Words);
+    terms.map(|(term, _)| term.typed.as_str()).collect()
+}
+
+/// The sentence for the field, and the text with the mistake marked.
+pub(super) fn mistake(language: Language, Unreadable { text, error }: &Unreadable) -> (String, Markup) {
+    let end = error.at.saturating_add(error.length);
+    let [before, marked, after] =
+        [text.get(..error.at), text.get(error.at..end), text.get(end..)].map(Option::unwrap_or_default);
+    let values = [("kind", error.kind.code().into()), ("at", (before.chars().count() + 1).into())];
+    let shown = html! {
+        div.note.bad #mistake {
+            p.raw { (before) mark { @if marked.is_empty() { "…" } @else { (marked) } } (after) }
+            p lang="en" { (sentence(&error.found.replace('`', "\""))) "." }
+            p.soft { (language.say("find-mistake-nothing")) }
+        }
+    };
+    (language.with("find-mistake", values), shown)
+}
+
+/// What somebody has for a term: her claim with what backs it, or her own words.
+pub(super) fn met_by(labels: Labels<'_>, by: Option<&MetBy>, profile: &CandidateProfile) -> String {
+    let language = labels.language;
+    match by {
+        Some(MetBy::Claim { skill, .. }) => {
+            let claim = profile.claims.iter().find(|claim| claim.skill == *skill);
+            let name = claim.map_or_else(|| labels.of(skill), |claim| labels.named(&claim.label));
+            match claim.map(Backing::of).filter(|backing| *backing != Backing::SelfDeclared) {
+                Some(backing) => format!("{name} ({})", backing.say(language)),
+                None => name,
+            }
+        }
+        Some(MetBy::Words { text }) => language.with("find-own-words", [("words", text.as_str().into())]),
+        Some(MetBy::UnstatedLicence { text }) => {
+            let words = language.with("find-own-words", [("words", text.as_str().into())]);
+            format!("{words} ({})", language.say("hire-licence-not-stated"))
+        }
+        Some(MetBy::Related { skill, .. }) => {
+            let similar = language.with("hire-similar", [("skill", labels.of(skill).into())]);
+            format!("{} ({similar})", language.say("hire-not-listed"))
+        }
+        None => language.say("hire-not-listed"),
+    }
+}
+
+/// Each term of a strict search, with what one person has for it.
+pub(super) fn terms_met(labels: Labels<'_>, terms: &[TermMet], profile: &CandidateProfile) -> Markup {
+    let is_met = |term: &TermMet| !matches!(term.by, None | Some(MetBy::Related { .. }));
+    let counts =
+        [("met", terms.iter().filter(|term| is_met(term)).count().into()), ("all", terms.len().into())];
+    html! {
+        @if !terms.is_empty() {
+            div.fit {
+                p { b { (labels.language.with("find-terms-met", counts)) } } " "
+                ul.terms-met {
+                    @for term in terms {
+                        li.soft[!is_met(term)] { b { (term.term) ":" } " " (met_by(labels, term.by.as_ref(), profile)) } " "
+                    }
+                }
+            }
+        }
+    }
+}
