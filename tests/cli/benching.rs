@@ -108,6 +108,31 @@ fn matching_is_measured_beside_bm25_and_a_query_that_finds_nobody_counts_zero() 
     assert_eq!([&row["knackmesh"], &row["bm25"]].map(|of| of["ndcg_at_10"].as_f64()), [Some(0.5), Some(0.0)]);
 }
 
+#[test]
+fn typed_searches_are_measured_by_the_texts_of_the_cvs_beside_tantivy() {
+    let dir = TempDir::new().expect("a folder");
+    let (file, cvs) = (dir.path().join("searches.txt"), crate::harness::sample("finding"));
+    let measure = |searches: &str| {
+        fs::write(&file, searches).expect("a file");
+        finish(knack().args(["bench", "searches", "--json", "--cvs", &cvs, "--searches"]).arg(&file))
+    };
+    let report =
+        measure("# words\ndeveloper -java\nZellis\n# signs\nC#\ngarnish*\nMicrosoft Excel\n").ok().json();
+    let rows = report["searches"].as_array().expect("rows");
+    let figures = |of: &str, figure: &str| Vec::from_iter(rows.iter().map(|row| row[of][figure].as_f64()));
+    // Zellis waits for her tick. No CV says "Microsoft Excel", but one says "Excel", and her row names the claim.
+    assert_eq!(figures("knackmesh", "recall"), [Some(1.0), Some(0.0), Some(1.0), Some(1.0), None]);
+    assert_eq!(figures("knackmesh", "precision"), [Some(1.0), None, Some(1.0), Some(1.0), Some(1.0)]);
+    assert_eq!(figures("by_text", "precision")[4], Some(0.0));
+    assert_eq!(figures("tantivy", "recall"), [Some(1.0), Some(1.0), Some(1.0), Some(1.0), None]);
+    assert_eq!(
+        (&rows[1]["missed"][0], &report["means"][2]["knackmesh"]["recall"]),
+        (&"payroll.txt".into(), &0.75.into())
+    );
+    assert!(report["profiles"].to_string().contains("garnishments"));
+    assert!(measure("java region:DE").stderr.contains("line 1: a CV's text cannot satisfy"));
+}
+
 /// Sample CVs in each of the nine languages.
 #[test]
 fn the_fairness_audit_finds_no_difference_and_can_be_repeated() {

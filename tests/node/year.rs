@@ -24,6 +24,7 @@ mod entrance;
 mod erasure;
 mod evidence;
 mod feeds;
+mod finding;
 mod first_steps;
 mod first_visit;
 mod following;

@@ -140,8 +140,13 @@ test("a search names its faults at the field, says why it is empty, and can be s
   assert.deepEqual([await town.getAttribute("aria-invalid"), await what.inputValue()], ["true", "nurse"]);
   await search("qzxwvk", "Bremen");
   await page.getByText("Knack does not know this job title or skill").waitFor();
-  assert.equal(await what.getAttribute("aria-invalid"), "true");
   await look(page, "unknown-word");
+  await search("nurse AND (triage", "Bremen");
+  assert.deepEqual([await what.getAttribute("aria-invalid"), await page.locator("#mistake mark").innerText()], ["true", "("]);
+  await look(page, "mistake");
+  await search("(nurse OR welder) NOT midwife", "Bremen");
+  await page.getByRole("list", { name: "Read as" }).getByText("Without midwife").waitFor();
+  await look(page, "strict-search");
   await search("welder", "Munich");
   await look(page, "nobody");
   await press(page, "Search at any distance (1 person)");

@@ -14,7 +14,7 @@ use knackmesh_protocol::{
     limits::LEASE_DEFAULT_MS,
     ranking::{self, Ranker},
     signed::Signed,
-    summary::{Particulars, Reach, Selection, Summary, Terms},
+    summary::{Content, Particulars, Reach, Selection, Summary, Terms},
     vocabulary::Vocabulary,
 };
 
@@ -33,7 +33,7 @@ pub(super) fn read_in(year: Option<u16>, text: &str, vocabulary: &Vocabulary) ->
 
 /// The summary of a draft with these own words; `None` without any claim.
 pub(super) fn summary(draft: &ProfileDraft, words: OwnWords, vocabulary: &Vocabulary) -> Option<Summary> {
-    let (key, now) = (SecretKey::from_seed([1; 32]), now());
+    let key = SecretKey::from_seed([1; 32]);
     let mut selection = Selection::new(&[], &draft.claims(), vocabulary, &key);
     // Whoever confirms no words publishes no list either.
     if !words.is_empty() {
@@ -45,7 +45,12 @@ pub(super) fn summary(draft: &ProfileDraft, words: OwnWords, vocabulary: &Vocabu
         education: draft.education.as_ref().map(|one| one.value),
         ..Particulars::default()
     });
-    let (content, _) = selection.content(Terms::default(), vocabulary).ok()?;
+    summary_of(selection.content(Terms::default(), vocabulary).ok()?.0)
+}
+
+/// The summary that publishes a content.
+pub fn summary_of(content: Content) -> Option<Summary> {
+    let (key, now) = (SecretKey::from_seed([1; 32]), now());
     let consent = Consent::give(key.public(), content, Present::Ask, now, LEASE_DEFAULT_MS).ok()?;
     let node = NodeId::from_bytes(vec![0; 34])?;
     Summary::new(&Signed::sign(consent, &key), 1, Reach::Direct(node), now).ok()

@@ -195,6 +195,16 @@ impl Browser {
         found
     }
 
+    /// The pseudonyms in a search's list, each with whether it is under Further people.
+    pub fn results(&self) -> Vec<(String, bool)> {
+        let is_further =
+            |at: &usize| self.page[*at].get("class").is_some_and(|names| names.contains("further"));
+        let ticks = self.page.iter().filter(|one| one.get("name") == Some("person"));
+        ticks
+            .filter_map(|one| Some((one.get("value")?.to_owned(), one.ancestors.iter().any(is_further))))
+            .collect()
+    }
+
     pub fn results_with(&self, words: &str) -> usize {
         self.page
             .iter()

@@ -80,47 +80,33 @@ fn a_search_finds_a_tool_that_has_the_name_of_an_occupation() {
     phone.go(guild.mail.read(&address(0), title).link("/app/")).press("Collect my certificate");
     phone.follow("Review and publish").proceed().sees("You can be found until");
     settle();
-    let as_text = "Searched as text, not as a job title or skill: Playwright";
     for (typed, people, reading) in [
-        ("Playwright", "1 person", as_text),
-        ("nurse, Playwright", "1 person", as_text),
-        ("Playwright AND nurse", "1 person", as_text),
-        ("\"Playwright\"", "1 person", as_text),
-        ("QA engineer Playwright", "1 person", as_text),
-        ("Playwright tester", "1 person", as_text),
-        ("Playwright developer", "1 person", as_text),
-        ("Playwright TypeScript", "1 person", as_text),
-        ("Playwright QA", "1 person", as_text),
-        ("Playwright OR Cypress", "1 person", "At least one of: Playwright, Cypress"),
-        ("nurse AND (Cypress OR Playwright)", "1 person", "At least one of: Cypress, Playwright"),
-        ("welder OR nurse", "1 person", "At least one of: welder, nurse"),
-        ("welder OR Cypress", "0 people", "At least one of: welder, Cypress"),
-        ("Playwright, SQL", "0 people", "Also searched as text, without a match: Playwright"),
-        ("nurse Playwright", "1 person", "Read as text instead: Playwright"),
-        ("nurse, barman", "0 people", "Occupation: nurse"),
-        ("nurse, barman", "0 people", "Searched as text, not as a job title or skill: barman"),
-        ("\"automation with Playwright\"", "1 person", "Searched as text"),
-        ("\"Test Automation\"", "1 person", "Searched as text"),
-        ("\"Test Automation\" OR Cypress", "1 person", "At least one of"),
-        ("\"Sample Welding Certificate\"", "0 people", "Also searched as text, without a match"),
-        ("QA engineer", "0 people", "Occupation: software tester"),
-        ("Postman", "0 people", "the skill Postman or one of"),
-        ("barman", "0 people", "Occupation: bartender"),
+        ("Playwright AND nurse", "1 person", "With Playwright"),
+        ("\"Playwright\"", "1 person", "With Playwright"),
+        ("Playwright OR Cypress", "1 person", "With Playwright or Cypress"),
+        ("nurse AND (Cypress OR Playwright)", "1 person", "With Cypress or Playwright"),
+        ("welder OR nurse", "1 person", "With welder or nurse"),
+        ("welder OR Cypress", "0 people", "With welder or Cypress"),
+        ("Playwright AND SQL", "0 people", "With SQL"),
+        ("nurse, barman", "1 person", "With nurse or barman"),
+        ("\"automation with Playwright\"", "1 person", "With automation with Playwright"),
+        ("\"Test Automation\"", "1 person", "With Test Automation"),
+        ("\"Test Automation\" OR Cypress", "1 person", "With Test Automation or Cypress"),
+        ("\"Sample Welding Certificate\"", "0 people", "With Sample Welding Certificate"),
+        ("QA engineer", "0 people", "Work like software tester"),
+        ("Postman", "0 people", "With Postman"),
+        ("barman", "0 people", "Work like bartender"),
     ] {
         desk.go(&format!("{WORK}/find")).fill("Job title or skills", typed).press("Search");
         desk.sees(people).sees(reading);
     }
-    desk.fill("Job title or skills", "Playwright, nurse").press("Search").press("Save as a job");
-    desk.sees("Not compared").sees("Playwright").follow("Review requirements").sees("Ask at interview");
+    desk.fill("Job title or skills", "\"Playwright\" nurse").press("Search").press("Save as a job");
+    desk.sees("Matches 1").sees("Search: \"Playwright\" nurse");
 
     let writer = guild.computer("writer", &[]);
     writer.json(&["profile", "--claim", "dramaturge"]);
     writer.json(&["publish"]);
     settle();
     desk.go(&format!("{WORK}/find")).fill("Job title or skills", "Playwright").press("Search");
-    desk.sees("1 person")
-        .sees("Occupation: dramaturge")
-        .press("Read as text instead")
-        .sees(as_text)
-        .sees(title);
+    desk.sees("1 person").sees("Work like dramaturge").press("Search for the exact words").sees(title);
 }

@@ -73,8 +73,12 @@ fn the_holders_of_two_advertised_titles_are_verified_close_matches() {
     desk.follow("Search").fill("Job title or skills", &format!("{SECURITY:?} and {LEAD:?}"));
     desk.press("Search").sees("2 people");
     let report = guild.run_at("Sample Works", &["query", &format!("{SECURITY:?} AND {LEAD:?}")]).ok().json();
-    let bands = report["results"].as_array().expect("results").iter().map(|row| &row["closeness"]["band"]);
-    assert_eq!(Vec::from_iter(bands), ["close"; 2]);
+    let terms = report["results"]
+        .as_array()
+        .expect("results")
+        .iter()
+        .flat_map(|row| [0, 1].map(|at| &row["terms_met"][at]));
+    assert_eq!(Vec::from_iter(terms.map(|term| &term["by"]["kind"])), ["claim"; 4]);
 }
 
 #[test]
