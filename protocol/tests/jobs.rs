@@ -122,7 +122,7 @@ fn skills_are_not_taken_for_titles() {
         let notes = read(query).reading.notes();
         assert!(!notes.concat().contains("the occupation"), "{query}: {notes:?}");
     }
-    assert!(parse("rust, java", &VOCABULARY, now()).is_err());
+    assert_eq!(read("rust, java").query, read("rust AND java").query);
 }
 
 #[test]

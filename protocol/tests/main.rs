@@ -22,5 +22,6 @@ mod proof_copies;
 mod readiness;
 mod replies;
 mod retrieval;
+mod searches;
 mod shelf;
 mod statements;

@@ -124,13 +124,10 @@ fn an_error_points_at_its_cause() {
 #[test]
 fn notes_tell_how_each_term_was_understood() {
     let parsed = read("k8s>=2 and flerbing region:de ~\"computer programming\"").unwrap();
-    assert_eq!(parsed.reading.notes().len(), 5);
-    assert!(
-        parsed.reading.notes()[0].contains("the skill Kubernetes")
-            && parsed.reading.notes()[0].contains("level 2")
-    );
-    assert!(parsed.reading.notes()[1].contains("written AND"));
-    assert!(parsed.reading.notes()[2].contains("matched as text"));
+    let notes = parsed.reading.notes();
+    assert_eq!(notes.len(), 4);
+    assert!(notes[0].contains("the skill Kubernetes") && notes[0].contains("level 2"));
+    assert!(notes[1].contains("matched as text"));
     assert!(!parsed.cut);
 }
 
@@ -207,6 +204,8 @@ fn illegal_expressions_are_refused_wherever_they_come_from() {
         (Expr::And(vec![]), IllegalQuery::Empty),
         (Expr::Or(vec![skill("urn:a"), Expr::Or(vec![])]), IllegalQuery::Empty),
         (levels(vec![], 1, 5), IllegalQuery::Empty),
+        (StrictTerm::of_words(vec![]).into(), IllegalQuery::Term),
+        (StrictTerm::new(vec![], many(64), vec![], (Level::MIN, Level::MAX)).into(), IllegalQuery::Term),
         (Expr::Issuer(vec![]), IllegalQuery::Empty),
         (levels(many(65), 1, 5), IllegalQuery::TooManySkills),
         (levels(many(1), 4, 3), IllegalQuery::NoLevel),
@@ -255,6 +254,13 @@ fn leaf() -> impl Strategy<Value = Expr> {
             })
         }),
         1 => "[\\PC]{0,6}[a-zA-Zéß0-9]".prop_map(|text| Expr::Text(text.parse().unwrap())),
+        2 => (prop::collection::vec("[a-c]{3}( c#)?\\*?", 0..3), prop::collection::vec("urn:[a-c]", 0..4), 0..3usize)
+            .prop_map(|(words, ids, near)| {
+                let mut named: Vec<SkillId> = ids.iter().map(|id| id.parse().unwrap()).collect();
+                let near = named.split_off(named.len().saturating_sub(near));
+                let words = words.iter().filter_map(|words| words.parse().ok()).collect();
+                StrictTerm::new(words, named, near, (Level::MIN, Level::MAX)).into()
+            }),
         1 => "[A-Z]{2}(-[A-Z0-9]{1,3})?".prop_map(|text| Expr::Region(text.parse().unwrap())),
         1 => "[a-z]{2,3}".prop_map(|text| Expr::Language(text.parse().unwrap())),
         1 => prop::sample::select(&Tier::ALL[..]).prop_map(Expr::Tier),
@@ -279,7 +285,7 @@ proptest! {
 
     #[test]
     fn any_text_is_understood_or_refused_at_a_place(source in "\\PC{0,80}") {
-        if let Err(error) = read(&source) {
+        for error in [read(&source).err(), outline(&source).err()].into_iter().flatten() {
             prop_assert!(source.get(error.at..error.at + error.length).is_some());
             error.render(&source);
         }
@@ -289,7 +295,8 @@ proptest! {
     fn likely_text_too(parts in prop::collection::vec(prop::sample::select(&[
         "rust", "java", "opencv", "zzz", " ", " ", " ", "(", ")", "AND", "OR", "NOT", "-", "~", "\"", "<", ">",
         "=", ">=", "<=", "3", "..", "5", "<urn:a>", "<urn:a|urn:b>", "region:", "DE", "tier:peer", "issuer:",
-        "did:web:a", "|", "text:\"", "available:now", "age", ":", ",", "é", "\n",
+        "did:web:a", "|", "text:\"", "available:now", "age", ":", ",", "é", "\n", "and", "or", "&", "+", "/",
+        "*", "–", "“", "»", "term:\"words=a|b is=urn:a\"",
     ][..]), 0..24)) {
         let source = parts.concat();
         match read(&source) {

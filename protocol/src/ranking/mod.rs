@@ -50,7 +50,7 @@ use crate::{
     skill::{Level, SkillId, Tier},
     summary::{Claim, Month, Summary, proven_level},
     time::Timestamp,
-    vocabulary::Vocabulary,
+    vocabulary::{Vocabulary, licence},
 };
 
 /// The first version of weights and signals. Any change of a figure in this module is a new version.
@@ -277,10 +277,12 @@ fn profile<'a>(
     }
 }
 
-/// A person's own words: each title and keyword, and each term of the word list.
+/// A person's own words: each title and keyword, each term of the word list, and the title of each named credential.
 pub fn own_texts(summary: &Summary) -> impl Iterator<Item = &str> {
     let content = summary.content();
-    content.own_words().iter().chain(content.word_list().terms())
+    let credentials = content.claims().iter().map(Claim::skill).filter(|id| licence::is_named_credential(id));
+    let titles = credentials.filter_map(|id| id.as_str().rsplit(':').next());
+    content.own_words().iter().chain(content.word_list().terms()).chain(titles)
 }
 
 /// The texts that `text:` looks in: the own words, the label of each claim, and the headline that labels make.

@@ -135,6 +135,7 @@ fn every_kind_of_term_is_as_the_schema_says() {
         "<urn:a>",
         "<urn:a|urn:b>=2..4 AND NOT <urn:c>",
         "(<urn:a> OR text:\"b c\") region:DE-BE lang:de mode:remote available:2026-12-01",
+        "term:\"words=a|b words=abc* is=urn:a near=urn:b\">=2",
         "<urn:a> tier:issuer issuer:did:web:example.org",
         "job:\"is=1000:urn:a needs=400:urn:b title=baker words=99:baker near=urn:c\" within:Bremen hours:part-time",
     ] {

@@ -62,7 +62,7 @@ pub(super) fn title_spans(source: &str, vocabulary: &Vocabulary) -> Vec<Span> {
     spans
 }
 
-/// How many tokens are words, or words in parentheses after a word: `Care Assistant (nights)`.
+/// How many tokens are words, or words in parentheses beside a word: `Care Assistant (nights)`.
 fn plain_length(tokens: &[Token<'_>]) -> usize {
     let is_word = |token: &&Token<'_>| match token.kind {
         TokenKind::Word(_) => true,
@@ -74,7 +74,7 @@ fn plain_length(tokens: &[Token<'_>]) -> usize {
         length += tokens[length..].iter().take_while(is_word).count();
         let inner = tokens.iter().skip(length + 1).take_while(is_word).count();
         let kind = |at: usize| tokens.get(at).map(|token| token.kind);
-        if length == 0
+        if length == 0 && !kind(inner + 2).is_some_and(TokenKind::is_word)
             || (kind(length), kind(length + 1 + inner)) != (Some(TokenKind::Open), Some(TokenKind::Close))
         {
             return length;
@@ -134,16 +134,24 @@ pub(super) fn says_more(title: &str, vocabulary: &Vocabulary) -> bool {
         .any(|(word, skill)| skill.map_or_else(|| titles::is_noise(word), is_proper_name))
 }
 
-/// Whether a word is the brand of a product and no English title. `Informatica` is also a job in Italian.
+/// Whether a name is a product's, although it is a job somewhere: `Postman`, or `Informatica` in Italian. The label of an
+/// occupation, such as `chef`, is none.
 pub(super) fn is_product(word: &str, vocabulary: &Vocabulary) -> bool {
     let is_brand = |skill: &&Skill| {
         skill.kind == Kind::Technology
             && skill.label.split(' ').next().is_some_and(|first| first.eq_ignore_ascii_case(word))
     };
-    !word.contains(' ')
-        && vocabulary.meaning(word).is_none()
-        && vocabulary.about(word).iter().any(is_brand)
-        && !titles::has_english_head(word)
+    match vocabulary.meaning(word) {
+        Some(Meaning::Skill(skill)) if skill.kind == Kind::Technology => {
+            !vocabulary.occupations().iter().any(|one| one.label.eq_ignore_ascii_case(word.trim()))
+        }
+        None => {
+            !word.contains(' ')
+                && vocabulary.about(word).iter().any(is_brand)
+                && !titles::has_english_head(word)
+        }
+        Some(_) => false,
+    }
 }
 
 /// Whether the name of a skill is better known as a job: a chef is a cook before it is a program, but Docker is no docker.

@@ -45,7 +45,7 @@ impl Parser<'_> {
         if sense.named.is_empty() && sense.near.is_empty() {
             self.read.correction = self.correction(name);
         }
-        if self.may_be_credential(name, is_quoted, &sense) {
+        if self.read.correction.is_none() && self.may_be_credential(name, is_quoted, &sense) {
             sense.named.extend(licence::credential_id(name).iter().flat_map(licence::accepted_for));
         }
         let words = match sense.named.first() {
