@@ -4,7 +4,7 @@ use std::{fmt, str::FromStr};
 
 use serde::{Deserialize, Serialize};
 
-use super::{WordSet, is_link, key, lowered, singular, words};
+use super::{for_each_key, is_link, key, lowered, singular, words};
 use crate::{
     limits::{QUERY_STAR_LETTERS_MIN, QUERY_TEXT_BYTES_MAX},
     stems::normalised,
@@ -58,6 +58,19 @@ impl Key {
                 key.contains(part) || key.contains(&part[..shared(part)]) && is_singular(part)
             }
         }
+    }
+
+    /// Whether a title, a keyword or a term yields a key that meets it. Most texts are ruled out without being cut into words.
+    pub fn is_in(&self, text: &str) -> bool {
+        let stem = if let Key::Inside(part) = self { &part[..shared(part)] } else { self.prefix() };
+        // A key has the letters of an ASCII text in their order, but for the `y` of a singular.
+        let mut written = text.bytes();
+        let mut letters = stem.bytes().filter(|letter| !matches!(letter, b' ' | b'y'));
+        let mut is_met = false;
+        if !text.is_ascii() || letters.all(|letter| written.any(|own| own.to_ascii_lowercase() == letter)) {
+            for_each_key(text, |key| is_met |= self.is_met_by(key));
+        }
+        is_met
     }
 
     /// How each key that meets it begins.
@@ -129,7 +142,7 @@ impl Words {
 
     /// Whether the words stand in `text`.
     pub fn occur_in(&self, text: &str) -> bool {
-        WordSet::from_iter([text]).has(self)
+        self.keys().iter().all(|key| key.is_in(text))
     }
 }
 

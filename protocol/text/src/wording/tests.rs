@@ -14,6 +14,7 @@ fn words_are_found_however_they_are_written() {
         ("nurses", "Staff Nurse", true),
         ("KPI", "kpis", true),
         ("cache", "caches", true),
+        ("policy review", "Policies Review", true),
         ("box", "boxes", true),
         ("nursing", "nurse", false),
         ("java", "JavaScript", false),
@@ -44,7 +45,12 @@ fn words_are_found_however_they_are_written() {
         ("*buchhalt*", "Finanzbuchhaltung", true),
         ("*küche*", "Großküche", true),
     ] {
-        assert_eq!(asked.parse::<Words>().unwrap().occur_in(text), is_found, "{asked} in {text}");
+        let words = asked.parse::<Words>().unwrap();
+        assert_eq!(
+            [words.occur_in(text), WordSet::from_iter([text]).has(&words)],
+            [is_found; 2],
+            "{asked} in {text}"
+        );
     }
 }
 
