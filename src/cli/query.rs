@@ -45,7 +45,7 @@ Examples:
   knack query --role job.txt region:DE
   knack query 'rust tier:issuer' --fetch --deadline 15s
 
-A job title alone, in one of nine languages, finds this and similar work. Anything else is strict: each term must be among a person's own words, or name a skill, licence or occupation that they claim. AND (or nothing), OR, NOT (or -), parentheses; \"words in a row\"; weld* and *buchhalt* match a part of a word; <URI>; >= > = <= < and a level from 1 to 5; ~skill includes narrower skills, near:skill related ones; region:DE within:\"Bremen + 30 km\" hours:part-time lang:german mode:remote available:2026-12-01 tier:issuer issuer:DID credential:\"NAME\" title:\"JOB TITLE\"; a town at the end, as in nurse Bremen + 30 km.")]
+A job title alone, in one of nine languages, finds this and similar work. Anything else is strict: each term must be among a person's own words, or name a skill, licence or occupation that they claim. AND (or nothing), OR, NOT (or -), in capitals or not; parentheses; \"words in a row\"; weld* and *buchhalt* match a part of a word; <URI>; >= > = <= < and a level from 1 to 5; ~skill includes narrower skills, near:skill related ones; region:DE within:\"Bremen + 30 km\" hours:part-time lang:german mode:remote available:2026-12-01 tier:issuer issuer:DID credential:\"NAME\" title:\"JOB TITLE\"; a town at the end, as in nurse Bremen + 30 km.")]
 pub struct Args {
     /// The query; quote it for the shell
     #[arg(value_name = "QUERY", required_unless_present_any = ["role", "near"])]

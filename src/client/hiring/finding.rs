@@ -123,6 +123,13 @@ impl Find {
             self.text.clear();
         }
         let typed = TypedSearch::read(&self.text, &self.beside(vocabulary), vocabulary)?;
+        // A saved search also runs without its place, so it must ask for something by itself.
+        let asks = |reading: &Reading| {
+            demands(reading).iter().any(|one| matches!(one, Demand::Like(_) | Demand::With(_)))
+        };
+        if self.advert.is_none() && !typed.reading.as_ref().is_some_and(asks) {
+            TypedSearch::read(&self.text, &alone, vocabulary)?;
+        }
         Ok(ReadFind { find: self, typed })
     }
 

@@ -1,11 +1,12 @@
 //! What a typed search asks for, and where each person stands in its list. Every front end and the benchmarks come here.
 
-use std::cmp::Reverse;
+use std::{cmp::Reverse, ops::Range};
 
 use knackmesh_protocol::{
     growth::{Holding, Need, has_levels},
     query::{
-        self, Expr, Parsed, Query, QueryError, QueryErrorKind, Reading, SkillTerm, StrictTerm, TermKind, Tree,
+        self, Expr, Parsed, Query, QueryError, QueryErrorKind, ReadTerm, Reading, SkillTerm, StrictTerm,
+        TermKind, Tree,
     },
     ranking::{self, Ranker, Standing},
     skill::{Level, Rating, SkillId, Tier},
@@ -81,7 +82,8 @@ impl TypedSearch {
             Err(refusal) if refusal.error.kind == QueryErrorKind::NothingPositive => {
                 let text = joined(&format!("({typed})"));
                 let whole = parse(&text, vocabulary).map_err(|_| refusal)?;
-                (text, None, whole)
+                let start = if beside.job.is_empty() { 0 } else { beside.job.len() + 1 } + "(".len();
+                (text, within(&whole.reading, start..start + typed.len()), whole)
             }
             Err(refusal) => return Err(refusal),
         };
@@ -94,6 +96,15 @@ impl TypedSearch {
             .and_then(|one| job_of(one, &query, beside.level));
         Ok(TypedSearch { text, query, reading, understood: whole.reading.notes(), job })
     }
+}
+
+/// The reading of the operands at these bytes of a text, as if they stood alone.
+fn within(whole: &Reading, bytes: Range<usize>) -> Option<Reading> {
+    let Tree::All(parts) = whole else { return None };
+    let own = parts.iter().filter(|part| part.terms().iter().all(|(term, _)| bytes.contains(&term.at)));
+    let moved = |term: &ReadTerm| ReadTerm { at: term.at - bytes.start, ..term.clone() };
+    let mut own = Vec::from_iter(own.map(|part| part.map(&moved)));
+    if own.len() > 1 { Some(Tree::All(own)) } else { own.pop() }
 }
 
 /// The same with a least level for each skill that is asked for at any level. Words state no level, so they do not meet it.

@@ -233,7 +233,7 @@ fn the_order_and_the_further_people(desk: &mut Browser, people: &People) {
     desk.go(&format!("{WORK}/find")).fill("Job advert", advert).press("Search");
     assert_eq!(people.names[&desk.results()[0].0], "rn");
     assert_eq!(desk.results_with("Registered Nurse not listed"), 0, "{}", desk.text());
-    desk.fill(FIELD, "NOT triage").press("Search");
+    desk.fill(FIELD, "NOT triage").press("Search").sees("Without triage");
     assert_eq!(people.named(&desk.results())[0], BTreeSet::from(["registered-1", "registered-2"]));
 }
 
@@ -265,8 +265,10 @@ fn the_reading_and_the_rows(desk: &mut Browser, people: &People) {
     desk.go(&format!("{WORK}/find")).fill(FIELD, "java AND (spring").fill("#town", LEEDS).expect_refusal();
     desk.press("Search").sees("This search has a mistake at character 10.").sees("Nothing was searched.");
 
+    desk.fill(FIELD, "-java").expect_refusal().press("Search").sees("This search only excludes people.");
+
     // A level is asked of claims, so a keyword does not meet it.
-    search(desk, "", "Excel").sees("3 people").fill("#level", "Advanced").press("Search").sees("1 person");
+    search(desk, "", "Excel").sees("3 people").fill("#level", "advanced").press("Search").sees("1 person");
 }
 
 fn a_saved_search_keeps_its_matches(desk: &mut Browser) {
