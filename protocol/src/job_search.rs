@@ -18,9 +18,10 @@ use crate::{
     key::PublicKey,
     limits::{JOB_SEARCH_BYTES_MAX, JOB_SEARCH_TOWN_KM},
     place::{Hours, Town},
-    query::{self, QueryError, QueryErrorKind, Tree},
+    query::{self, QueryError, QueryErrorKind, ReadTerm, Reading, TermKind, Tree},
     skill::SkillId,
     terms::Region,
+    text::shown,
     wording::Key,
 };
 
@@ -121,9 +122,14 @@ impl JobSearch {
         JobSearch(reader.read(words).unwrap_or_else(|_| reader.run(words)))
     }
 
-    /// Its terms, to show how it was read.
-    pub fn reading(&self) -> &Tree<Term> {
+    /// Its terms under their operators.
+    pub fn terms(&self) -> &Tree<Term> {
         &self.0
+    }
+
+    /// The same in the form of a recruiter's reading.
+    pub fn reading(&self) -> Reading {
+        self.0.map(&Term::read)
     }
 
     /// Whether it asks for nothing, and so finds every job.
@@ -173,7 +179,24 @@ impl Reader {
     }
 }
 
+impl Sense {
+    /// Whether it is about the place, the hours or the mode of the work.
+    pub fn is_filter(&self) -> bool {
+        !matches!(self, Sense::Words | Sense::Work(_))
+    }
+}
+
 impl Term {
+    /// As a term of a [`Reading`], without its place in the text.
+    pub fn read(&self) -> ReadTerm {
+        let kind = match self.sense {
+            Sense::Words => TermKind::Words,
+            Sense::Work(_) => TermKind::Job,
+            _ => TermKind::Filter,
+        };
+        ReadTerm::new(shown(&self.text), 0, kind)
+    }
+
     fn met_by(&self, job: &JobKeys, text: &KeySet) -> Option<Met> {
         let is_in = |has: &dyn Fn(&Key) -> bool| {
             self.words.iter().all(|word| word.0.iter().any(|keys| keys.iter().all(has)))

@@ -1,93 +1,94 @@
-//! How a search for jobs was read, above the board and above a member's lists.
+//! How a search for jobs was read, above the board and above a member's lists. It looks like a recruiter's reading.
 
 use knackmesh_protocol::{
     job_search::{JobSearch, Sense, Term},
+    limits::JOB_SEARCH_TOWN_KM,
     place::region_name,
     query::{QueryError, QueryErrorKind, Tree},
-    text::shown,
 };
 use maud::{Markup, html};
 
-use crate::words::{Language, Translate};
+use crate::{
+    api::search::reading::wording,
+    words::{Language, Translate},
+};
 
 /// Characters that are shown on each side of a mistake.
 const CONTEXT_CHARS: usize = 40;
 
-/// A sentence for each thing that is required: "Work like *nurse*. In or near *Leeds*."
-pub(crate) fn sentences(language: Language, search: &JobSearch) -> Markup {
-    let parts = match search.reading() {
+/// Each demand of the search.
+pub(crate) fn row(language: Language, search: &JobSearch) -> Markup {
+    let parts = match search.terms() {
         Tree::All(parts) => parts.as_slice(),
         only => std::slice::from_ref(only),
     };
     html! {
         @if !parts.is_empty() {
-            p.reading #reading { @for part in parts { span { (phrase(language, part, true)) "." } " " } }
+            div.read-as #reading {
+                span.soft #read-as { (language.say("find-read-as")) } " "
+                ul.demands aria-labelledby="read-as" { @for part in parts { " " (demand(language, part)) } }
+            }
         }
     }
 }
 
-fn phrase(language: Language, search: &Tree<Term>, is_first: bool) -> Markup {
-    let lead = |id: &str| {
-        let words = language.say(id);
-        let mut letters = words.chars();
-        let capital = letters.next().filter(|_| is_first).map(|first| first.to_uppercase().to_string());
-        capital.map_or_else(|| words.clone(), |capital| capital + letters.as_str())
+fn demand(language: Language, part: &Tree<Term>) -> Markup {
+    let terms = Vec::from_iter(part.terms().into_iter().map(|(term, _)| term));
+    let (lead, part) = match part {
+        Tree::Not(excluded) => ("find-without", &**excluded),
+        _ if terms.iter().all(|term| matches!(term.sense, Sense::Work(_))) => ("find-like", part),
+        _ if terms.iter().all(|term| term.sense.is_filter()) => ("find-only", part),
+        _ => ("find-with", part),
     };
-    let nested = |part: &Tree<Term>, is_first: bool| match part {
-        Tree::All(_) | Tree::Any(_) => html! { "(" (phrase(language, part, is_first)) ")" },
-        _ => phrase(language, part, is_first),
-    };
-    let joined = |parts: &[Tree<Term>], by: &str| {
-        html! {
-            @for (at, part) in parts.iter().enumerate() {
-                @if at > 0 { " " (language.say(by)) " " }
-                (nested(part, is_first && at == 0))
-            }
+    let operators = ["find-and", "find-or", "find-not"].map(|id| language.say(id));
+    let words = wording(&part.map(&Term::read), operators.each_ref().map(String::as_str));
+    let mut captions = Vec::from_iter(terms.iter().map(|term| caption(language, term)));
+    captions.dedup();
+    html! {
+        li.without[lead == "find-without"] {
+            span { (language.say(lead)) " " b { bdi { (words) } } } " " small { (captions.join(" · ")) }
         }
-    };
-    let named = |id: &str, name: &str| html! { (lead(id)) " " em { bdi { (shown(name)) } } };
-    match search {
-        Tree::All(parts) => joined(parts, "seek-and"),
-        Tree::Any(parts) => joined(parts, "seek-or"),
-        Tree::Not(part) => match &**part {
-            Tree::Term(Term { sense: Sense::Words | Sense::Work(_), text, .. }) => {
-                named("seek-without", text)
-            }
-            other => html! { (lead("seek-not")) " " (nested(other, false)) },
-        },
-        Tree::Term(term) => match &term.sense {
-            Sense::Words => named("seek-with", &term.text),
-            Sense::Work(_) => named("seek-work", &term.text),
-            Sense::Town(towns) => match towns.as_slice() {
-                [town] => named("seek-near", &town.label(language.is_german())),
-                _ => named("seek-near", &term.text),
-            },
-            Sense::Region(region) => named("seek-in", &region_name(region, language.is_german())),
-            Sense::Hours(hours) => html! { (lead(&format!("seek-{hours}"))) },
-            Sense::Remote => html! { (lead("seek-remote")) },
-        },
     }
 }
 
-/// What is wrong with a search.
-pub(crate) fn fault(language: Language, error: &QueryError) -> String {
-    language.say(if error.kind == QueryErrorKind::TooLarge { "seek-too-long" } else { "seek-syntax" })
+fn caption(language: Language, term: &Term) -> String {
+    match &term.sense {
+        Sense::Words => language.say("seek-words"),
+        Sense::Work(_) => language.say("seek-work"),
+        Sense::Town(towns) => {
+            let town = match towns.as_slice() {
+                [town] => town.label(language.is_german()),
+                _ => term.text.clone(),
+            };
+            language.with("seek-near", [("km", JOB_SEARCH_TOWN_KM.into()), ("town", town.into())])
+        }
+        Sense::Region(region) => region_name(region, language.is_german()),
+        Sense::Hours(_) => language.say("places-hours"),
+        Sense::Remote => language.say("jobs-remote"),
+    }
+}
+
+/// What is wrong with a search, and where.
+pub(crate) fn fault(language: Language, text: &str, error: &QueryError) -> String {
+    let at = text.get(..error.at).unwrap_or(text).chars().count() + 1;
+    language.with("find-mistake", [("kind", error.kind.code().into()), ("at", at.into())])
 }
 
 /// The text with its mistake marked.
-pub(crate) fn marked(text: &str, error: &QueryError) -> Markup {
+pub(crate) fn marked(language: Language, text: &str, error: &QueryError) -> Markup {
     let (before, rest) = text.split_at_checked(error.at).unwrap_or((text, ""));
     let (wrong, after) = rest.split_at_checked(error.length).unwrap_or((rest, ""));
     let skipped = before.chars().count().saturating_sub(CONTEXT_CHARS);
     let start = |text: &str| String::from_iter(text.chars().take(CONTEXT_CHARS));
     html! {
-        p.reading #reading {
-            bdi {
+        div.note.bad #mistake {
+            p.raw {
                 @if skipped > 0 { "…" }
                 (String::from_iter(before.chars().skip(skipped)))
-                mark { @if wrong.is_empty() { " …" } @else { (start(wrong)) } }
+                mark { @if wrong.is_empty() { "…" } @else { (start(wrong)) } }
                 (start(after))
             }
+            @if error.kind == QueryErrorKind::Syntax { p { (language.say("seek-syntax")) } }
         }
     }
 }

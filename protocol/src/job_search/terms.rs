@@ -312,7 +312,7 @@ fn names_work(search: &Tree<Term>) -> bool {
 fn is_filter(search: &Tree<Term>) -> bool {
     match search {
         Tree::Any(parts) => parts.iter().all(is_filter),
-        _ => sense(search).is_some_and(|sense| !matches!(sense, Sense::Words | Sense::Work(_))),
+        _ => sense(search).is_some_and(Sense::is_filter),
     }
 }
 

@@ -50,7 +50,7 @@ fn ordinary_words_are_read_as_they_are_meant() {
         ("Erzieher/-in (m/w/d) in Teilzeit, Muenchen", "(work:Erzieher & town:Muenchen & hours:part-time)"),
         ("Koch oder Kellner", "(work:Koch | work:Kellner)"),
     ];
-    let read = |(text, _): (&'static str, &str)| (text, written(JobSearch::parse(text).unwrap().reading()));
+    let read = |(text, _): (&'static str, &str)| (text, written(JobSearch::parse(text).unwrap().terms()));
     assert_eq!(cases.map(read), cases.map(|(text, reading)| (text, reading.to_owned())));
 }
 

@@ -2,14 +2,11 @@
 
 use std::process::ExitCode;
 
-use knackmesh_protocol::{
-    job_search::{Sense, Term},
-    place::region_name,
-    query::Tree,
-    text::shown,
-};
+use knackmesh_protocol::text::shown;
 
-use crate::{Outcome, Screen, client, home::Home, screen::table, taxonomies};
+use crate::{
+    Outcome, Screen, api::search::reading::sentences, client, home::Home, screen::table, taxonomies,
+};
 
 /// Search the posted jobs, as the Jobs page and your hub's board do
 ///
@@ -37,7 +34,7 @@ impl Args {
         let list = knack.jobs().list_part((None, &filter), 0, self.top, &vocabulary).await?;
         let search = filter.search();
         if !search.is_empty() {
-            screen.say(&format!("read as: {}", reading(search.reading())));
+            screen.say(&sentences(&search.reading()));
             if filter.by_text.is_none() {
                 screen.say("no hub was asked or answered, so the adverts' texts were not searched");
             }
@@ -62,25 +59,5 @@ impl Args {
             data!("{lines}");
         });
         Ok(ExitCode::SUCCESS)
-    }
-}
-
-fn reading(search: &Tree<Term>) -> String {
-    let nested = |part: &Tree<Term>| match part {
-        Tree::All(_) | Tree::Any(_) => format!("({})", reading(part)),
-        _ => reading(part),
-    };
-    match search {
-        Tree::All(parts) => Vec::from_iter(parts.iter().map(nested)).join(" and "),
-        Tree::Any(parts) => Vec::from_iter(parts.iter().map(nested)).join(" or "),
-        Tree::Not(part) => format!("not {}", nested(part)),
-        Tree::Term(term) => match &term.sense {
-            Sense::Words => format!("with `{}`", shown(&term.text)),
-            Sense::Work(_) => format!("work like `{}`", shown(&term.text)),
-            Sense::Town(_) => format!("in or near {}", shown(&term.text)),
-            Sense::Region(region) => format!("in {}", region_name(region, false)),
-            Sense::Hours(hours) => hours.to_string(),
-            Sense::Remote => "remote".to_owned(),
-        },
     }
 }

@@ -123,8 +123,8 @@ async fn list(
             let body = html! {
                 section.hero { h1 { (title) } (search_form(language, &asked)) }
                 section {
-                    p.note role="alert" { (job_reading::fault(language, &error)) }
-                    (job_reading::marked(words, &error))
+                    p role="alert" { (job_reading::fault(language, words, &error)) }
+                    (job_reading::marked(language, words, &error))
                 }
             };
             return wide_page(&state, language, &title, body);
@@ -147,7 +147,7 @@ async fn list(
         section.hero { h1 { (title) } (search_form(language, &asked)) }
         section {
             h2 { (language.with("site-count", [("n", jobs.len().into())])) }
-            (job_reading::sentences(language, &search))
+            (job_reading::row(language, &search))
             @if !town.is_empty() && !is_town_known { p.note { (language.with("site-town-unknown", [("town", town.as_str().into())])) } }
             @match (jobs.is_empty(), anywhere, all.len()) {
                 (false, ..) => { (cards(language, part)) }
@@ -209,7 +209,8 @@ async fn feed(
     let Ok(all) = all(&state).await else { return board::unavailable(&state, language) };
     let asked = Sent::of(query.unwrap_or_default().as_bytes()).unwrap_or_default();
     if let Err(error) = JobSearch::parse(asked.get("q")) {
-        return (StatusCode::BAD_REQUEST, job_reading::fault(language, &error)).into_response();
+        return (StatusCode::BAD_REQUEST, job_reading::fault(language, asked.get("q"), &error))
+            .into_response();
     }
     let Ok(mut jobs) = found(&state, &all, asked.get("q")).await else {
         return board::unavailable(&state, language);

@@ -106,12 +106,13 @@ fn a_search_finds_the_same_jobs_on_the_board_under_jobs_and_in_an_alert() {
     for (page, path) in [(&mut board, "/jobs"), (&mut phone, "/app/jobs")] {
         let reading = page.go(&address_of(path, "part-time nurses in Leeds -night")).text_of("reading");
         assert_eq!(
-            reading.replace(" .", "."),
-            "Work like nurses. Without night. In or near Leeds, United Kingdom. Part time."
+            reading,
+            "Read as Work like nurses These words, or that occupation Without night Words of the advert \
+             Only Leeds Within 15 km of Leeds, United Kingdom Only part-time Hours"
         );
     }
-    board.go(&address_of("/jobs", "java AND (spring")).sees("Correct the marked place");
-    phone.expect_refusal().go(&address_of("/app/jobs", "java AND (spring")).sees("Correct the marked place");
+    board.go(&address_of("/jobs", "java AND (spring")).sees("a mistake at character 10");
+    phone.expect_refusal().go(&address_of("/app/jobs", "java AND (spring")).sees("a mistake at character 10");
     drop(phone);
 
     // A new alert has reported nothing, and is due after a day.

@@ -122,8 +122,8 @@ async fn draw(site: &Site, form: &Form, alert: Option<Alert>) -> Outcome {
     let (title, is_published) = (language.say("alert-title"), site.status().await?.published_until.is_some());
     let words = form.sent.get("words");
     let reading = match JobSearch::parse(words) {
-        Ok(search) => job_reading::sentences(language, &search),
-        Err(error) => job_reading::marked(words, &error),
+        Ok(search) => job_reading::row(language, &search),
+        Err(error) => job_reading::marked(language, words, &error),
     };
     let body = html! {
         div.head { h1 { (title) } p { (language.say("alert-what")) } }

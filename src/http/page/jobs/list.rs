@@ -130,12 +130,12 @@ pub(super) fn read_search(form: &mut Form, field: &str) -> (Option<JobSearch>, M
     let (language, text) = (form.language, form.sent.get(field).to_owned());
     match JobSearch::parse(&text) {
         Ok(search) => {
-            let reading = job_reading::sentences(language, &search);
+            let reading = job_reading::row(language, &search);
             (Some(search), reading)
         }
         Err(error) => {
-            form.fault(field, job_reading::fault(language, &error));
-            (None, job_reading::marked(&text, &error))
+            form.fault(field, job_reading::fault(language, &text, &error));
+            (None, job_reading::marked(language, &text, &error))
         }
     }
 }
