@@ -190,7 +190,9 @@ pub fn requirement(name: &str, vocabulary: &Vocabulary) -> Result<Vec<SkillId>, 
 
 /// The claims that meet a job's requirement. Any name that is no skill, licence or certificate is required as words.
 pub fn requirement_or_words(name: &str, vocabulary: &Vocabulary) -> Result<Vec<SkillId>, Error> {
-    let known = requirement(name, vocabulary).ok().filter(|_| !is_mere_name(name, vocabulary));
+    let known = requirement(name, vocabulary)
+        .ok()
+        .filter(|_| !is_mere_name(name, vocabulary) && !name.ends_with('*'));
     known.map_or_else(|| Ok(vec![words(name)?]), Ok)
 }
 

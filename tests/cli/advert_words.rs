@@ -119,8 +119,8 @@ fn no_required_line_vanishes() {
         ("Bachelor's degree in computer science, plus 7 years of programming experience", ""),
         ("Design and development of MySQL stored procedures", ""),
         ("AAT Level 3", ""),
-        ("NVQ Level 4 in Site Supervision", "Site Supervision"),
-        ("Three years in payroll, CIPP preferred", "CIPP"),
+        ("NVQ Level 4 in site supervision", ""),
+        ("Three years in payroll, Zorbix preferred", "Zorbix"),
         ("Able to pass a background check", ""),
         ("No more than three points on your driving licence", ""),
         ("Experience with Excel and Moorepay", "Moorepay"),
@@ -141,6 +141,11 @@ fn no_required_line_vanishes() {
             "Integration Developer\n\nSummary\nWe move data. This role requires solid experience of Zorbix.",
             &["This role requires solid experience of Zorbix"],
         ),
+        (
+            "Porter\n\nWhat You Bring To Our Team\nA head for heights\nAble to apply Zorb rules\nA van\n",
+            &["A head for heights", "Able to apply Zorb rules", "A van"],
+        ),
+        ("Porter\n\nDuties\nThe ideal candidate will have a van.", &["The ideal candidate will have a van"]),
         ("Porter\n\nPhysical requirements\n- Lifts 50 pounds\n\nBenefits\n- A canteen", &["Lifts 50 pounds"]),
     ] {
         assert_eq!(read(advert).uncompared(), lines);
@@ -170,7 +175,7 @@ fn grades_hours_and_endings_stay() {
     let office = "Office Manager\nSnowflake, London, United Kingdom\n\nAbout the role\n\
         At Snowflake you will join a workplace team building one of our largest offices.\n\nRequirements:\n\
         - A real enthusiasm for Snowflake and its values\n- Confident with Microsoft Excel\n\
-        - Able to represent Snowflake to visitors\n";
+        - Able to represent Snowflake to visitors and suppliers\n";
     let advert = read(office);
     assert_eq!([names(&advert.required), names(&advert.preferred)].concat(), ["Microsoft Excel"]);
     assert!(advert.conditions().iter().all(|one| one.names.is_empty()), "{:?}", advert.conditions());

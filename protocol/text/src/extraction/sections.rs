@@ -217,6 +217,8 @@ impl Outline {
             let (label, rest) = text.split_once(':').unwrap_or((text, ""));
             let is_alone = rest.trim().is_empty();
             let opened = heading(label, genre).filter(|_| !line.is_bullet || text.contains(':'));
+            let is_item = genre == Genre::Advert && lasting == Section::Skills && is_alone && !is_announced;
+            let opened = opened.filter(|_| !is_item || !is_bare_skill(label));
             if genre == Genre::Advert && !line.is_bullet && (opened.is_some() || is_announced) {
                 self.is_demanding =
                     words::split(label).iter().any(|word| word.is_in("requirements required demands"));
@@ -344,10 +346,23 @@ fn is_titled(text: &str) -> bool {
     let words = words::split(text);
     let ([first, .., last], true) = (&words[..], words.len() <= DETAIL_WORDS) else { return false };
     let nouns = "requirements qualifications responsibilities duties abilities competencies";
-    (first.is_in(nouns) || last.is_in(nouns) || first.is_in("desired preferred required") && words.len() > 2)
-        && words.iter().all(|word| word.is_capitalised() || word.is_in("and or of for to in"))
-        && words.iter().any(|word| word.is_in(nouns) || word.is_in("skills experience"))
+    let is_named = (first.is_in(nouns)
+        || last.is_in(nouns)
+        || first.is_in("desired preferred required") && words.len() > 2)
+        && words.iter().any(|word| word.is_in(nouns) || word.is_in("skills experience"));
+    // `What You Bring To Our Team`
+    let is_phrased =
+        || !first.is_in("must we") && Cues::of(&words).spans("required").any(|cue| cue.len() > 1);
+    words.iter().all(|word| word.is_capitalised() || word.is_in("and or of for to in ll re"))
         && !text.ends_with('.')
+        && (is_named || is_phrased())
+}
+
+/// Whether the words of a heading are a requirement in a list without bullets: `Basic computer skills`.
+fn is_bare_skill(text: &str) -> bool {
+    let words = words::split(text);
+    words.iter().any(|word| word.is_in("computer previous"))
+        && words.last().is_some_and(|last| !last.is_capitalised())
 }
 
 fn is_paragraph(line: &Line) -> bool {
@@ -393,7 +408,7 @@ fn is_demand(text: &str, is_listed: bool) -> bool {
     let is_item = is_listed
         && !is_own
         && words.len() <= PARAGRAPH_WORDS
-        && (cues.has("screening") || !cues.has("boilerplate"));
+        && (cues.has("screening") || cues.has("qualification") || !cues.has("boilerplate"));
     let is_instruction = words.iter().any(|word| word.is_form_of("application resume cv"));
     (insists && !cues.has("negation") || is_item)
         && !is_instruction
@@ -423,6 +438,7 @@ fn heading(text: &str, genre: Genre) -> Option<Section> {
     let named = kinds.iter().find(|(cue, _)| cues.has(cue)).filter(|_| (0..words.len()).all(is_known));
     let is_pitch = genre == Genre::Advert
         && cues.has("pitch")
+        && !cues.has("qualification")
         && (!cues.has("demand") || words[0].is_in("why") && !cues.has("required"))
         && !text.contains(char::is_numeric);
     // Small capitals come out of PDFs as `E DUCATION` or `S K I L L S`.

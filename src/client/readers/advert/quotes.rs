@@ -106,7 +106,7 @@ pub(super) fn uncompared(advert: &Advert, found: &Extraction, doubtful: &[usize]
                     || found.unread.contains(&shown(text.trim_end_matches([',', '(', ' '])))
             }
             // Below a heading that was not understood.
-            Importance::Duty => passage.line > 1 && asks_degree_or_years(passage),
+            Importance::Duty => passage.line > 1 && (asks_degree_or_years(passage) || expects(passage)),
             // `Three years in payroll, CIPP preferred`
             Importance::Preferred => {
                 let wish = [", ", " - ", " – "].iter().filter_map(|mark| text.rfind(mark)).max();
@@ -135,6 +135,18 @@ fn asks_degree_or_years(passage: &Passage) -> bool {
     let has_any = |list: &str| words.iter().any(|word| has(list, word));
     passage.degrees.iter().any(is_unread)
         || has_any("year years yrs months jahr jahre") && has_any("experience erfahrung berufserfahrung")
+}
+
+/// Whether a clause expects more than it names, without insisting: `The ideal candidate will have a van`, `A van is needed`.
+fn expects(passage: &Passage) -> bool {
+    let words = words(&passage.text);
+    let rest = words.iter().skip_while(|word| !has("candidate candidates applicant applicants", word));
+    let is_needed =
+        |pair: &[String]| has("is are a", &pair[0]) && has("needed necessary necessity", &pair[1]);
+    passage.negated_from.is_none()
+        && !passage.left_over.is_empty()
+        && (rest.take(4).any(|word| has("has have possess possesses", word))
+            || words.windows(2).any(is_needed))
 }
 
 /// The unknown names of a clause, each with the names that the clause accepts in its place.
