@@ -77,7 +77,7 @@ impl OpenHome {
     ) -> Result<Option<Introduction>, StoreError> {
         let whole = self.introduction()?;
         let mut names = hidden.iter().map(|id| self.short_label(id)).chain(unsaid.iter().cloned());
-        let reveals = names.any(|name| Words::plain(name).is_ok_and(|words| words.occur_in(whole.text())));
+        let reveals = names.any(|name| Words::plain(&name).is_ok_and(|words| words.occur_in(whole.text())));
         Ok(reveals.then(|| Introduction::new("", whole.career()).unwrap_or_default()))
     }
 
