@@ -226,6 +226,19 @@ fn the_town_of_a_cv_or_an_advert_is_that_of_its_address_or_title() {
         ("Pat Doe\nSenior Developer, Leoben", None),
         ("Pat Doe\nKapfenberg\nJenkins", None),
         ("Pat Doe\n4100 Jenkins", None),
+        ("Experience\nCook, 2018 - present", None),
+        ("Experience\nRanger, 2018 - present", None),
+        ("Pat Doe\nDriver 07700 900123", None),
+        ("Pat Doe\nCertifications\nCertified Payroll Professional\nMarch 2022", None),
+        ("Skills\nHTML, CSS, Ajax, jQuery", None),
+        ("Pat Doe\nOperating systems: Windows 2000, XP, Vista", None),
+        ("Pat Doe\nSystems Administrator\nTivoli, Nagios", None),
+        ("Pat Doe\nSummary\nOracle, 11g", None),
+        ("Pat Doe\nBaker, LA", Some("Baker, LA")),
+        ("Pat Doe\nVista, CA 92081", Some("Vista, CA")),
+        ("Pat Doe\nMarch, UK", Some("March, UK")),
+        ("Pat Doe\nJava Developer, Exeter", Some("Exeter, UK")),
+        ("Pat Doe\nExeter | GitHub", Some("Exeter, UK")),
     ] {
         assert_eq!(place::in_text(text), expected.map(town), "{text}");
     }

@@ -107,6 +107,12 @@ pub(super) fn is_product(skill: &Skill) -> bool {
     skill.kind == Kind::Technology || (skill.kind != Kind::Language && is_proper)
 }
 
+/// Whether a text is the name of a product or of a large vendor.
+pub(crate) fn names_product(name: &str, vocabulary: &Vocabulary) -> bool {
+    let is_one = |name: &str| skill(name, vocabulary).is_some_and(is_product);
+    is_one(name) || VENDORS.iter().any(|vendor| *vendor == name || is_one(&format!("{vendor} {name}")))
+}
+
 pub(super) fn unqualified(label: &str) -> &str {
     label.split_once(" (").map_or(label, |(name, _)| name)
 }

@@ -422,7 +422,7 @@ pub(super) fn is_heading(text: &str) -> bool {
 }
 
 /// Whether a line of a CV is the heading of its skills.
-pub(super) fn opens_skills(text: &str) -> bool {
+pub(crate) fn opens_skills(text: &str) -> bool {
     heading(text, Genre::Cv) == Some(Section::Skills)
 }
 

@@ -1,7 +1,11 @@
 //! The town of a CV or a job advert.
 
 use super::{Lookup, Town, by_own_name, find, spelling::key};
-use crate::titles;
+use crate::{
+    extraction::{names_product, opens_skills},
+    titles,
+    vocabulary::Vocabulary,
+};
 
 /// Lines at the top in which an address is looked for, and those in which a town may stand alone.
 const ADDRESS_LINES: usize = 15;
@@ -11,6 +15,8 @@ const PIECES: usize = 24;
 /// A smaller town counts only with a postcode, a region or a label, since its name may be a person's.
 #[doc(hidden)]
 pub const INHABITANTS_ALONE: u32 = 15_000;
+/// From this size a town is meant even if a job or a product has its name: Phoenix.
+const INHABITANTS_FAMOUS: u32 = 250_000;
 
 /// What stands before the colon of a line that names the place.
 const LABELS: &str = "location|job location|work location|place of work|based in|address|town|city|\
@@ -18,6 +24,7 @@ const LABELS: &str = "location|job location|work location|place of work|based in
 /// Towns that are more often ordinary words.
 const WORDS: &str = "airport|bar|central|college|commerce|delta|enterprise|independence|liberty|male|man|marina|\
     mentor|metro|mission|mobile|normal|opportunity|orange|paramount|sale|spring|surprise|tel|union|university";
+const MONTHS: &str = "january|february|march|april|may|june|july|august|september|october|november|december";
 
 /// The town of a "Location:" line, or else that of the address or the title at the top. An ambiguous name gives none.
 pub fn in_text(text: &str) -> Option<Town> {
@@ -28,16 +35,59 @@ pub fn in_text(text: &str) -> Option<Town> {
         LABELS.split('|').any(|known| known == label).then_some(value)
     });
     let is_likely = |piece: &str, town: Town| {
-        piece.contains(',') || !is_word(town) && town.inhabitants() >= INHABITANTS_ALONE
+        has_region(piece) || !is_word(town) && town.inhabitants() >= INHABITANTS_ALONE
     };
     let is_address = |piece: &str, _: Town| piece.split(|c: char| !c.is_ascii_digit()).any(is_postcode);
+    let top = Vec::from_iter(lines().take(ADDRESS_LINES));
+    let unlabelled = |count: usize, accepts: &dyn Fn(&str, Town) -> bool| {
+        top.iter().take(count).enumerate().find_map(|(at, line)| {
+            let is_place = |piece: &str, town: Town| {
+                has_region(piece) || !is_other_name(town) && !lists_skills(line, &top[..at], town)
+            };
+            in_line(line, |piece, town| accepts(piece, town) && is_place(piece, town))
+        })
+    };
     let mut labelled = labelled.take(ADDRESS_LINES);
     labelled
         .find_map(|value| find(value).found().or_else(|| in_line(value, |_, _| true)))
-        .or_else(|| lines().take(ADDRESS_LINES).find_map(|line| in_line(line, is_address)))
-        .or_else(|| lines().take(HEADING_LINES).find_map(|line| in_line(line, is_likely)))
+        .or_else(|| unlabelled(ADDRESS_LINES, &is_address))
+        .or_else(|| unlabelled(HEADING_LINES, &is_likely))
         // The first line may be a person's name, with the surname first.
-        .or_else(|| lines().take(HEADING_LINES).skip(1).find_map(after_employer))
+        .or_else(|| {
+            let after = |at: usize| after_employer(top[at]).filter(|town| !lists_skills(top[at], &top[..at], *town));
+            (1..top.len().min(HEADING_LINES)).find_map(after)
+        })
+}
+
+/// Whether a state or a country follows the name. In `Cook, 2018` only a year does.
+fn has_region(piece: &str) -> bool {
+    piece.split_once(',').is_some_and(|(_, rest)| {
+        rest.split([' ', ',']).any(|word| word.contains(char::is_alphabetic) && !word.contains(char::is_numeric))
+    })
+}
+
+/// Whether a job, a product or a month has its name.
+fn is_other_name(town: Town) -> bool {
+    let name = town.name(false);
+    town.inhabitants() < INHABITANTS_FAMOUS
+        && (MONTHS.split('|').any(|month| month.eq_ignore_ascii_case(name))
+            || titles::is_known(name)
+            || names_product(name, &Vocabulary::standard()))
+}
+
+/// Whether a line is among the skills, where a name that no vocabulary has is a product too: `Windows XP, Vista`.
+fn lists_skills(line: &str, above: &[&str], town: Town) -> bool {
+    let label = line.split_once(':').map(|(label, _)| label);
+    let vocabulary = Vocabulary::standard();
+    let is_product = |item: &str| {
+        let first = item.split(' ').next().unwrap_or_default();
+        (names_product(item, &vocabulary) || names_product(first, &vocabulary)) && !titles::is_title(item)
+    };
+    // Links to GitHub share the line of an address, with other marks between.
+    let lists = line.split(['|', '·', '•', '\t']).filter(|part| part.contains(town.name(false)));
+    above.last().copied().into_iter().chain(label).any(opens_skills)
+        || town.inhabitants() < INHABITANTS_FAMOUS
+            && lists.flat_map(|list| list.split([',', ';', ':', '/', '(', ')'])).map(str::trim).take(PIECES).any(is_product)
 }
 
 /// Whether its name is more often an ordinary word.
@@ -54,7 +104,7 @@ fn after_employer(line: &str) -> Option<Town> {
     let is_alone = name.starts_with(char::is_uppercase) && !name.contains(',');
     let town = by_own_name(name).and_then(Lookup::found).filter(|town| is_alone && !is_word(*town))?;
     let is_employer = employer.contains(' ') && !employer.contains(':') && !titles::is_title(employer);
-    (is_employer && !titles::is_title_word(name)).then_some(town)
+    (is_employer && !titles::is_title_word(name) && !is_other_name(town)).then_some(town)
 }
 
 /// Four digits or more, unless they may be a year at a school or an employer.
