@@ -76,8 +76,9 @@ pub(super) fn find(clause: &Clause<'_>, topic: &Topic<'_>, linker: Option<&mut L
         candidates.extend(phrases(clause, topic));
     }
     let starts: Vec<usize> = candidates.iter().map(|mention| mention.words[0]).collect();
-    candidates
-        .retain(|mention| mention.source != Source::Homonym || !is_mere_letter(clause, mention, &starts));
+    candidates.retain(|mention| {
+        !matches!(mention.source, Source::Name | Source::Homonym) || !is_mere_letter(clause, mention, &starts)
+    });
     let products = || candidates.iter().filter(|m| matches!(m.source, Source::Name | Source::Homonym));
     let has_products = products().any(|a| products().any(|b| a.words[0] != b.words[0] && a.skill != b.skill));
     let is_entry = topic.genre == Genre::Cv && is_entry(clause);
@@ -314,24 +315,30 @@ fn is_used(clause: &Clause<'_>, mention: &Mention) -> bool {
 /// mentions begin at `starts`.
 fn is_mere_letter(clause: &Clause<'_>, mention: &Mention, starts: &[usize]) -> bool {
     let (at, words) = (mention.words[0], &clause.words);
-    if words[at].text.len() > 1 || clause.is_listed {
+    if words[at].text.len() > 1 || mention.words.len() > 1 {
         return false;
     }
-    let rest = &clause.text[words[at].at.end..];
-    let is_joined = |next: &Word<'_>| match rest.trim_start().chars().next() {
-        Some('.') => next.is_capitalised(),
-        Some('&') => next.text.len() == 1 && !starts.contains(&(at + 1)),
-        _ => false,
+    let is_initial = !clause.is_listed
+        && clause.text[words[at].at.end..].starts_with('.')
+        && words.get(at + 1).is_some_and(Word::is_capitalised);
+    let is_other_half = |other: usize| {
+        words.get(other).is_some_and(|word| word.text.len() == 1 && word.is_capitalised())
+            && words[usize::midpoint(at, other)].is_in("and")
+            && !starts.contains(&other)
     };
     let is_mark = at > 0
         && !words[at].follows_break
         && !words[at].follows_slash
         && !starts.contains(&(at - 1))
         && !words[at - 1].is_in(
-            "in with using use uses of know embedded ansi and or to from for as including like languages",
+            "in with using use uses of know embedded ansi and or to from for as including like languages \
+             language programming advanced basic intermediate turbo objective statistical",
         )
         && (at > 1 || !support::is_verb(&words[0]));
-    is_mark || words.get(at + 1).is_some_and(is_joined)
+    is_mark
+        || is_initial
+        || is_other_half(at + 2)
+        || at.checked_sub(2).is_some_and(is_other_half)
 }
 
 /// For each word, whether it is negated, part of an organisation's name, or the subject of a required degree.

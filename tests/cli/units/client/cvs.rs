@@ -208,7 +208,8 @@ fn roles_own_sections_languages_and_projects_of_a_cv_builder_are_read() {
 fn letters_settings_and_links_are_no_skills() {
     let letters = draft(
         "Experience\nPharmacy Technician, C. R. Sample & Sons, 2019 - present\n- Advised on vitamin C and hepatitis C\n\
-         - Worked with the R & D department on stock control\n- Covered Ward C and Block R on night shifts\n",
+         - Worked with the R & D department on stock control\n- Covered Ward C and Block R on night shifts\n\
+         Skills\nWard C, R & D, Excel, Outlook\n",
     );
     assert!(
         !offered(&letters)
