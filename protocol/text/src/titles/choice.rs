@@ -52,6 +52,7 @@ pub fn is_certain(title: &str, language: Option<&str>) -> bool {
 fn ranked(written: &str, language: Option<&str>, most: usize, has_embeddings: bool) -> Vec<SkillId> {
     let hint = numbered(language);
     let title = typed(written, hint);
+    let title = super::rank::discounted(&title).unwrap_or(title);
     let title = has_embeddings.then(|| without_product(&title)).flatten().unwrap_or(title);
     let mut points = if has_embeddings { title.points() } else { title.points_by_words() };
     let (index, overlaps) = (TitleIndex::of(title.language), &title.overlaps);

@@ -180,7 +180,8 @@ impl History {
             let count = &mut counts[usize::from(!entry.is_job)];
             *count += 1;
             if *count <= TITLES && !(has_clear_job && is_unclear(&entry.title)) {
-                entry.readings = readings(&entry.title, &topical, lines.len() >= FULL_LINES);
+                let placed = entry.title.at_workplace(&lines[entry.line.saturating_sub(1)..lines.len().min(entry.line + 2)]);
+                entry.readings = readings(placed.as_ref().unwrap_or(&entry.title), &topical, lines.len() >= FULL_LINES);
             }
         }
         let other = put_main_work_first(&mut entries, &topical, year);
@@ -300,9 +301,18 @@ fn is_unclear(title: &Title) -> bool {
     title.language != ENGLISH && (overlaps.best < FOREIGN_OVERLAP || !overlaps.is_known && is_scattered())
 }
 
+/// Whether a title is unknown, a bare noun such as `Engineer`, or the name of several occupations.
+fn is_uncertain(title: &Title) -> bool {
+    match title.overlaps.exact[..] {
+        [] => !title.overlaps.is_known || !title.text.contains(' '),
+        [_] => is_among(BROAD, &title.text),
+        _ => true,
+    }
+}
+
 fn readings(title: &Title, topical: &[i32], is_whole_cv: bool) -> Vec<(usize, u32)> {
-    let programmer = super::field::of_programmer(title);
-    let title = programmer.as_ref().unwrap_or(title);
+    let meant = title.meant();
+    let title = meant.as_ref().unwrap_or(title);
     let (mut points, percent) = (title.points(), title.gist_percent());
     points.iter_mut().zip(topical).for_each(|(points, cosine)| *points += cosine * percent / 100);
     let span = if title.is_exact() { EXACT_SPAN } else { SPAN };
@@ -521,8 +531,11 @@ fn occupations(
     for Entry { written, title, is_job, is_guess, readings, .. } in entries {
         let place = &mut places[usize::from(!is_job)];
         *place += 1;
-        for &(number, weight) in readings {
-            stated.extend((!is_guess).then_some(number));
+        let meant = title.meant();
+        let meant = meant.as_ref().unwrap_or(title);
+        for (at, &(number, weight)) in readings.iter().enumerate() {
+            let is_clear = at == 0 || !is_uncertain(meant) || meant.overlaps.exact.contains(&number);
+            stated.extend((!is_guess && is_clear).then_some(number));
             qualified.extend(Some(number).filter(|_| !is_learner(written, title)));
             found.entry(number).or_insert_with(|| (0, written.clone())).0 +=
                 100 * weight / (10_000 * place.pow(3)).isqrt();

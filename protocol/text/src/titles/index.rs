@@ -46,6 +46,7 @@ impl Title {
 }
 
 /// How a text overlaps with the known titles, in thousandths.
+#[derive(Clone)]
 pub(super) struct Overlaps {
     /// For each occupation, the Dice coefficient with its best title. Features that no title has are ignored.
     pub by_occupation: Vec<u32>,

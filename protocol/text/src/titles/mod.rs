@@ -17,6 +17,7 @@ mod language;
 mod named;
 mod own;
 mod period;
+mod rank;
 mod tenure;
 
 use std::{cmp::Reverse, sync::LazyLock};
@@ -48,7 +49,7 @@ use crate::{
     linking::{Embedding, occupation_id},
     skill::SkillId,
     stems::normalised,
-    vocabulary::Vocabulary,
+    vocabulary::{Occupation, Vocabulary},
 };
 
 /// Points behind the best at which an occupation weighs nothing.
@@ -61,6 +62,9 @@ const SAME_FIELD: i32 = 400;
 const CLEAR_GIST: i32 = 350;
 /// Points for being a preferred title word for word.
 const EXACT: i32 = 300;
+/// Points lost for having no title with the noun of an unknown one, and for being outside the field of a bare noun.
+const OTHER_NOUN: i32 = 300;
+const OTHER_FIELD: i32 = 500;
 /// The best readings that make up a title's field, and the part of its cosine with that field which an occupation gains.
 const FIELD_READINGS: usize = 10;
 const FIELD_PERCENT: i32 = 15;
@@ -130,6 +134,8 @@ const BORROWING: [(&str, &str); 8] = [
 /// Titles whose meaning depends on what follows them.
 const BROAD: &str = "manager director consultant engineer developer designer teacher lecturer professor researcher driver nurse \
     mechanic therapist";
+/// Words for somebody above or below those who do the work.
+const OTHER_GRADES: &str = "manager director supervisor lead leader assistant aide helper intern trainee apprentice";
 /// Words that give a pay grade or a school year when a number follows.
 const GRADES: &str = "band grade level year tier";
 /// English words that end known titles, and mostly mean something else.
@@ -157,7 +163,7 @@ pub struct Reading {
 /// Reads a job title. `gist` is that of the English advert that it heads.
 pub fn read(title: &str, gist: Option<&Embedding>) -> Reading {
     let title = Title::leading(title).unwrap_or_else(|| Title::new(title, None));
-    let title = field::of_programmer(&title).unwrap_or(title);
+    let title = title.meant().unwrap_or(title);
     let mut points = title.points();
     let mut is_known = title.overlaps.best > 0;
     if let Some(gist) = gist {
@@ -171,16 +177,7 @@ pub fn read(title: &str, gist: Option<&Embedding>) -> Reading {
         }
     }
     // A preferred title leaves no doubt about the field.
-    if title.is_exact() {
-        let is_near = |row: &Embedding| {
-            title.overlaps.exact.iter().any(|number| CENTRED_ROWS[*number].cosine(row) >= SAME_FIELD)
-        };
-        points
-            .iter_mut()
-            .zip(&*CENTRED_ROWS)
-            .filter(|(_, row)| !is_near(row))
-            .for_each(|(points, _)| *points -= SPAN);
-    }
+    title.favour_own_field(&mut points, SPAN);
     let mut best = best(&points, if is_known { TITLE_OCCUPATIONS_MAX } else { 0 }, SPAN);
     // A chance word of a long title makes no front-end developer an excavator operator.
     if let Some(&(first, _)) = best.first().filter(|_| title.overlaps.best < KNOWN) {
@@ -198,6 +195,7 @@ pub fn read(title: &str, gist: Option<&Embedding>) -> Reading {
 /// The occupations of a title by the known titles alone. It needs no embeddings, which a browser would have to download.
 pub fn look_up(title: &str) -> Reading {
     let title = Title::leading(title).unwrap_or_else(|| Title::new(title, None));
+    let title = rank::discounted(&title).unwrap_or(title);
     let overlaps = &title.overlaps;
     let points = title.points_by_words();
     let best = best(&points, if overlaps.best > 0 { TITLE_OCCUPATIONS_MAX } else { 0 }, SPAN);
@@ -281,6 +279,26 @@ pub fn plain(title: &str) -> String {
     gender::neutral_in(&format!(" {} ", words.join(" ")).replace(" it ", " IT "), ENGLISH)
 }
 
+/// Whether an English title is another name of an occupation, and no kind of it: `RN` and `Software Engineer`, but not
+/// `School Nurse` or `Java Developer`.
+#[doc(hidden)]
+pub fn is_other_name(title: &str, occupation: &Occupation) -> bool {
+    let title = Title::leading(title).unwrap_or_else(|| Title::new(title, None));
+    let title = rank::discounted(&title).unwrap_or(title);
+    let Overlaps { exact, alternative, .. } = &title.overlaps;
+    let bearers = if exact.is_empty() && title.text.contains(' ') { alternative } else { exact };
+    let is_own = !bearers.is_empty() && bearers.iter().all(|number| occupation_id(*number) == occupation.id);
+    if !is_own || title.language != ENGLISH || is_among(BROAD, &title.text) && title.text != "nurse" {
+        return false;
+    }
+    let label = normalised(&occupation.label);
+    let is_in_label = |word: &str| words(&label).any(|own| own == word);
+    let (field, noun) = title.text.rsplit_once(' ').unwrap_or(("", &title.text));
+    let is_peer = !field.is_empty() && is_head_word(ENGLISH, noun) && !is_among(OTHER_GRADES, noun);
+    occupation.everyday_names().any(|name| name == title.text)
+        || words(field).all(is_in_label) && (is_in_label(noun) || is_peer)
+}
+
 /// Whether it ends in an English word for a person at work.
 #[doc(hidden)]
 pub fn ends_in_person(text: &str) -> bool {
@@ -355,6 +373,27 @@ impl Title {
             title.favour_subject();
         }
         title
+    }
+
+    /// The title that is read in its place, if a rank or a programming language would mislead.
+    fn meant(&self) -> Option<Title> {
+        let bare = rank::discounted(self);
+        field::of_programmer(bare.as_ref().unwrap_or(self)).or(bare)
+    }
+
+    /// The label that it is with a word from around it: a teaching assistant at a university is a university teaching
+    /// assistant.
+    fn at_workplace(&self, around: &[&str]) -> Option<Title> {
+        if self.language != ENGLISH || self.overlaps.exact.len() < 2 {
+            return None;
+        }
+        let (vocabulary, around) = (Vocabulary::standard(), normalised(&around.join(" ")));
+        (0..PRIORS.len()).filter(|number| self.overlaps.containing[*number] > 0).find_map(|number| {
+            let id = occupation_id(number);
+            let (workplace, rest) = vocabulary.label(&id).split_once(' ')?;
+            (rest == self.text && words(&around).any(|word| word == workplace))
+                .then(|| Title::new(vocabulary.label(&id), Some(ENGLISH)))
+        })
     }
 
     /// An advocate is a lawyer, but no longer title with that word is a lawyer's. So a member advocate is none either.
@@ -440,7 +479,24 @@ impl Title {
 
     /// The part of its cosine with the document that an occupation gains: the less known the title, the more the text decides.
     fn gist_percent(&self) -> i32 {
-        if self.is_exact() { 25 } else { 60 }
+        if self.is_exact() && !is_among(BROAD, &self.text) { 25 } else { 60 }
+    }
+
+    /// Takes points from the occupations outside the field of a preferred title.
+    fn favour_own_field(&self, points: &mut [i32], loss: i32) {
+        let exact = &self.overlaps.exact;
+        let is_far = |row: &Embedding| exact.iter().all(|own| CENTRED_ROWS[*own].cosine(row) < SAME_FIELD);
+        let far = points.iter_mut().zip(&*CENTRED_ROWS).filter(|(_, row)| self.is_exact() && is_far(row));
+        far.for_each(|(points, _)| *points -= loss);
+    }
+
+    /// A commercial tech is some kind of technician, however well its first word fits a director.
+    fn favour_noun(&self, points: &mut [i32]) {
+        let Some(noun) = words(&self.text).last().filter(|last| is_head_word(ENGLISH, last)) else { return };
+        let with_noun = TitleIndex::of(ENGLISH).overlaps(noun).containing;
+        for (points, _) in points.iter_mut().zip(with_noun).filter(|(_, titles)| *titles == 0) {
+            *points -= OTHER_NOUN;
+        }
     }
 
     /// The points of every occupation by the known titles alone.
@@ -470,6 +526,13 @@ impl Title {
             for (points, cosine) in points.iter_mut().zip(cosines) {
                 *points += cosine * SKILLS_PERCENT / 100 - if cosine < least { SPAN } else { 0 };
             }
+        }
+        if is_compound {
+            self.favour_noun(&mut points);
+        }
+        // The vector of `director` alone is that of a film's.
+        if is_among(BROAD, &self.text) {
+            self.favour_own_field(&mut points, OTHER_FIELD);
         }
         // Readings in one field support each other, so that a chance word does not make an analyst a street vendor.
         let likely = best(&points, FIELD_READINGS, SPAN);

@@ -23,6 +23,11 @@ pub struct Occupation {
 }
 
 impl Occupation {
+    /// The further names that people say.
+    pub(crate) fn everyday_names(&self) -> impl Iterator<Item = &str> {
+        self.alternatives.iter().take(self.everyday)
+    }
+
     /// One that a classification adds; `place` is where a skill stands.
     pub(super) fn imported(
         id: SkillId,
