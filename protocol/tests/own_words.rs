@@ -212,6 +212,31 @@ fn own_words_tell_people_of_one_occupation_apart_and_nobody_loses_by_having_none
 }
 
 #[test]
+fn the_same_work_under_another_title_ranks_the_same() {
+    for (asked, occupation, other, skill) in [
+        ("Registered Nurse", "nurse responsible for general care", "RN", "carry out wound care"),
+        ("Software Engineer", "software developer", "Programmer", "Kubernetes"),
+    ] {
+        let score = |typed: &str, title: &str, names: &[&str]| {
+            let (query, summary) = (query(typed), person(&claims(names), words(&[title], &[])));
+            ranking::score(&query, &summary, &ranking::stated_for_anyone(&summary), &VOCABULARY, NOW)
+        };
+        let by_title = |title| {
+            let terms = score(asked, title, &[occupation]).terms.into_iter();
+            terms.filter(|term| !term.term.starts_with("all words")).map(|term| term.points).sum::<i64>()
+        };
+        assert!((by_title(asked) - by_title(other)).abs() < 1000, "{asked}");
+        let text = format!("{asked}\n\nRequirements\n- {skill}");
+        let advert = extract(&text, Genre::Advert, &mut Linker::new(), &VOCABULARY);
+        let job = Job::of_advert(&advert).unwrap().to_string();
+        assert!(
+            score(&job, other, &[occupation, skill]).points > score(&job, asked, &[occupation]).points,
+            "{asked}"
+        );
+    }
+}
+
+#[test]
 fn keywords_are_found_and_an_unknown_title_ranks_by_its_words() {
     let consultant = |keywords: &[&str]| person(&claims(&["accountant"]), words(&[], keywords));
     let (both, one, none) =

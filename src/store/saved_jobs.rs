@@ -77,6 +77,9 @@ pub struct Match {
 pub struct MatchFacts {
     /// How many required skills it meets.
     pub met: usize,
+    /// What orders its band before the points do, the highest first.
+    #[serde(default)]
+    pub precedence: u16,
     pub km: Option<u32>,
     /// Whether a certificate stands behind something that the job asks for, and whether one is verified.
     pub has_certificate: bool,

@@ -63,14 +63,12 @@ impl Job {
         self.clone().titled(title, keywords.as_deref()).unwrap_or(self)
     }
 
-    /// A title in another language also gets the label of its occupation. Without a title, that label is one.
+    /// The same job with the words of a title and of an advert.
     pub(super) fn titled(self, title: &str, keywords: Option<&[(String, u32)]>) -> Option<Job> {
         let (share, vocabulary) = (self.requirements_share(), Vocabulary::standard());
         let title = title.split(" at ").next().filter(|_| keywords.is_some()).unwrap_or(title);
-        let label = self.occupations.first().and_then(|(id, _)| vocabulary.occupation(id));
-        let label =
-            label.filter(|_| title.is_empty() || !titles::is_english(title)).map(|one| one.label.as_str());
-        Job::new(self.occupations, self.requirements, share, JobWords::new(title, label, keywords))
+        let main = self.occupations.first().and_then(|(id, _)| vocabulary.occupation(id));
+        Job::new(self.occupations, self.requirements, share, JobWords::new(title, main, keywords))
     }
 
     /// The job with these occupations and requirements, each with a relative weight. A requirement lists alternatives.

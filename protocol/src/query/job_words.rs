@@ -9,6 +9,7 @@ use crate::{
     limits::{JOB_TITLES_MAX, JOB_WORDS_BYTES_MAX, JOB_WORDS_MAX},
     stems::normalised,
     titles,
+    vocabulary::Occupation,
 };
 
 /// Words of a title that count.
@@ -26,12 +27,19 @@ pub(crate) struct JobWords {
 }
 
 impl JobWords {
-    /// `english` is the label of the occupation that a title in another language means. Without an `advert`'s keywords, the title's
-    /// words weigh by rarity.
-    pub fn new(title: &str, english: Option<&str>, advert: Option<&[(String, u32)]>) -> JobWords {
+    /// The label of the job's main `occupation` is a second title if the first is missing, foreign, or another name of it.
+    /// Without an `advert`'s keywords, the title's words weigh by rarity.
+    pub fn new(title: &str, occupation: Option<&Occupation>, advert: Option<&[(String, u32)]>) -> JobWords {
         let (keywords, is_typed) = (advert.unwrap_or_default(), advert.is_none());
-        let titles = [Some(titles::plain(title)), english.map(titles::plain)].into_iter().flatten();
-        let titles: Vec<Vec<Term>> = titles.map(|title| lexicon::terms(&title)).collect();
+        let terms = |title: &str| lexicon::terms(&titles::plain(title));
+        let is_other_name = occupation.is_some_and(|one| titles::is_other_name(title, one));
+        let labelled = occupation.filter(|_| is_other_name || title.is_empty() || !titles::is_english(title));
+        let titles = [terms(title), labelled.map(|one| terms(&one.label)).unwrap_or_default()];
+        let has = |terms: &[Term], term: &Term| terms.iter().any(|own| own.stem == term.stem);
+        let [own, label] = &titles;
+        // Everybody in the occupation has the label's words, so an RN lacks none of a registered nurse's.
+        let is_wording = |term: &Term| is_other_name && has(own, term) && !has(label, term);
+        let is_named = is_other_name && own.iter().any(|term| has(label, term));
         // The rarest word of a title weighs twice as much as the heaviest of the text.
         let heaviest = keywords.first().map_or(lexicon::RARITY_MAX, |(_, weight)| 2 * weight);
         let of_title = |term: &Term| {
@@ -43,8 +51,9 @@ impl JobWords {
             keywords.iter().filter_map(|(word, weight)| Some((lexicon::terms(word).pop()?, *weight)));
         // An advert's title may name the employer.
         let is_safe = |term: &&Term| is_typed || lexicon::is_listed(&term.stem);
-        let mut all: Vec<(Term, u32)> =
-            titles.iter().flatten().filter(is_safe).map(of_title).chain(of_advert).collect();
+        let worded = own.iter().chain(label.iter().filter(|_| !is_named));
+        let mut all: Vec<(Term, u32)> = worded.filter(is_safe).map(of_title).chain(of_advert).collect();
+        all.retain(|(term, _)| !is_wording(term));
         all.sort_by_key(|(_, weight)| Reverse(*weight));
         let most = u64::from(all.first().map_or(1, |(_, weight)| (*weight).max(1)));
         all.iter_mut().for_each(|(_, weight)| {

@@ -37,6 +37,8 @@ const RELATED_FIELD: i32 = 400;
 const TYPICAL_SKILL: i32 = 250;
 /// The cosine from which a skill is shown beside a requirement that it does not meet.
 const SIMILAR_SKILL: i32 = 750;
+/// The points that nobody exceeds without proof.
+const UNPROVEN_POINTS_MAX: i64 = 260_000;
 
 /// Where somebody stands in a job's list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,6 +58,7 @@ pub struct Group {
     pub is_further: bool,
     band: Reverse<Option<Band>>,
     is_unlicensed: bool,
+    precedence: Reverse<u16>,
 }
 
 /// Judges people for one job.
@@ -110,9 +113,29 @@ impl<'a> Criteria<'a> {
     }
 
     /// The part of a search's list in which somebody stands.
-    pub fn group(&self, person: &Person<'_>, band: Option<Band>) -> Group {
+    pub fn group(&self, person: &Person<'_>, band: Option<Band>, points: i64) -> Group {
         let Placement { is_match, is_licensed, .. } = self.place(person, band);
-        Group { is_further: !is_match, band: Reverse(self.band(person, band)), is_unlicensed: !is_licensed }
+        Group {
+            is_further: !is_match,
+            band: Reverse(self.band(person, band)),
+            is_unlicensed: !is_licensed,
+            precedence: Reverse(self.precedence(person, points)),
+        }
+    }
+
+    /// What orders a band before the points do, the highest first. In the job's occupation the requirements decide, and not
+    /// how a title is worded. They decide for everybody if some are words, which earn no points. Proof of the work stays
+    /// ahead, so that copying the advert does not beat it.
+    pub fn precedence(&self, person: &Person<'_>, points: i64) -> u16 {
+        let is_own = |id: &SkillId| self.work.as_ref().is_some_and(|(need, _)| need.any_of().contains(id));
+        if points > UNPROVEN_POINTS_MAX {
+            u16::MAX
+        } else if main_occupations(person.claims()).any(is_own) || self.worded().next().is_some() {
+            let counts = [self.met(person), self.words_met(person)];
+            u16::from_be_bytes(counts.map(|count| u8::try_from(count).unwrap_or(u8::MAX)))
+        } else {
+            0
+        }
     }
 
     /// Marks a query's result if it is no match, and gives it the band that is shown.
@@ -127,7 +150,8 @@ impl<'a> Criteria<'a> {
         placement
     }
 
-    /// An accountant has the title of a staff accountant, unless the skills that she lists are others.
+    /// An accountant has the title of a staff accountant, unless the skills that she lists are others. So has a carpenter
+    /// who has what a joiner's post requires.
     fn has_the_title(&self, person: &Person<'_>) -> bool {
         let (holdings, words) = (person.claims(), person.words);
         let Some(occupation) =
@@ -138,7 +162,9 @@ impl<'a> Criteria<'a> {
         let own = words_of(words.titles().first().map_or(self.vocabulary.label(occupation), String::as_str));
         let asked = words_of(&self.advert.title);
         let lists_skills = holdings.iter().any(|held| is_skill(&held.skill));
-        own.is_subset(&asked) && (!lists_skills || 2 * (self.met(person) + 1) >= self.advert.required.len())
+        let met = self.met(person);
+        let is_same_work = own.is_subset(&asked) || met > 0 && !self.has_another_speciality(holdings, words);
+        is_same_work && (!lists_skills || 2 * (met + 1) >= self.advert.required.len())
     }
 
     /// An English teacher for a biology teacher's post: the taxonomy knows the job's speciality, and she never names it.
@@ -375,5 +401,33 @@ mod tests {
         assert_eq!(judge(Some("cook"), &["work in shifts"]), None);
         assert_eq!(judge(None, &["work in shifts", "welding techniques", "operate forklift"]), None);
         assert_eq!(judge(Some("physiotherapist"), &required), Some(3));
+    }
+
+    #[test]
+    fn in_the_job_s_occupation_who_meets_more_requirements_is_not_ranked_lower() {
+        let vocabulary = Vocabulary::standard();
+        let skill = |name: &str| resolve(name, &vocabulary).expect("a known skill");
+        let carpenter = knackmesh_protocol::titles::read("carpenter", None).occupations.remove(0).0;
+        let required = ["install wood elements in structures", "create wood joints"];
+        let advert = Advert {
+            title: "Joiner".to_owned(),
+            occupation: Some(carpenter.clone()),
+            required: required.map(|name| Advert::need(skill(name))).to_vec(),
+            ..Advert::default()
+        };
+        let criteria = Criteria::new(&advert, &vocabulary);
+        let group = |title: &str, skills: &[&str], band, points| {
+            let ids = skills.iter().map(|name| skill(name)).chain([carpenter.clone()]);
+            let held = Vec::from_iter(ids.map(|skill| Holding::new(skill, Level::MAX, Tier::Claimed)));
+            let words = OwnWords::new(&[title.to_owned()], &[]).expect("a title");
+            criteria.group(&criteria.person(held, &words, &WordList::default()), Some(band), points)
+        };
+        let best_first = [
+            group("Joiner", &[], Band::Close, 600_000),
+            group("Carpenter", &required, Band::Partial, 110_000),
+            group("Joiner", &[], Band::Close, 200_000),
+            group("Carpenter", &[], Band::Partial, 100_000),
+        ];
+        assert!(best_first.is_sorted_by(|a, b| a < b), "{best_first:?}");
     }
 }

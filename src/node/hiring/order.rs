@@ -11,6 +11,9 @@ use crate::{
     store::{JobApplications, Match},
 };
 
+/// More than any score without proof, moved by ratings. The highest precedence still fits the key's 36 bits of points.
+const PRECEDENCE_POINTS: i64 = 1_000_000;
+
 pub(super) struct MatchOrder<'a> {
     marks: &'a JobApplications,
     vocabulary: &'a Vocabulary,
@@ -48,7 +51,7 @@ impl<'a> MatchOrder<'a> {
         pack(
             [one.is_nearby, rating == Some(true), one.facts.is_licensed],
             one.facts.shown_band.or(one.facts.band),
-            points,
+            points + i64::from(one.facts.precedence) * PRECEDENCE_POINTS,
             one.facts.met,
             one.facts.km,
         )

@@ -188,7 +188,10 @@ impl<'a> Placer<'a> {
         let group = self.job.as_ref().map_or_else(Group::default, |(criteria, ranker)| {
             let holdings = in_force(standing.iter().map(holding).collect(), proofs);
             let person = criteria.person_of(holdings, summary);
-            criteria.group(&person, ranker.closeness(summary).map(|closeness| closeness.band))
+            // Only the points of proof bear on the part.
+            let has_proof = standing.iter().any(|claim| claim.award.is_some());
+            let points = if has_proof { ranker.points(summary, standing) } else { 0 };
+            criteria.group(&person, ranker.closeness(summary).map(|closeness| closeness.band), points)
         });
         Part { is_further: group.is_further || !finding.is_match, terms_met: Reverse(finding.met()), group }
     }

@@ -335,10 +335,7 @@ fn is_mere_letter(clause: &Clause<'_>, mention: &Mention, starts: &[usize]) -> b
              language programming advanced basic intermediate turbo objective statistical",
         )
         && (at > 1 || !support::is_verb(&words[0]));
-    is_mark
-        || is_initial
-        || is_other_half(at + 2)
-        || at.checked_sub(2).is_some_and(is_other_half)
+    is_mark || is_initial || is_other_half(at + 2) || at.checked_sub(2).is_some_and(is_other_half)
 }
 
 /// For each word, whether it is negated, part of an organisation's name, or the subject of a required degree.

@@ -54,13 +54,13 @@ pub use self::{
     names::phrased,
     word_list::{CvWords, cv_words},
 };
-pub(crate) use self::{names::names_product, sections::opens_skills};
 use self::{
     keywords::Keywords,
     sections::{Outline, Section},
     tally::Tally,
     topic::Topic,
 };
+pub(crate) use self::{names::names_product, sections::opens_skills};
 use crate::{
     career::Education,
     keywords::Offers,

@@ -54,7 +54,8 @@ pub fn in_text(text: &str) -> Option<Town> {
         .or_else(|| unlabelled(HEADING_LINES, &is_likely))
         // The first line may be a person's name, with the surname first.
         .or_else(|| {
-            let after = |at: usize| after_employer(top[at]).filter(|town| !lists_skills(top[at], &top[..at], *town));
+            let after =
+                |at: usize| after_employer(top[at]).filter(|town| !lists_skills(top[at], &top[..at], *town));
             (1..top.len().min(HEADING_LINES)).find_map(after)
         })
 }
@@ -62,7 +63,8 @@ pub fn in_text(text: &str) -> Option<Town> {
 /// Whether a state or a country follows the name. In `Cook, 2018` only a year does.
 fn has_region(piece: &str) -> bool {
     piece.split_once(',').is_some_and(|(_, rest)| {
-        rest.split([' ', ',']).any(|word| word.contains(char::is_alphabetic) && !word.contains(char::is_numeric))
+        rest.split([' ', ','])
+            .any(|word| word.contains(char::is_alphabetic) && !word.contains(char::is_numeric))
     })
 }
 
@@ -87,7 +89,11 @@ fn lists_skills(line: &str, above: &[&str], town: Town) -> bool {
     let lists = line.split(['|', '·', '•', '\t']).filter(|part| part.contains(town.name(false)));
     above.last().copied().into_iter().chain(label).any(opens_skills)
         || town.inhabitants() < INHABITANTS_FAMOUS
-            && lists.flat_map(|list| list.split([',', ';', ':', '/', '(', ')'])).map(str::trim).take(PIECES).any(is_product)
+            && lists
+                .flat_map(|list| list.split([',', ';', ':', '/', '(', ')']))
+                .map(str::trim)
+                .take(PIECES)
+                .any(is_product)
 }
 
 /// Whether its name is more often an ordinary word.

@@ -180,8 +180,11 @@ impl History {
             let count = &mut counts[usize::from(!entry.is_job)];
             *count += 1;
             if *count <= TITLES && !(has_clear_job && is_unclear(&entry.title)) {
-                let placed = entry.title.at_workplace(&lines[entry.line.saturating_sub(1)..lines.len().min(entry.line + 2)]);
-                entry.readings = readings(placed.as_ref().unwrap_or(&entry.title), &topical, lines.len() >= FULL_LINES);
+                let placed = entry
+                    .title
+                    .at_workplace(&lines[entry.line.saturating_sub(1)..lines.len().min(entry.line + 2)]);
+                entry.readings =
+                    readings(placed.as_ref().unwrap_or(&entry.title), &topical, lines.len() >= FULL_LINES);
             }
         }
         let other = put_main_work_first(&mut entries, &topical, year);

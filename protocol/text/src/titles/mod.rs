@@ -135,7 +135,8 @@ const BORROWING: [(&str, &str); 8] = [
 const BROAD: &str = "manager director consultant engineer developer designer teacher lecturer professor researcher driver nurse \
     mechanic therapist";
 /// Words for somebody above or below those who do the work.
-const OTHER_GRADES: &str = "manager director supervisor lead leader assistant aide helper intern trainee apprentice";
+const OTHER_GRADES: &str =
+    "manager director supervisor lead leader assistant aide helper intern trainee apprentice";
 /// Words that give a pay grade or a school year when a number follows.
 const GRADES: &str = "band grade level year tier";
 /// English words that end known titles, and mostly mean something else.

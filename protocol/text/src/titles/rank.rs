@@ -17,8 +17,7 @@ pub(super) fn discounted(title: &Title) -> Option<Title> {
     if !all.iter().any(|word| is_rank(word)) {
         return None;
     }
-    let is_noun =
-        |at: usize| all.get(at).is_some_and(|word| !is_rank(word) && is_head_word(ENGLISH, word));
+    let is_noun = |at: usize| all.get(at).is_some_and(|word| !is_rank(word) && is_head_word(ENGLISH, word));
     let is_known = |text: &str| TitleIndex::of(ENGLISH).overlaps(text).is_known;
     let is_dropped = |at: usize| match &all[at + 1..] {
         _ if !is_rank(all[at]) => false,
@@ -78,7 +77,8 @@ mod tests {
             ("Game Developer", "digital games developer", 1),
             ("Teaching Assistant", "school teaching assistant", 2),
         ] {
-            let cv = extract_alone(&format!("Experience\n{title}, 2018 - present"), Genre::Cv, None, &vocabulary);
+            let cv =
+                extract_alone(&format!("Experience\n{title}, 2018 - present"), Genre::Cv, None, &vocabulary);
             let stated = cv.occupations.into_iter().filter(|one| !one.is_guess);
             let mut found = Vec::from_iter(stated.map(|one| one.skill));
             assert!((1..=most).contains(&found.len()), "{title}: {found:?}");
