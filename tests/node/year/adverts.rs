@@ -66,8 +66,11 @@ fn a_confirmed_name_is_required_and_whoever_has_the_word_comes_first() {
     assert_eq!(rows("further"), [json!([cleo.view(), "Moorepay"])], "{page:#}");
     let mut board = Browser::open("https://localhost:8443/jobs");
     board.sees("£28,000 a year pro rata").follow("Accountant").sees("£28,000 a year pro rata");
-    let gap = |member: &Knack| member.run(&["job", "gap", "Accountant"]).ok().stdout;
-    assert!(gap(&ben).contains("you meet 1 of 1"), "{}", gap(&ben));
+    let file = ben.file("job.json");
+    fs::write(&file, json!({ "title": "Clerk", "must": [{ "skill": "words:Moorepay" }] }).to_string())
+        .expect("written");
+    let gap = ben.run(&["job", "gap", &file]).ok().stdout;
+    assert!(gap.contains("you meet 1 of 1") && gap.contains("Moorepay"), "{gap}");
 }
 
 #[test]
