@@ -27,7 +27,7 @@ use crate::{
         Code, Error, Exit,
         admin::ListPeers,
         carried::{Bytes, Cbor},
-        hub::{ListHostedPostings, ListJoinedHubs, ListMemberships},
+        hub::{ListHostedPostings, ListJoinedHubs, ListMemberships, SearchAdverts},
         jobs::{
             ListCursors, ListHostingDuties, NoteHosting, SignHostings, SignUnhosting, TakeListed,
             TakePostings,
@@ -38,6 +38,7 @@ use crate::{
     },
     clock::now,
     duties::Pass,
+    hub_settings::HubSettings,
     inconsistent,
     partial::Partial,
     random,
@@ -173,8 +174,14 @@ impl Hubs<'_> {
         Ok(())
     }
 
-    /// What the adverts at the first hub that answers change about a search. A new key signs, so the request names no member.
+    /// What the adverts change about a search: those of the hub that this home runs, or else of the first that answers. A new
+    /// key signs, so the request names no member.
     pub(crate) async fn search_adverts(&self, text: &str) -> Result<Option<ByText>, Error> {
+        while !is_browser() && HubSettings::path(self.client.home()?).exists() {
+            if let Some(by_text) = self.client.call(SearchAdverts { text: text.to_owned() }).await? {
+                return Ok(Some(by_text));
+            }
+        }
         let (hubs, key) = (self.reading_hubs().await?, SecretKey::from_seed(random()?));
         let asking = Box::pin(async {
             for hub in &hubs {

@@ -9,10 +9,10 @@ use knackmesh_protocol::{
     hub::{
         alerts::{Alert, Digest, DigestJob},
         moderation::Approval,
-        request::{Denial, Response},
+        request::Response,
         rules::Work,
     },
-    job_search::Met,
+    job_search::{ByText, Met},
     key::PublicKey,
     limits::{ALERT_JOBS_MAX, ALERT_MATCHES_MAX, SUGGESTED_JOBS_MAX},
     notice::NoticeItem,
@@ -66,6 +66,7 @@ impl Node {
     /// One step of reading the adverts for searches. Returns whether all are read.
     #[operation(Computer, Internal)]
     pub(crate) fn read_adverts(&mut self) -> Result<bool, Error> {
+        self.operated_hub()?;
         let Some(server) = &self.hub_server else { return Ok(true) };
         let store = &self.own.store;
         let text = |digest| server.advert(store, digest).map(|text| advert::plain(&text));
@@ -73,7 +74,7 @@ impl Node {
     }
 
     /// The marks of the jobs that meet a search, ascending. `None` while adverts are being read: ask again.
-    #[operation(Computer, Internal)]
+    #[operation(Computer)]
     pub(crate) fn search_jobs(&mut self, text: String) -> Result<Option<Vec<(u64, Met)>>, Error> {
         if !self.read_adverts()? {
             return Ok(None);
@@ -81,11 +82,13 @@ impl Node {
         Ok(Some(self.posting_index.of(&self.notices).search(&self.own, &JobFilter::new(&text))))
     }
 
-    pub(super) fn search_adverts(&mut self, text: &str) -> Response {
-        if !matches!(self.read_adverts(), Ok(true)) {
-            return Response::Denied(Denial::Busy);
+    /// What the adverts change about a search. `None` likewise.
+    #[operation(Computer)]
+    pub(crate) fn search_adverts(&mut self, text: String) -> Result<Option<ByText>, Error> {
+        if !self.read_adverts()? {
+            return Ok(None);
         }
-        Response::ByText(self.posting_index.of(&self.notices).by_text(&self.own, &JobFilter::new(text)))
+        Ok(Some(self.posting_index.of(&self.notices).by_text(&self.own, &JobFilter::new(&text))))
     }
 
     /// Queues a member's weekly e-mail, if it has anything new.

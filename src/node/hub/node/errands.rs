@@ -46,7 +46,8 @@ impl Node {
                 self.respond_as_hub(requester, response).await;
             }
             (Errand::SearchAdverts(text), requester) => {
-                let response = self.search_adverts(&text);
+                let by_text = self.search_adverts(text).ok().flatten();
+                let response = by_text.map_or(Response::Denied(Denial::Busy), Response::ByText);
                 self.respond_as_hub(requester, response).await;
             }
             (Errand::ReportTrends(query, member), requester) => {
