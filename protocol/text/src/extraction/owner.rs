@@ -22,7 +22,7 @@ const PARTICLES: &str =
 const GIVEN_NAMES: &str = "ada amber april bill chase crystal dawn faith frank grace guy hope hunter iris jack jade joy julia \
     mark mason max may miles pascal ray rose ruby will";
 /// Lines above the name.
-const CAPTIONS: &str =
+pub(super) const CAPTIONS: &str =
     "curriculum vitae cv resume lebenslauf personal details information personliche daten of contact";
 /// Endings of words that are in headlines, and in hardly any name.
 const ABSTRACT: [&str; 8] = ["tion", "sion", "ment", "ional", "ing", "ics", "ity", "ence"];

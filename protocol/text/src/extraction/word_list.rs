@@ -46,6 +46,8 @@ const BYTES_MAX: usize = WORD_LIST_BYTES_MAX - 256;
 /// What follows the acronym of a tool or a rule.
 const AFTER_TOOL: &str = "system software application database platform tool module framework compliance regulation \
     standard guideline certified certification certificate licence license";
+/// What shows a list in a sentence to be one of organisations.
+const CUSTOMERS: &str = "client customer account partner brand kunden";
 /// What stands before a tool's name.
 const BEFORE_TOOL: &str = "using used use with in on via including like mit";
 
@@ -105,7 +107,11 @@ fn is_in_tools(runs: &[Run<'_>], at: usize) -> bool {
     let is_near = |run: &&Run<'_>| run.list == runs[at].list;
     let before = runs[..at].iter().rev().take(LIST_REACH).take_while(is_near);
     let near = before.chain(runs[at..].iter().take(LIST_REACH).take_while(is_near));
-    let items: Vec<&Run<'_>> = near.filter(|run| run.words.len() <= ITEM_WORDS).collect();
+    let mut items: Vec<&Run<'_>> = near.collect();
+    if !runs[at].is_listed && items.iter().flat_map(|run| &run.words).any(|word| word.is_in(CUSTOMERS)) {
+        return false;
+    }
+    items.retain(|run| run.words.len() <= ITEM_WORDS);
     let products = items.iter().filter(|run| run.names_product()).map(|run| &run.words[0].key);
     items.len() >= LIST_ITEMS && products.collect::<BTreeSet<_>>().len() >= LIST_PRODUCTS
 }
@@ -155,11 +161,11 @@ fn wait(run: &Run<'_>, reasons: &[bool], waiting: &mut Vec<(String, u32)>) {
         let text = spelled(words, |word| word.text);
         let is_used = name[0] > 0 && run.words[name[0] - 1].is_in(BEFORE_TOOL);
         let is_code = words.iter().any(|word| word.text.chars().skip(1).any(char::is_uppercase));
-        let is_opening = name[0] == 0 && run.words.len() > ITEM_WORDS && !is_code;
-        let likelihood = u32::from(!is_opening)
-            + 2 * u32::from(run.is_listed)
-            + 2 * u32::from(is_used)
-            + u32::from(is_code);
+        // A sentence's first word has a capital anyway.
+        let is_name = is_code || name[0] > 0 && !words[0].is_lower();
+        let is_item = run.is_listed && run.words.len() <= ITEM_WORDS;
+        let likelihood = [(is_name, 1), (is_code, 1), (is_item, 3), (is_name && is_used, 2)];
+        let likelihood: u32 = likelihood.iter().filter(|(holds, _)| *holds).map(|(_, points)| points).sum();
         let is_offered =
             likelihood > 0 && text.len() > 2 && waiting.len() < CANDIDATES && WordList::term(&text).is_ok();
         match waiting.iter_mut().find(|(known, _)| known.eq_ignore_ascii_case(&text)) {
@@ -178,13 +184,17 @@ fn spelled<'w, 't>(words: &'w [Token<'t>], form: fn(&'w Token<'t>) -> &'w str) -
     text
 }
 
-/// The list of the terms that fit: weighty ones, then single words, then other phrases. None repeats what the others say.
+/// The list of the terms that fit: weighty ones, single words, other phrases, then those with verbs and adverbs. None
+/// repeats what the others say.
 fn fitting(mut terms: Vec<(&[Token<'_>], u32)>) -> WordList {
     terms.sort_by_key(|(term, weight)| Reverse((*weight, term.len())));
-    let weighty = terms.iter().filter(|(_, weight)| *weight >= WEIGHTY).map(|(term, _)| *term);
-    let singles = terms.iter().flat_map(|(term, _)| term.chunks(1)).filter(|word| !word[0].is_particle());
+    let is_plain = |term: &&[Token<'_>]| !term.iter().any(|word| word.is_filler);
+    let all = || terms.iter().map(|(term, _)| *term);
+    let weighty = terms.iter().filter(|(_, weight)| *weight >= WEIGHTY).map(|(term, _)| *term).filter(is_plain);
+    let singles = || all().flat_map(|term| term.chunks(1)).filter(|word| !word[0].is_particle());
+    let (nouns, phrases) = (singles().filter(is_plain), all().filter(is_plain));
     let (mut kept, mut keys, mut bytes) = (BTreeMap::<Vec<&str>, String>::new(), BTreeSet::new(), 0);
-    for term in weighty.chain(singles).chain(terms.iter().map(|(term, _)| *term)) {
+    for term in weighty.chain(nouns).chain(phrases).chain(singles()).chain(all()) {
         let own: Vec<&str> = term.iter().map(|word| word.key.as_str()).collect();
         let parts: Vec<&[&str]> = (1..=own.len()).flat_map(|length| own.windows(length)).collect();
         let is_new = parts.iter().any(|part| part.len() <= 2 && !keys.contains(*part));

@@ -15,14 +15,18 @@ use crate::{
     asset,
     extraction::names::{self, is_product, unqualified},
     keywords::lexicon,
-    linking, place,
+    linking,
+    place::{self, Lookup, Town},
     stems::{normalised, stems},
     titles,
     vocabulary::{Kind, Skill, Vocabulary, licence},
+    wording,
 };
 
 /// Products from which a word that begins their names is a vendor.
 const VENDOR_PRODUCTS: usize = 4;
+/// Inhabitants from which a town is better known than a product of its name.
+const LARGE_TOWN: u32 = 50_000;
 /// Letters of a known part of a German compound, and of a word that its ending shows to be a noun.
 const PART_LETTERS: usize = 5;
 const NOUN_LETTERS: usize = 8;
@@ -34,7 +38,7 @@ const GENDERED: &str = "é ée ado ada ido ida ato ata ito ita uto uta łem łam
 
 /// The normalised words of the German job titles, sorted. Only a German CV needs them.
 static GERMAN_WORDS: LazyLock<Vec<&str>> = LazyLock::new(|| {
-    let titles: &str = asset::text(asset!("occupations/titles/de.tsv.gz", TITLES[1].1)).leak();
+    let titles: &str = asset::text(asset!("occupations/titles/de.tsv.gz", TITLES[1].1)).replace('ß', "ss").leak();
     let mut words: Vec<&str> =
         titles.split(|c: char| !c.is_alphanumeric()).filter(|word| word.len() > 2).collect();
     words.sort_unstable();
@@ -56,7 +60,7 @@ pub(super) struct Known {
     pub sense: Sense,
     /// Whether it names a person at work in English.
     pub is_person: bool,
-    /// Whether it is a product's whole name, as the ordinary `Excel` is.
+    /// Whether it is a vendor, or a product's whole name, as the ordinary `Excel` is.
     pub is_product: bool,
 }
 
@@ -84,11 +88,14 @@ impl<'v> Knowledge<'v> {
         if let Some(known) = self.known.get(word) {
             return *known;
         }
-        let (plain, is_capitalised) = (normalised(word), word.contains(char::is_uppercase));
-        let is_product = self.is_product(word);
-        let sense = if self.is_ordinary(&plain) && !(is_capitalised && self.is_only_place(word)) {
+        let (plain, is_capitalised) = (plain(word), word.contains(char::is_uppercase));
+        let is_ordinary = self.is_ordinary(&plain) && !(is_capitalised && self.is_only_place(word));
+        let is_product = self.is_product(word) || !is_ordinary && self.is_vendor(word) && !is_place(word);
+        // `P&L`, `R&D`
+        let is_pair = word.len() < 6 && word.contains('&');
+        let sense = if is_ordinary {
             Sense::Ordinary
-        } else if is_product || self.is_in_names(word) {
+        } else if is_product || is_pair || self.is_in_names(word) {
             Sense::Product
         } else {
             Sense::Unknown
@@ -129,8 +136,8 @@ impl<'v> Knowledge<'v> {
                 && self.vocabulary.exact(&format!("{} {}", first.text, second.text)).is_some()
     }
 
-    /// Whether a word has the gender of the CV's owner: `geprüfte Buchhalterin`, `diplômée`.
-    pub fn is_inflected(&self, word: &Token<'_>, next: Option<&Token<'_>>) -> bool {
+    /// Whether a word has the gender of the CV's owner: `geprüfte Buchhalterin`, `directrice commerciale`.
+    pub fn is_inflected(&self, before: Option<&Token<'_>>, word: &Token<'_>, next: Option<&Token<'_>>) -> bool {
         match self.language {
             "en" => false,
             "de" => {
@@ -142,15 +149,22 @@ impl<'v> Knowledge<'v> {
                             .iter()
                             .any(|end| word.key.trim_end_matches(['e', 'r']).ends_with(end)))
             }
-            _ => !word.is_person && GENDERED.split(' ').any(|end| word.text.ends_with(end)),
+            _ => {
+                !word.is_person
+                    && (word.is_lower() && before.is_some_and(|before| before.is_person)
+                        || GENDERED.split(' ').any(|end| word.text.ends_with(end)))
+            }
         }
     }
 
-    /// Whether a word is ordinary by more than a part of it. Only such a word of a German name is published elsewhere.
-    pub fn is_surely_ordinary(&self, word: &Token<'_>) -> bool {
-        let plain = normalised(&word.form);
-        word.sense == Sense::Ordinary
-            && (self.language != "de" || is_english(&plain) || is_german_word(&plain))
+    /// Whether a word of a name says something else elsewhere. An acronym that some label has too, or a German word of
+    /// which only a part is known, does not.
+    pub fn is_more_than_name(&self, word: &Token<'_>) -> bool {
+        let plain = plain(&word.form);
+        word.is_product
+            || word.is_person
+            || word.sense == Sense::Ordinary
+                && (self.language != "de" || is_english(&plain) || is_german_word(&plain))
     }
 
     fn is_ordinary(&self, plain: &str) -> bool {
@@ -159,8 +173,9 @@ impl<'v> Knowledge<'v> {
 
     /// Whether a town or a country has this name, and no skill has it as a word in lower case.
     fn is_only_place(&self, word: &str) -> bool {
-        let small = word.to_lowercase();
-        let has_it = |skill: &&Skill| skill.label.split([' ', '-']).any(|own| own.starts_with(&small));
+        let has_it = |skill: &&Skill| {
+            wording::words(&skill.label).any(|own| own.text.starts_with(char::is_lowercase) && own.key() == wording::key(word))
+        };
         is_place(word) && !titles::ends_in_person(word) && !self.vocabulary.about(word).iter().any(has_it)
     }
 
@@ -170,22 +185,15 @@ impl<'v> Knowledge<'v> {
         })
     }
 
-    /// Whether it names a language or a vendor, is an acronym of some label, or ends the name of a vendor's product.
-    fn is_in_names(&self, word: &str) -> bool {
-        if word.len() < 2 || !stems(word).iter().any(|stem| lexicon::is_listed(stem)) {
-            return false;
-        }
-        let products = |vendor: &str| {
-            let begins = |skill: &&&Skill| {
-                skill.label.split(' ').next().is_some_and(|own| own.eq_ignore_ascii_case(vendor))
-            };
-            self.vocabulary
-                .about(vendor)
-                .iter()
-                .filter(|skill| skill.kind == Kind::Technology)
-                .filter(begins)
-                .count()
+    fn is_vendor(&self, word: &str) -> bool {
+        let is_its = |skill: &&Skill| {
+            skill.kind == Kind::Technology && skill.label.split(' ').next().is_some_and(|own| own.eq_ignore_ascii_case(word))
         };
+        is_listed(word) && self.vocabulary.about(word).into_iter().filter(is_its).count() >= VENDOR_PRODUCTS
+    }
+
+    /// Whether it names a language, is an acronym of some label, or ends the name of a vendor's product.
+    fn is_in_names(&self, word: &str) -> bool {
         let names_it = |skill: &&Skill| {
             let label = unqualified(&skill.label);
             let (first, last) =
@@ -195,11 +203,15 @@ impl<'v> Knowledge<'v> {
             skill.kind == Kind::Language && label.eq_ignore_ascii_case(word)
                 || !word.chars().skip(1).all(char::is_lowercase)
                     && label.split([' ', '/', '-']).any(is_coined)
-                || last.eq_ignore_ascii_case(word) && (first == last || products(first) >= VENDOR_PRODUCTS)
+                || last.eq_ignore_ascii_case(word) && (first == last || self.is_vendor(first))
         };
-        products(word) >= VENDOR_PRODUCTS && !is_place(word)
-            || self.vocabulary.about(word).iter().any(names_it) && (!is_place(word) || word.len() < 5)
+        is_listed(word) && self.vocabulary.about(word).iter().any(names_it)
     }
+}
+
+/// A word as the lists have it.
+pub(super) fn plain(word: &str) -> String {
+    normalised(word).replace('ß', "ss")
 }
 
 /// Whether a town, a region or a country has this name.
@@ -207,6 +219,22 @@ pub(super) fn is_place(name: &str) -> bool {
     name.len() > 3
         && !name.contains(char::is_numeric)
         && (place::by_own_name(name).is_some() || place::is_region(name))
+}
+
+/// Whether it is a region, a country or a town that people think of before a product of that name.
+pub(super) fn is_large_place(name: &str) -> bool {
+    let is_large = |town: &Town| town.inhabitants() >= LARGE_TOWN;
+    is_place(name)
+        && (place::is_region(name)
+            || match place::by_own_name(name) {
+                Some(Lookup::Found(town)) => is_large(&town),
+                Some(Lookup::Ambiguous(towns)) => towns.iter().any(is_large),
+                _ => false,
+            })
+}
+
+fn is_listed(word: &str) -> bool {
+    word.len() > 1 && stems(word).iter().any(|stem| lexicon::is_listed(stem))
 }
 
 fn is_english(plain: &str) -> bool {

@@ -4,7 +4,7 @@ use std::{collections::BTreeSet, ops::Range};
 
 use super::{
     ITEM_WORDS,
-    knowledge::{Knowledge, Sense, is_place},
+    knowledge::{Knowledge, Sense, is_large_place, is_place},
     runs::{Run, Token},
 };
 use crate::{
@@ -65,19 +65,27 @@ pub(super) fn hide(
             sure.iter().map(|name| (name, true)).chain(doubtful.iter().map(|name| (name, false)))
         {
             for word in run.words[name.clone()].iter_mut().filter(|word| !word.is_licence) {
-                let is_known = knowledge.is_surely_ordinary(word) || word.sense == Sense::Product;
-                word.is_hidden |=
-                    is_sure || !is_known && run.is_entry || !run.is_entry && word.sense == Sense::Ordinary;
-                if !is_known && (is_sure || run.is_entry) {
-                    barred.insert(word.key.clone());
-                }
+                let is_barred = match is_sure {
+                    true => !knowledge.is_more_than_name(word),
+                    false => run.is_entry && word.sense == Sense::Unknown,
+                };
+                word.is_hidden |= is_sure || !run.is_entry && word.sense == Sense::Ordinary;
+                barred.extend(is_barred.then(|| word.key.clone()));
             }
         }
     }
-    for word in runs.iter_mut().flat_map(|run| &mut run.words).filter(|word| !word.is_licence) {
-        let is_unknown = word.sense == Sense::Unknown;
-        word.is_hidden |=
-            barred.contains(&word.key) || is_unknown && (owner.contains(&word.key) || is_place(word.text));
+    for run in runs {
+        let is_alone = run.is_entry && run.words.len() == 1;
+        for word in run.words.iter_mut().filter(|word| !word.is_licence && !word.is_hidden) {
+            word.is_hidden = barred.contains(&word.key)
+                || match word.sense {
+                    Sense::Unknown => owner.contains(&word.key) || is_place(word.text),
+                    // `Ajax` is a town, except among the skills.
+                    Sense::Product => (run.is_entry || !run.is_listed) && is_large_place(word.text),
+                    // So is `Reading` beside a job's dates.
+                    Sense::Ordinary => is_alone && !word.is_person && is_place(word.text),
+                };
+        }
     }
 }
 

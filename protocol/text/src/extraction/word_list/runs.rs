@@ -4,14 +4,13 @@ use std::ops::Range;
 
 use super::{
     ITEM_WORDS,
-    knowledge::{Knowledge, Sense},
+    knowledge::{Knowledge, Sense, plain},
 };
 use crate::{
     extraction::{
-        Genre, clauses, personal,
+        Genre, clauses, owner, personal,
         sections::{Outline, Part, Section, Sentence},
     },
-    stems::normalised,
     titles::{self, Period},
     vocabulary::licence,
     wording::{self, Gap},
@@ -35,12 +34,16 @@ const STOPS: &str = "a an and or the of in on at to for from by with as is are w
 const GERMAN_STOPS: &str = "der die das des dem den ein eine einer eines einem einen und oder sowie von vom mit fur bei beim \
     im ins zu zum zur auf aus nach uber unter durch als wie ich mein meine meiner meinen meinem mich mir wir sie er es ist \
     sind war waren bin habe hat haben wurde wurden werden wird sich nicht auch sehr inkl bzw ca um ab am an in dass diese \
-    dieser dieses dabei dort jahr jahre jahren monat monate monaten herr frau januar februar marz mai juni juli oktober \
-    dezember okt dez aktuell derzeit";
+    dieser dieses dabei dort jahr jahre jahren monat monate monaten herr herrn frau januar februar marz mai juni juli oktober \
+    dezember okt dez aktuell derzeit zwischen wahrend vor ohne gegen bis seit alle aller allen deren sowohl einschliesslich insbesondere \
+    andere anderen sonstige diverse verschiedene zwei drei vier funf sechs zehn";
+/// Parts of German words for belief, health, family, origin and breaks. Model-labelled.
+const GERMAN_PRIVATE: &str = "kirch kathol evangel christlich muslim islam judisch moschee religi konfession gewerkschaft \
+    betriebsrat behinder krankheit schwanger mutter elternz geburt gebor jahrig arbeitslos arbeitssuch arbeitsuch fluchtling";
 /// In other languages, shorter words in lower case are mostly articles and prepositions.
 const FOREIGN_LETTERS: usize = 5;
-/// What only a phrase such as `follow up` gives a meaning.
-const PARTICLES: &str = "up out off non re co pre";
+/// What only a phrase such as `follow up` or `user experience` gives a meaning.
+const PARTICLES: &str = "up out off non re co pre experience skill";
 /// Acronyms whose number belongs to them.
 const STANDARDS: &str = "iso iec ieee osha nfpa din";
 /// Last parts of addresses on the web.
@@ -72,6 +75,8 @@ pub(super) struct Token<'t> {
     pub is_product: bool,
     pub is_licence: bool,
     pub is_stop: bool,
+    /// Whether it seems to be a verb, an adverb or a German adjective, which few search for.
+    pub is_filler: bool,
     /// Whether it is neither published nor offered.
     pub is_hidden: bool,
 }
@@ -79,8 +84,7 @@ pub(super) struct Token<'t> {
 impl Run<'_> {
     /// Whether it is an item that names a known product.
     pub fn names_product(&self) -> bool {
-        matches!(&self.words[..], [only] if only.is_product)
-            || self.words.iter().any(|word| word.sense == Sense::Product)
+        self.words.iter().any(|word| word.is_product && (word.sense == Sense::Product || self.words.len() == 1))
     }
 }
 
@@ -95,7 +99,7 @@ impl Token<'_> {
 
     /// Whether it is in a list of normalised words, in the singular or the plural.
     pub fn is_in(&self, list: &str) -> bool {
-        is_among(list, &self.key) || is_among(list, &normalised(self.text))
+        is_among(list, &self.key) || is_among(list, &plain(self.text))
     }
 
     /// Whether it says nothing by itself.
@@ -158,7 +162,7 @@ pub(super) fn of<'t>(outline: &'t Outline, knowledge: &mut Knowledge<'_>) -> Vec
 }
 
 fn token<'t>(word: &wording::Word<'t>, knowledge: &mut Knowledge<'_>) -> Token<'t> {
-    let (plain, language) = (normalised(word.text), knowledge.language);
+    let (plain, language) = (plain(word.text), knowledge.language);
     let is_stop = match language {
         _ if word.text == "IT" || word.text == "MS" => false,
         "en" => is_among(STOPS, &plain),
@@ -181,6 +185,10 @@ fn token<'t>(word: &wording::Word<'t>, knowledge: &mut Knowledge<'_>) -> Token<'
         is_product: known.is_product,
         is_licence: false,
         is_stop,
+        is_filler: match language {
+            "de" => word.text.starts_with(char::is_lowercase),
+            _ => known.sense == Sense::Ordinary && plain.len() > 6 && (plain.ends_with("ed") || plain.ends_with("ly")),
+        },
         is_hidden: false,
     }
 }
@@ -193,7 +201,8 @@ fn hidden(sentence: &Sentence, knowledge: &Knowledge<'_>) -> Vec<Range<usize>> {
     for piece in text.split(' ') {
         let mut parts =
             piece.split('.').skip(1).filter_map(|part| part.split(|c: char| !c.is_alphabetic()).next());
-        hidden.extend(parts.any(|part| is_among(DOMAINS, part)).then_some(from..from + piece.len()));
+        let is_abbreviation = matches!(piece.trim_start_matches('('), "e.g." | "e.g.," | "i.e." | "i.e.," | "z.B." | "u.a.");
+        hidden.extend((is_abbreviation || parts.any(|part| is_among(DOMAINS, part))).then_some(from..from + piece.len()));
         from += piece.len() + 1;
     }
     from = 0;
@@ -206,8 +215,9 @@ fn hidden(sentence: &Sentence, knowledge: &Knowledge<'_>) -> Vec<Range<usize>> {
     hidden
 }
 
-/// Hides dates, counts, and adjectives that have a person's gender.
+/// Hides captions, dates, counts, private German compounds, and adjectives that have a person's gender.
 fn hide_within(run: &mut Run<'_>, knowledge: &Knowledge<'_>) {
+    let is_caption = run.is_entry && run.words.iter().all(|word| word.is_in(owner::CAPTIONS));
     for at in 0..run.words.len() {
         let (word, before, next) =
             (&run.words[at], at.checked_sub(1).map(|at| &run.words[at]), run.words.get(at + 1));
@@ -225,8 +235,12 @@ fn hide_within(run: &mut Run<'_>, knowledge: &Knowledge<'_>) {
                         && !next.is_some_and(|next| knowledge.is_in_label(word, next))
             }
         };
-        let is_gendered = knowledge.is_inflected(word, next);
+        // Compounds and their inflections are in no list.
+        let is_private = knowledge.language == "de"
+            && (GERMAN_PRIVATE.split(' ').any(|part| word.key.contains(part))
+                || ["strasse", "gasse", "allee"].iter().any(|end| plain(word.text).ends_with(end)));
+        let is_gendered = knowledge.is_inflected(before, word, next);
         let is_licence = word.is_licence && Period::of(word.text).is_none();
-        run.words[at].is_hidden |= is_count && !is_licence || is_gendered;
+        run.words[at].is_hidden |= is_count && !is_licence || is_gendered || is_private || is_caption;
     }
 }
