@@ -5,11 +5,11 @@ use std::sync::LazyLock;
 use knackmesh_protocol::{
     consent::{Consent, Present},
     credential::cv::{self, CvFormat, Review},
-    extraction::{Genre, extract},
+    extraction::{Genre, cv_words, extract},
     id::NodeId,
     key::SecretKey,
     keywords::OwnWords,
-    limits::{CLAIMS_MAX, HEADLINE_BYTES_MAX, LEASE_DEFAULT_MS},
+    limits::{CLAIMS_MAX, HEADLINE_BYTES_MAX, LEASE_DEFAULT_MS, WORD_LIST_BYTES_MAX, WORD_LIST_OFFERS_MAX},
     linking::Linker,
     query::{Job, Query, parse},
     ranking::{self, Award, Recognition, Resemblance},
@@ -18,6 +18,7 @@ use knackmesh_protocol::{
     summary::{Reach, Selection, Summary, Terms},
     time::Timestamp,
     vocabulary::{Meaning, Vocabulary},
+    wording::{WordList, WordSet},
 };
 use proptest::{prelude::*, test_runner::RngSeed};
 
@@ -326,6 +327,81 @@ fn feedback_moves_those_who_resemble_the_liked() {
     assert!(other.adjustment(&[&java], &[&python]) > 0);
     assert_eq!(other.adjustment(&[&python], &[&java]), -other.adjustment(&[&java], &[&python]));
     assert_eq!((other.adjustment(&[], &[]), other.adjustment(&[&other], &[])), (0, 96_000));
+}
+
+/// Asserts which searches find a list, and which do not. Commas separate them.
+#[track_caller]
+fn assert_finds(list: &WordList, found: &str, missed: &str) {
+    let keys = WordSet::from_iter(list.terms());
+    for (searches, is_found) in [(found, true), (missed, false)] {
+        for typed in searches.split(", ") {
+            assert_eq!(keys.has(&typed.parse().unwrap()), is_found, "{typed} in {list:?}");
+        }
+    }
+}
+
+#[test]
+fn a_cv_s_words_are_its_work_and_name_nobody() {
+    let offers = review(
+        "Maria Okafor\n12 Station Road, Harrogate | maria@example.org | okafor-design.co.uk\n\nExperience\n\
+        Payroll Administrator, Thornbury Mills Ltd, Reading, March 2018 - present\n\
+        Ran the weekly payroll for 400 people at Brightwater, and reported to Dr Baker and Anna Miller.\n\
+        Handled garnishments in Zellis ResourceLink for the Thornbury site in Ajax and in Salt Lake City.\n\
+        Reconciled the general ledger with the accounts payable team.\nClient: Northgate Foods\n\
+        Kept the P&L of a church hall under ISO 9001.\n\
+        Finished the audit during chemotherapy. No experience with Kubernetes.\n\n\
+        Education\nBA Accounting, University of Huddersfield, 2010 - 2013\n\n\
+        Certifications\nCertified Public Accountant (CPA)\n\n\
+        Skills\nExcel, Sage, Xero, Kronos, Moorepay, Staffology, Leeds\n\nHobbies\nSailing\n",
+    )
+    .offers;
+    assert_finds(
+        &offers.words,
+        "payroll administrator, Moorepay, Staffology, accounts payable, garnishments, garnish*, reconcil*, CPA, \
+        certified public accountant, P&L, ISO 9001, accounting",
+        "Maria, Okafor, Station, Harrogate, Thornbury, Mills, Reading, March, 2018, 400, Brightwater, Baker, Anna, Miller, \
+        Zellis, Ajax, Salt, Northgate, Foods, church, chemotherapy, Kubernetes, Huddersfield, Leeds, sailing",
+    );
+    assert_eq!(offers.waiting, ["Zellis ResourceLink"]);
+}
+
+#[test]
+fn a_german_cv_is_found_by_parts_of_its_compounds() {
+    let cv = "Lebenslauf\nErika Mustermann\nBahnhofstraße 3, 27749 Delmenhorst\n\nBerufserfahrung\n\
+        2018 - heute Staatlich geprüfte Bilanzbuchhalterin, Nordwerk Kranich GmbH, Oldenburg\n\
+        Verantwortlich für die Kreditorenbuchhaltung und das Mahnwesen bei Kranich.\n\
+        Erstellung der Monatsabschlüsse, Umsatzsteuervoranmeldungen und Reisekostenabrechnungen mit Herrn Schneider.\n\
+        Lohnabrechnung für den Kirchenkreis.\n\nKenntnisse\nExcel, SAP, DATEV, Zahlungsverkehr, Deutsch (Muttersprache)\n";
+    let list = review(cv).offers.words;
+    assert_finds(
+        &list,
+        "*buchhalt*, *steuer*, *abrechnung*, Mahnwesen, Monatsabschluesse, Zahlungsverkehr, DATEV",
+        "Erika, Mustermann, bahnhof*, Delmenhorst, Nordwerk, Kranich, Oldenburg, Schneider, *kirche*, *mutter*, \
+        geprüfte, Bilanzbuchhalterin, Lebenslauf, die",
+    );
+    let his = cv.replace("geprüfte Bilanzbuchhalterin", "geprüfter Bilanzbuchhalter").replace("Erika", "Max");
+    assert_eq!(review(&his).offers.words, list);
+}
+
+#[test]
+fn a_structured_cv_s_words_have_its_skills_and_not_its_employer() {
+    let cv = r#"{"basics": {"name": "Sam Example"}, "skills": [{"name": "Docker"}], "work": [
+        {"name": "Quillon Systems", "position": "Developer", "summary": "Moved Quillon Systems to message queues."}]}"#;
+    let offers = cv::review(CvFormat::JsonResume, cv, &VOCABULARY).unwrap().offers;
+    assert_finds(&offers.words, "Docker, message queues, developer", "Quillon, systems, Sam");
+    assert!(offers.waiting.is_empty(), "{:?}", offers.waiting);
+}
+
+#[test]
+fn a_long_cv_keeps_its_listed_skills_and_leaves_room_for_hers() {
+    let letter = |n: u32| char::from(b'a' + (n % 26) as u8);
+    let line =
+        |n| format!("Worked with the zq{0}{1}lorem of Xq{0}{1}ipsum in use.\n", letter(n / 26), letter(n));
+    let cv = format!("Experience\n{}Skills\nwound care\n", String::from_iter((0..450).map(line)));
+    let words = cv_words(&cv, &Default::default(), &VOCABULARY);
+    assert_finds(&words.list, "wound care", "xqaaipsum");
+    assert!((WORD_LIST_BYTES_MAX - 300..WORD_LIST_BYTES_MAX - 200).contains(&words.list.as_str().len()));
+    assert_eq!(words.waiting.len(), WORD_LIST_OFFERS_MAX);
 }
 
 proptest! {

@@ -50,9 +50,17 @@ impl Person {
         self.home.json(&["profile"])["own_words"].clone()
     }
 
+    fn word_list(&self) -> Vec<String> {
+        word_list(&self.home)
+    }
+
     fn has(&self, label: &str) -> bool {
         levels(&self.home).keys().any(|held| held.contains(label))
     }
+}
+
+fn word_list(home: &Knack) -> Vec<String> {
+    home.json(&["profile"])["words"].as_array().into_iter().flatten().map(text).collect()
 }
 
 /// Each claim's level and weight.
@@ -86,12 +94,14 @@ fn the_web_ui_the_command_line_and_the_draft_make_one_profile() {
         let (mut person, other) = (Person::new(), Knack::new("other"));
         person.uploads(cv).press(WITH);
         std::fs::write(other.file("cv.txt"), cv).expect("written");
-        other.run(&["import", &other.file("cv.txt"), "--claim-all"]).ok();
+        other.run(&["import", &other.file("cv.txt"), "--claim-all", "--words"]).ok();
         assert_eq!(levels(&person.home), drafted.collect(), "{cv}");
         assert_eq!(levels(&person.home), levels(&other), "{cv}");
         assert_eq!(person.words(), json!(draft.words(&vocabulary)), "{cv}");
         person.go("/profile").press("Save changes");
         assert_eq!(levels(&person.home), levels(&other), "{cv}");
+        assert_eq!(person.word_list(), Vec::from_iter(draft.word_list().terms()), "{cv}");
+        assert_eq!(person.word_list(), word_list(&other), "{cv}");
         assert!(levels(&other).iter().all(|(label, one)| one[0].is_null() || label == "Polish"), "{cv}");
     }
 }
@@ -140,10 +150,16 @@ fn another_cv_keeps_what_she_chose() {
     person.browser.fill("Job title", "Site Electrician").press(WITH);
     assert!(person.has("electrician") && !person.has("dental") && !person.has("SQL"));
     assert!(!person.words().to_string().contains("SQL"), "a keyword goes with its skill");
+    let list = person.word_list().join(", ");
+    assert!(
+        list.contains("excel") && !["sql", "loxone", "dental"].iter().any(|word| list.contains(word)),
+        "{list}"
+    );
     let before = (levels(&person.home), person.words());
     person.uploads(TWO_JOBS).press(SAVE);
     person.go("/profile").press("Save changes");
     assert_eq!((levels(&person.home), person.words()), before);
+    assert_eq!(person.word_list().join(", "), list);
 }
 
 #[test]
@@ -154,7 +170,56 @@ fn without_her_words_none_is_stored_now_or_later() {
     person.go("/profile").press("Save changes");
     person.uploads(TWO_JOBS).press(SAVE);
     assert!(person.has("baker") && !person.has("dental"));
-    assert_eq!(person.words(), Value::Null);
+    assert_eq!((person.words(), person.word_list()), (Value::Null, Vec::new()));
+}
+
+#[test]
+#[virtual_time]
+fn she_removes_ticks_and_adds_words_and_everybody_gets_them_only_by_her_tick() {
+    let cv = "Experience\nPayroll Administrator, 2018 - present\nHandled garnishments, pensions and leavers in Zellis.\n";
+    let mut person = Person::new();
+    let published = |person: &Person| person.home.status()["published"]["words"].clone();
+    person.uploads(cv).press(WITH).sees("Are these tools or skills?").press("Publish my profile");
+    assert_eq!(published(&person), Value::Null);
+    assert_eq!(person.word_list(), ["handled garnishments", "leavers", "payroll administrator", "pensions"]);
+
+    person.uploads(cv).press(SAVE).tick("Words from your CV").tick("leavers").tick("Zellis");
+    person.browser.press("Publish my profile");
+    assert_eq!(
+        published(&person),
+        json!(["handled garnishments", "payroll administrator", "pensions", "zellis"])
+    );
+    person.uploads(cv).press(SAVE).sees("Employers can find you by 4 more words from your CV");
+
+    // The thirteenth is no keyword.
+    let typed = Vec::from_iter((1..=13).map(|n| format!("t{n}"))).join(", ");
+    person.home.run(&["profile", "--drop-word", "garnishment", "--word", "Year-end returns"]).ok();
+    person.go("/profile").tick("zellis").fill("#new-keywords", &typed).press("Save changes");
+    let list = person.word_list();
+    assert!(list.contains(&"t13".to_owned()) && list.contains(&"year-end returns".to_owned()), "{list:?}");
+    assert!(
+        !list.iter().any(|term| term == "t1" || term == "zellis" || term.contains("garnish")),
+        "{list:?}"
+    );
+    assert_eq!(person.words()["keywords"].as_array().map(Vec::len), Some(12));
+
+    person.browser.tick("Remove all").press("Save changes");
+    person.uploads(cv).press(SAVE);
+    assert!(person.word_list().is_empty());
+}
+
+#[test]
+#[virtual_time]
+fn without_a_cv_she_types_her_tools_and_tasks() {
+    let mut person = Person::new();
+    person.go("/start/title").fill("Job title", "plumber").fill("Town", "Leeds");
+    person
+        .browser
+        .fill("Which tools and tasks?", "Geberit, gas boiler fault finding")
+        .press("Continue")
+        .press(WITH);
+    assert_eq!(person.words()["keywords"], json!(["Geberit"]));
+    assert_eq!(person.word_list(), ["gas boiler fault finding"]);
 }
 
 #[test]
@@ -164,7 +229,7 @@ fn a_discreet_profile_stores_no_words() {
     person.home.run(&["profile", "--claim", "SQL=3"]).ok();
     person.go("/others-see").press("My employer must not recognise me");
     person.uploads(TWO_JOBS).sees("Your profile is discreet").press(SAVE);
-    assert_eq!(person.words(), Value::Null);
+    assert_eq!((person.words(), person.word_list()), (Value::Null, Vec::new()));
 }
 
 #[test]
@@ -176,6 +241,7 @@ fn later_work_stays_out_unless_she_looks_for_it() {
     assert!(levels(&returning.home).keys().all(|label| label.contains("electric")));
     assert_eq!(returning.words()["titles"], json!(["Commercial Electrician"]));
     assert!(!returning.words().to_string().to_lowercase().contains("nanny"));
+    assert_eq!(returning.word_list(), ["commercial electrician"]);
     changing.uploads(cv).tick("nanny").press(WITH);
     assert_eq!(
         (&levels(&changing.home)["nanny"], &changing.words()["titles"]),
@@ -192,6 +258,7 @@ fn only_she_ticks_a_licence_or_a_doubtful_profession() {
         .sees("RN licence, Ohio")
         .press(WITH);
     assert!(!person.has("licence"));
+    assert!(person.word_list().iter().any(|term| term.starts_with("rn")), "{:?}", person.word_list());
     person
         .browser
         .sees("In your CV, but not on your profile: Registered Nurse")

@@ -57,7 +57,7 @@ fn from_the_e_mail_to_findable_takes_nine_actions_and_450_words() {
     let mut desk = guild.open_workspace(&mut console, "Sample Hospice", RECRUITER, false);
     let mut effort = Effort::default();
     let mut phone = until_the_preview(&guild, &mut effort);
-    phone.sees("10+ years").sees("Bachelor").sees("The public sees nothing");
+    phone.sees("10+ years").sees("Bachelor").sees("The public sees nothing").sees("more words from your CV");
     effort.on(&mut phone, "Is this you?", 1).press("Publish my profile").sees("You can be found until");
     println!("{} actions, {} words", effort.actions, effort.words);
     assert!(effort.actions <= 9 && effort.words <= 450, "{} actions, {} words", effort.actions, effort.words);
@@ -65,6 +65,7 @@ fn from_the_e_mail_to_findable_takes_nine_actions_and_450_words() {
     let found =
         desk.go(&guild.work("/find")).fill("skill", "nurse").proceed().sees("Experience 10+ years").text();
     assert!(!found.contains("Lakeside") && !found.contains("Intermediate:"), "{found}");
+    desk.go(&guild.work("/find")).fill("skill", "\"surgical ward\"").proceed().sees("Experience 10+ years");
     phone
         .go(&format!("{APP}/seen"))
         .sees("Seen by 1 employer")

@@ -14,7 +14,7 @@ const [NAME, CV] = ["Maren <i>Sample</i>", join(CVS, "icu-nurse.pdf")];
 /** What she confirms at her hub. Employers and her school have another address. */
 const ACCOUNT = "nights@example.org";
 /** In that CV, and in no profile. */
-const CV_WORDS = ["Northgate", "ventilated patients", "hill walking"];
+const CV_WORDS = ["Northgate", "northgate", "wean them from", "hill walking"];
 const GERMAN_CV = `Lebenslauf (Beispiel)
 27777 Ganderkesee
 

@@ -507,7 +507,9 @@ impl<'v> Reading<'v> {
             employment.employers = Employers::listed(&prose.employers);
         }
         // The prose lacks the entries of a structured list that the vocabulary knows.
-        let text = [prose.text.as_str(), if entries.is_empty() { "" } else { "\n# Skills\n" }, entries.as_str()].concat();
+        let text =
+            [prose.text.as_str(), if entries.is_empty() { "" } else { "\n# Skills\n" }, entries.as_str()]
+                .concat();
         let words = extraction::cv_words(&text, &employment.employers, vocabulary);
         (offers.words, offers.waiting) = (words.list, words.waiting);
         // Entries of a structured list that the vocabulary lacks come first: nothing else keeps them.

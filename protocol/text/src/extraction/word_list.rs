@@ -148,7 +148,7 @@ fn cut<'r, 't>(run: &'r Run<'t>, reasons: &[bool], knowledge: &Knowledge<'_>) ->
             start = end;
         }
     }
-    terms.retain(|term| !matches!(term, [only] if only.is_particle()));
+    terms.retain(|term| !term.iter().all(Token::is_particle));
     terms
 }
 
@@ -190,7 +190,8 @@ fn fitting(mut terms: Vec<(&[Token<'_>], u32)>) -> WordList {
     terms.sort_by_key(|(term, weight)| Reverse((*weight, term.len())));
     let is_plain = |term: &&[Token<'_>]| !term.iter().any(|word| word.is_filler);
     let all = || terms.iter().map(|(term, _)| *term);
-    let weighty = terms.iter().filter(|(_, weight)| *weight >= WEIGHTY).map(|(term, _)| *term).filter(is_plain);
+    let weighty =
+        terms.iter().filter(|(_, weight)| *weight >= WEIGHTY).map(|(term, _)| *term).filter(is_plain);
     let singles = || all().flat_map(|term| term.chunks(1)).filter(|word| !word[0].is_particle());
     let (nouns, phrases) = (singles().filter(is_plain), all().filter(is_plain));
     let (mut kept, mut keys, mut bytes) = (BTreeMap::<Vec<&str>, String>::new(), BTreeSet::new(), 0);

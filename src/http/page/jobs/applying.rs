@@ -224,6 +224,7 @@ async fn screen(site: &Site, language: Language, key: PublicKey, form: Option<Fo
                 @if has_profile {
                     h3 { (language.say("apply-profile")) }
                     (Card::of(site, language, String::new(), &preview.content).with_titles(&titles).render(language))
+                    (crate::page::profile::word_list::shown(language, preview.content.word_list()))
                 }
                 @if !has_profile || !caution.applies() { input type="hidden" name="needs-name" value="yes"; }
                 p.note { (language.with("apply-terms", [("day", day.into()), ("contact", contact.into())])) }

@@ -26,7 +26,7 @@ mod steps;
 pub(super) mod upload;
 pub(super) mod visibility;
 pub(super) mod wishes;
-mod word_list;
+pub(super) mod word_list;
 
 use super::{admin::recognising, dates, form, frame, labels, parts, places, sent, site, words};
 

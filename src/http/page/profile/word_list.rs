@@ -6,7 +6,12 @@
 use knackmesh_protocol::wording::WordList;
 use maud::{Markup, html};
 
-use super::{editor, form::Form, wishes::pill, words::Translate};
+use super::{
+    editor,
+    form::Form,
+    wishes::pill,
+    words::{Language, Translate},
+};
 use crate::{
     api::wallet::words::Declined,
     client::wallet::{
@@ -61,6 +66,16 @@ pub(super) fn fold(form: &Form, list: &WordList, summary: &str) -> Markup {
                     div.pills.removals { @for term in list.terms() { (pill(form, "remove-word", term, term)) } }
                 }
             }
+        }
+    }
+}
+
+/// The words that go with an application.
+pub(crate) fn shown(language: Language, list: &WordList) -> Markup {
+    let terms = Vec::from_iter(list.terms());
+    html! {
+        @if !terms.is_empty() {
+            details { summary { (language.with("word-list-saved", [("n", terms.len().into())])) } p { (terms.join(", ")) } }
         }
     }
 }

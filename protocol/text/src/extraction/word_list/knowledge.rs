@@ -38,7 +38,8 @@ const GENDERED: &str = "é ée ado ada ido ida ato ata ito ita uto uta łem łam
 
 /// The normalised words of the German job titles, sorted. Only a German CV needs them.
 static GERMAN_WORDS: LazyLock<Vec<&str>> = LazyLock::new(|| {
-    let titles: &str = asset::text(asset!("occupations/titles/de.tsv.gz", TITLES[1].1)).replace('ß', "ss").leak();
+    let titles: &str =
+        asset::text(asset!("occupations/titles/de.tsv.gz", TITLES[1].1)).replace('ß', "ss").leak();
     let mut words: Vec<&str> =
         titles.split(|c: char| !c.is_alphanumeric()).filter(|word| word.len() > 2).collect();
     words.sort_unstable();
@@ -137,7 +138,12 @@ impl<'v> Knowledge<'v> {
     }
 
     /// Whether a word has the gender of the CV's owner: `geprüfte Buchhalterin`, `directrice commerciale`.
-    pub fn is_inflected(&self, before: Option<&Token<'_>>, word: &Token<'_>, next: Option<&Token<'_>>) -> bool {
+    pub fn is_inflected(
+        &self,
+        before: Option<&Token<'_>>,
+        word: &Token<'_>,
+        next: Option<&Token<'_>>,
+    ) -> bool {
         match self.language {
             "en" => false,
             "de" => {
@@ -174,7 +180,8 @@ impl<'v> Knowledge<'v> {
     /// Whether a town or a country has this name, and no skill has it as a word in lower case.
     fn is_only_place(&self, word: &str) -> bool {
         let has_it = |skill: &&Skill| {
-            wording::words(&skill.label).any(|own| own.text.starts_with(char::is_lowercase) && own.key() == wording::key(word))
+            wording::words(&skill.label)
+                .any(|own| own.text.starts_with(char::is_lowercase) && own.key() == wording::key(word))
         };
         is_place(word) && !titles::ends_in_person(word) && !self.vocabulary.about(word).iter().any(has_it)
     }
@@ -187,7 +194,8 @@ impl<'v> Knowledge<'v> {
 
     fn is_vendor(&self, word: &str) -> bool {
         let is_its = |skill: &&Skill| {
-            skill.kind == Kind::Technology && skill.label.split(' ').next().is_some_and(|own| own.eq_ignore_ascii_case(word))
+            skill.kind == Kind::Technology
+                && skill.label.split(' ').next().is_some_and(|own| own.eq_ignore_ascii_case(word))
         };
         is_listed(word) && self.vocabulary.about(word).into_iter().filter(is_its).count() >= VENDOR_PRODUCTS
     }

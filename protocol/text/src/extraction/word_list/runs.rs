@@ -84,7 +84,9 @@ pub(super) struct Token<'t> {
 impl Run<'_> {
     /// Whether it is an item that names a known product.
     pub fn names_product(&self) -> bool {
-        self.words.iter().any(|word| word.is_product && (word.sense == Sense::Product || self.words.len() == 1))
+        self.words
+            .iter()
+            .any(|word| word.is_product && (word.sense == Sense::Product || self.words.len() == 1))
     }
 }
 
@@ -187,7 +189,11 @@ fn token<'t>(word: &wording::Word<'t>, knowledge: &mut Knowledge<'_>) -> Token<'
         is_stop,
         is_filler: match language {
             "de" => word.text.starts_with(char::is_lowercase),
-            _ => known.sense == Sense::Ordinary && plain.len() > 6 && (plain.ends_with("ed") || plain.ends_with("ly")),
+            _ => {
+                known.sense == Sense::Ordinary
+                    && plain.len() > 6
+                    && (plain.ends_with("ed") || plain.ends_with("ly"))
+            }
         },
         is_hidden: false,
     }
@@ -201,8 +207,12 @@ fn hidden(sentence: &Sentence, knowledge: &Knowledge<'_>) -> Vec<Range<usize>> {
     for piece in text.split(' ') {
         let mut parts =
             piece.split('.').skip(1).filter_map(|part| part.split(|c: char| !c.is_alphabetic()).next());
-        let is_abbreviation = matches!(piece.trim_start_matches('('), "e.g." | "e.g.," | "i.e." | "i.e.," | "z.B." | "u.a.");
-        hidden.extend((is_abbreviation || parts.any(|part| is_among(DOMAINS, part))).then_some(from..from + piece.len()));
+        let is_abbreviation =
+            matches!(piece.trim_start_matches('('), "e.g." | "e.g.," | "i.e." | "i.e.," | "z.B." | "u.a.");
+        hidden.extend(
+            (is_abbreviation || parts.any(|part| is_among(DOMAINS, part)))
+                .then_some(from..from + piece.len()),
+        );
         from += piece.len() + 1;
     }
     from = 0;
