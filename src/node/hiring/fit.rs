@@ -154,13 +154,14 @@ impl<'a> Criteria<'a> {
     /// who has what a joiner's post requires.
     fn has_the_title(&self, person: &Person<'_>) -> bool {
         let (holdings, words) = (person.claims(), person.words);
-        let Some(occupation) =
-            main_occupations(holdings).find(|id| Some(*id) == self.advert.occupation.as_ref())
-        else {
-            return false;
-        };
-        let own = words_of(words.titles().first().map_or(self.vocabulary.label(occupation), String::as_str));
+        let occupation = main_occupations(holdings).find(|id| Some(*id) == self.advert.occupation.as_ref());
+        let label = occupation.map(|id| self.vocabulary.label(id));
+        let Some(own) = words.titles().first().map(String::as_str).or(label).map(words_of) else { return false };
         let asked = words_of(&self.advert.title);
+        // The text of an advert may file the very title elsewhere than she did.
+        if occupation.is_none() && own != asked {
+            return false;
+        }
         let lists_skills = holdings.iter().any(|held| is_skill(&held.skill));
         let met = self.met(person);
         let is_same_work = own.is_subset(&asked) || met > 0 && !self.has_another_speciality(holdings, words);

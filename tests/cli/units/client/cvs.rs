@@ -295,3 +295,42 @@ fn applicants_are_asked_about_the_work_and_not_about_their_person() {
         assert!(!is_about_work(line), "{line}");
     }
 }
+
+#[test]
+fn who_typed_only_a_title_is_a_close_match_for_it_and_for_an_advert_of_that_job() {
+    use knackmesh_client::{hiring::finding::Find, jobs::Input, readers::advert::Reading};
+    use knackmesh_node::hiring::fit::{Criteria, holdings};
+    use knackmesh_protocol::{
+        key::SecretKey,
+        linking::Linker,
+        ranking::{Band, Ranker},
+        summary::{Selection, Terms},
+    };
+
+    let (vocabulary, mut linker) = (Vocabulary::standard(), Linker::new());
+    for (title, lines) in [
+        ("Plumber", "Install and repair pipes, boilers and radiators\n- Reading technical drawings"),
+        ("Joiner", "Hanging doors and fitting kitchens\n- Use of hand tools"),
+        ("Registered Nurse", "Wound care\n- Infection control\n- Care planning"),
+        ("Teaching Assistant", "Supporting pupils with reading\n- Safeguarding"),
+        ("Warehouse Operative", "Picking and packing\n- Stock control"),
+    ] {
+        let draft = ProfileDraft::of_typed(title, &vocabulary);
+        let mut selection = Selection::new(&[], &draft.claims(), &vocabulary, &SecretKey::from_seed([1; 32]));
+        selection.set_words(draft.words(&vocabulary));
+        let (content, _) = selection.content(Terms::default(), &vocabulary).expect("a profile");
+        let summary = knackmesh_lab::bench::applicant::summary_of(content).expect("a summary");
+        let text = format!("{title}\nLocation: Leeds\n\nRequirements:\n- {lines}\n");
+        let input = Input::new("advert.txt", text.as_bytes()).expect("a file");
+        let advert = Reading::of(&input, &mut linker, &vocabulary).expect("an advert").advert;
+        let bands = [(title, None), ("", Some(advert))].map(|(text, advert)| {
+            let find = Find { text: text.to_owned(), advert, ..Find::default() };
+            let asked = find.read(&vocabulary).ok()?;
+            let ranker = Ranker::new(&asked.typed.query, &vocabulary, knackmesh_node::clock::now());
+            let criteria = Criteria::new(asked.job()?, &vocabulary);
+            let band = ranker.closeness(&summary).map(|closeness| closeness.band);
+            criteria.band(&criteria.person_of(holdings(&summary), &summary), band)
+        });
+        assert_eq!(bands, [Some(Band::Close); 2], "{title}");
+    }
+}
