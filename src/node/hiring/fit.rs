@@ -156,7 +156,9 @@ impl<'a> Criteria<'a> {
         let (holdings, words) = (person.claims(), person.words);
         let occupation = main_occupations(holdings).find(|id| Some(*id) == self.advert.occupation.as_ref());
         let label = occupation.map(|id| self.vocabulary.label(id));
-        let Some(own) = words.titles().first().map(String::as_str).or(label).map(words_of) else { return false };
+        let Some(own) = words.titles().first().map(String::as_str).or(label).map(words_of) else {
+            return false;
+        };
         let asked = words_of(&self.advert.title);
         // The text of an advert may file the very title elsewhere than she did.
         if occupation.is_none() && own != asked {
