@@ -115,7 +115,17 @@ fn lowered(word: &str) -> String {
 
 /// A word without case, accents and an English plural. It need not be a word: `status` and `statu` are the same.
 pub fn key(word: &str) -> String {
-    singular(normalised(&lowered(word)))
+    singular(folded(&lowered(word)))
+}
+
+/// A word in lower case without its accents, and with the usual spellings of the letters that have none to drop.
+fn folded(word: &str) -> String {
+    let plain = normalised(word);
+    if plain.is_ascii() {
+        return plain;
+    }
+    let spellings = [('ß', "ss"), ('æ', "ae"), ('œ', "oe"), ('ø', "o"), ('ł', "l")];
+    spellings.iter().fold(plain, |word, (from, to)| word.replace(*from, to))
 }
 
 fn singular(mut word: String) -> String {

@@ -4,11 +4,8 @@ use std::{fmt, str::FromStr};
 
 use serde::{Deserialize, Serialize};
 
-use super::{for_each_key, is_link, key, lowered, singular, words};
-use crate::{
-    limits::{QUERY_STAR_LETTERS_MIN, QUERY_TEXT_BYTES_MAX},
-    stems::normalised,
-};
+use super::{folded, for_each_key, is_link, key, lowered, singular, words};
+use crate::limits::{QUERY_STAR_LETTERS_MIN, QUERY_TEXT_BYTES_MAX};
 
 /// One or more words in lower case, single spaces between them, at most [`QUERY_TEXT_BYTES_MAX`] bytes.
 ///
@@ -125,11 +122,11 @@ impl Words {
     pub fn keys(&self) -> Vec<Key> {
         let bare = self.0.trim_matches('*');
         if self.0.starts_with('*') {
-            return vec![Key::Inside(normalised(bare))];
+            return vec![Key::Inside(folded(bare))];
         }
         let mut own: Vec<String> = bare.split(' ').map(key).collect();
         if let (true, Some(last), Some(written)) = (self.is_open(), own.last_mut(), bare.rsplit(' ').next()) {
-            *last = format!("{}*", normalised(written));
+            *last = format!("{}*", folded(written));
         }
         let mut keys = Vec::new();
         for piece in own.split(|key| is_link(key)) {
@@ -156,7 +153,7 @@ impl FromStr for Words {
         if !text.contains('*') {
             return Ok(Words(bare));
         }
-        let letters = bare.rsplit(' ').next().map_or(0, |last| normalised(last).chars().count());
+        let letters = bare.rsplit(' ').next().map_or(0, |last| folded(last).chars().count());
         if text.trim_matches('*').contains('*')
             || letters < QUERY_STAR_LETTERS_MIN
             || is_inside && bare.contains(' ')

@@ -36,6 +36,8 @@ fn words_are_found_however_they_are_written() {
         ("Burokauffrau", "Bürokauffrau", true),
         ("Buerokauffrau", "Bu\u{308}rokauffrau", true),
         ("Bu\u{308}ro", "Büro", true),
+        ("schweissen", "Schweißen", true),
+        ("*schweiß*", "Schutzgasschweisser", true),
         ("recruit*", "recruitment", true),
         ("sales*", "sales", true),
         ("sales*", "salem", false),
