@@ -17,6 +17,7 @@ use crate::{
     skill::{Level, OCCUPATION, SkillId, Tier},
     terms::{Language, Region, WorkMode},
     time::Day,
+    vocabulary::licence,
 };
 
 mod condition;
@@ -406,8 +407,10 @@ impl Expr {
 
     fn coverage(&self) -> Coverage {
         match self {
-            Expr::Term(term) if term.named().is_empty() => Coverage::Few,
-            Expr::Term(term) if !term.words().is_empty() => Coverage::Claimants,
+            Expr::Term(term) if term.words().is_empty() => Coverage::All,
+            // Any phrase may be the title of a credential, and hardly any is.
+            Expr::Term(term) if term.named().iter().all(licence::is_named_credential) => Coverage::Few,
+            Expr::Term(_) => Coverage::Claimants,
             Expr::And(parts) => {
                 let covered = parts.iter().filter(|part| part.asks_for_skill());
                 covered.map(Expr::coverage).max().unwrap_or(Coverage::Few)

@@ -83,7 +83,7 @@ fn a_title_is_read_as_its_occupation_whatever_its_punctuation_and_language() {
         ("Senior Financial Analyst excel>=3 region:DE", "financial analyst"),
         ("ICU nurse", "specialist nurse"),
         ("Manager, Investments", "investment manager"),
-        ("\"Manager, Investments\"", "investment manager"),
+        ("title:\"Manager, Investments\"", "investment manager"),
         ("Director - Human Resources", "human resources manager"),
         ("Director of Operations", "operations manager"),
         ("Care Assistant (nights)", "healthcare assistant"),
@@ -193,13 +193,13 @@ fn a_related_skill_is_found_below_the_exact_one_and_says_why() {
         ("welding", "perform tungsten inert gas welding"),
         ("SQL", "PostgreSQL"),
         ("use spreadsheets software", "Excel"),
-        ("food hygiene", "food safety"),
     ] {
         let related = scored(asked, &[held], 3, &[]).unwrap_or_else(|| panic!("{asked} finds no {held}"));
         assert!(Some(related.points) < points(asked, &[asked]), "{asked}");
         assert!(related.terms.iter().any(|term| term.term.contains("counts for")), "{related:?}");
         assert_eq!(points(&format!("{asked} match:exact"), &[held]), None);
     }
+    assert_eq!(points("food hygiene", &["food safety"]), points("food hygiene", &["food hygiene"]));
     assert!(points("~welding", &["perform tungsten inert gas welding"]).is_some());
     assert_eq!((points("JavaScript", &["Java"]), points("Java", &["JavaScript"])), (None, None));
     assert!(points("rust -SQL", &["Rust", "PostgreSQL"]).is_some());

@@ -238,14 +238,13 @@ fn the_same_work_under_another_title_ranks_the_same() {
 }
 
 #[test]
-fn keywords_are_found_and_an_unknown_title_ranks_by_its_words() {
+fn keywords_are_found_and_more_of_them_rank_higher() {
     let consultant = |keywords: &[&str]| person(&claims(&["accountant"]), words(&[], keywords));
     let (both, one, none) =
         (consultant(&["Siemens S7", "Cerner"]), consultant(&["Siemens NX"]), consultant(&["payroll"]));
     assert!(points("Siemens S7", &both).is_some() && points("Siemens S7", &one).is_none());
-    let title = "title:\"Siemens S7\"";
-    assert!(points(title, &both) > points(title, &one));
-    assert!(points(title, &one).is_some() && points(title, &none).is_none());
+    assert!(points("Siemens OR S7", &both) > points("Siemens OR S7", &one));
+    assert!(points("Siemens OR S7", &one).is_some() && points("Siemens OR S7", &none).is_none());
     assert!(points("Siemens AND S7", &one).is_none());
     assert!(points("Cerner", &both).is_some() && points("Cerner", &none).is_none());
     assert!(query("SAP FICO").covering_skills(|_| 1).is_some_and(|shards| shards.contains(&&id("SAP"))));

@@ -257,6 +257,11 @@ fn the_reading_says_what_each_term_was_taken_for() {
             "(Title project manager & -Start recruit* & Inside *buchhalt* & Licence RN)",
         ),
         ("Python (computer programming)", "Skill Python (computer programming)"),
+        ("Senior Manager - Risk & Compliance", "Job Senior Manager - Risk & Compliance"),
+        ("learning and development partner", "Job learning and development partner"),
+        ("Senior Director, Strategic Initiatives Lead", "Job Senior Director, Strategic Initiatives Lead"),
+        ("Java/Python Developer", "((Skill Java | Skill Python) & Title Developer)"),
+        ("Celery", "Words Celery"),
         ("chef", "Job chef"),
         ("Postman", "Skill Postman"),
     ] {
@@ -268,7 +273,8 @@ fn the_reading_says_what_each_term_was_taken_for() {
     let first = |parsed: Parsed| parsed.reading.terms()[0].0.clone();
     assert_ne!(first(read("Informatica")).kind, TermKind::Job);
     assert_eq!(first(read("kubernets")).correction.as_deref(), Some("Kubernetes"));
-    assert!(read("kubernets").query.skills().is_empty());
+    assert_eq!(first(read("Dapper")).correction, None);
+    assert_eq!(first(read("nurse -agency")).names, ["nurse responsible for general care", "specialist nurse"]);
     assert_eq!(first(read("Java Developer, Kafka")).exact.as_deref(), Some("\"Java Developer\" \"Kafka\""));
     assert_eq!(first(read(id("machine learning").as_str())).ids, [id("machine learning")]);
     let german = |name: &str| (name == "Wundversorgung").then(|| id("wound care"));
@@ -281,7 +287,7 @@ fn the_reading_says_what_each_term_was_taken_for() {
         ("developer -java (x", 16),
         ("NOT nurse", 0),
         ("nurse or", 8),
-        ("java a*", 5),
+        ("java a*", 5), ("kubernets>=2", 0),
     ] {
         assert_eq!(
             parse(typed, &VOCABULARY, NOW).map(|parsed| parsed.reading).unwrap_err().at,

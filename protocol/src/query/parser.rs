@@ -71,7 +71,9 @@ pub fn parse_with(
     // That of an `OR Nurse` is an operating room.
     let has_operator = operators::is_strict(&tokens[usize::from(rest.starts_with("OR "))..]);
     let text = Text { is_plain: !has_operator, ..text };
-    if has_operator {
+    // Only a title has a dash alone: `Executive/Representative - Health`.
+    let is_marked = |token: &Token<'_>| token.kind == TokenKind::Dash;
+    if has_operator && (!tokens.iter().any(is_marked) || operators::is_strict(&lexer::tokens(&rest)?)) {
         return text.parse(tokens);
     }
     let with_titles = |titles: &[Span]| {

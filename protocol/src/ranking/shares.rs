@@ -6,7 +6,7 @@ use super::{SCALE, WEIGHTS_VERSION, signals::BARE_WORD};
 use crate::{
     query::{Expr, JobTerm, Query, SkillTerm, StrictTerm, Words},
     skill::SkillId,
-    vocabulary::{IDF_UNKNOWN, Vocabulary},
+    vocabulary::{IDF_UNKNOWN, Vocabulary, licence},
 };
 
 /// The thousandths of a strict term's share that a near claim has to earn from. At best it stays below the bare word.
@@ -43,7 +43,7 @@ impl<'q> Shares<'q> {
             let others = parts.iter().filter_map(|part| {
                 if let Shares::Skill(term, _) = part { term.any_of.first() } else { None }
             });
-            return others.filter(|id| crate::vocabulary::licence::is_named_credential(id)).collect();
+            return others.filter(|id| licence::is_named_credential(id)).collect();
         }
         parts.iter().flat_map(|part| part.titles_for(job)).collect()
     }
@@ -92,7 +92,7 @@ fn strict(term: &StrictTerm, share: u64) -> Shares<'_> {
     };
     let near = match term.named().first() {
         _ if term.near().is_empty() => None,
-        Some(asked) if !asked.is_occupation() => {
+        Some(asked) if !asked.is_occupation() && !licence::is_exact(asked) => {
             Some(of([std::slice::from_ref(asked), term.near()].concat()))
         }
         _ => Some(of(term.near().to_vec()).evenly()),

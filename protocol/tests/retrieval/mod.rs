@@ -142,7 +142,7 @@ fn a_strict_term_reaches_the_shards_of_its_claims_and_says_that_words_have_none(
 }
 
 #[test]
-fn the_words_of_an_unknown_title_are_in_no_shard() {
+fn words_that_name_nothing_are_in_no_shard() {
     let mut network = Network::new(&PEOPLE, |_| Conduct::Honest);
     let searched = network.search(&query("lighthouse night shifts"), 10);
     assert!(searched.look_ups != [0, 0] && !searched.outcome.coverage.is_complete());

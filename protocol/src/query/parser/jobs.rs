@@ -89,7 +89,8 @@ pub(super) fn names_job(text: &str, vocabulary: &Vocabulary) -> bool {
         return false;
     }
     match vocabulary.meaning(text) {
-        _ if is_product(text, vocabulary) => return false,
+        // `R&D` is a field, though titles have little more.
+        _ if is_product(text, vocabulary) || text.contains('&') && !text.contains(' ') => return false,
         Some(Meaning::Occupation(_) | Meaning::Occupations(_)) => return titles::is_known(text),
         Some(Meaning::Skill(skill)) => return is_rather_title(text, skill, vocabulary),
         Some(Meaning::OneOf(skills)) => {
@@ -111,10 +112,13 @@ pub(super) fn names_job(text: &str, vocabulary: &Vocabulary) -> bool {
     if (has_product || lists_skill) && !titles::is_title(&rest) || !vocabulary.about(text).is_empty() {
         return false;
     }
+    if !text.contains(' ') && text.len() < COMPOUND_BYTES {
+        return false;
+    }
     let reading = titles::read(text, None);
     let least = if text.contains(", ") || text.contains(" - ") {
         300
-    } else if reading.language == "en" || !text.contains(' ') && text.len() < COMPOUND_BYTES {
+    } else if reading.language == "en" {
         600
     } else {
         450
@@ -125,6 +129,17 @@ pub(super) fn names_job(text: &str, vocabulary: &Vocabulary) -> bool {
 /// Whether words name a person at work, rather than only resemble a title: `Team Leader`, but not `Reporting Team`.
 pub(super) fn is_whole_title(text: &str, vocabulary: &Vocabulary) -> bool {
     names_job(text, vocabulary) && (titles::is_known(text) || titles::has_english_head(text))
+}
+
+/// Whether words are a known title, apart from the products in it.
+pub(super) fn is_known_title(text: &str, vocabulary: &Vocabulary) -> bool {
+    let plain = || words_of(&pieces(text, vocabulary), |skill| skill.is_none_or(|one| !is_proper_name(one)));
+    names_job(text, vocabulary) && (titles::is_known(text) || titles::is_known(&plain()))
+}
+
+/// Whether words name a technology, a language or a licence.
+pub(super) fn has_product(text: &str, vocabulary: &Vocabulary) -> bool {
+    pieces(text, vocabulary).iter().any(|(_, skill)| skill.is_some_and(is_proper_name))
 }
 
 /// Whether a title has a product or a seniority, which no occupation's name tells.
@@ -219,8 +234,8 @@ fn place_in<'t>(title: &'t str, vocabulary: &Vocabulary) -> Option<&'t str> {
         .then_some(last)
 }
 
-/// The occupations that a title means, the skills that it names besides, and its words. `is_typed`: it follows `title:`.
-pub(super) fn job_of(title: &str, is_typed: bool, vocabulary: &Vocabulary) -> Option<Job> {
+/// The occupations that a title means, the skills that it names besides, and its words.
+pub(super) fn job_of(title: &str, vocabulary: &Vocabulary) -> Option<Job> {
     let pieces = pieces(title, vocabulary);
     let is_known = titles::is_known(title);
     // A Rust developer is no rustproofer.
@@ -240,8 +255,7 @@ pub(super) fn job_of(title: &str, is_typed: bool, vocabulary: &Vocabulary) -> Op
     }
     // A chance likeness of letters makes no SAP consultant a forester.
     let has_product = pieces.iter().any(|(_, skill)| skill.is_some_and(is_proper_name));
-    if !is_typed && !names_job(title, vocabulary)
-        || has_product && reading.language != "en" && !titles::is_title(&plain)
+    if has_product && reading.language != "en" && !titles::is_title(&plain)
     {
         reading.occupations.clear();
     }
@@ -285,8 +299,7 @@ fn quoted(title: &str) -> String {
 impl Parser<'_> {
     /// People who do the work that a title names, or hold a credential of that name.
     pub(super) fn title(&mut self, title: &str, span: Span) -> Result<Expr, QueryError> {
-        let is_typed = self.tokens.get(self.next - 1).is_some_and(|token| token.span != span);
-        let job = self.settings.reads_jobs.then(|| job_of(title, is_typed, self.vocabulary)).flatten();
+        let job = self.settings.reads_jobs.then(|| job_of(title, self.vocabulary)).flatten();
         let Some(job) = job else {
             let found = format!("`{}` is like no known job title", shown(title));
             let hint = "a more common title, or the skills that the job needs";

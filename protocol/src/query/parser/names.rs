@@ -32,7 +32,7 @@ impl<'a> Parser<'a> {
         let credential = runs.first().filter(|(name, ..)| credentials::is_name(name, vocabulary));
         let mut run = credential.or_else(|| runs.iter().find(|(name, ..)| self.is_name(&spelling(name))));
         if run.is_none() && vocabulary.meaning(first).is_none() {
-            run = runs.iter().find(|(name, ..)| misspelled(name, vocabulary).is_some());
+            run = runs.iter().find(|(name, ..)| self.correction(name).is_some() && !titles::is_title(name));
             let topic = runs.iter().find(|(name, ..)| run.is_none() && !vocabulary.about(name).is_empty());
             if let Some((name, _, more)) = topic {
                 let after = self.tokens.get(self.next + more).map(|token| token.kind);

@@ -9,7 +9,7 @@ use crate::{
     limits::QUERY_NODES_MAX,
     query::lexer::{self, Span, Token, TokenKind},
     titles,
-    vocabulary::Vocabulary,
+    vocabulary::{Meaning, Vocabulary},
     wording,
 };
 
@@ -29,6 +29,7 @@ pub(super) fn read<'a>(
     }
     let reader = Reader { source, vocabulary };
     reader.join_names(&mut tokens);
+    reader.keep_in_titles(&mut tokens);
     lexer::spell_operators(&mut tokens);
     reader.commas(&reader.slashes(&tokens))
 }
@@ -91,9 +92,43 @@ impl<'a> Reader<'a, '_> {
         }
     }
 
+    /// Drops each AND that only joins two fields of one job, as in `Manager - Risk & Compliance`. It stays beside a whole title or
+    /// a product.
+    fn keep_in_titles(&self, tokens: &mut Vec<Token<'a>>) {
+        let is_and = |token: &Token<'_>| token.kind.spelled() == Some(TokenKind::And);
+        let is_plain = |token: &Token<'_>| token.kind.is_word() && token.kind.spelled().is_none();
+        let is_in_title = |token: &Token<'_>| {
+            use TokenKind::{Close, Comma, Dash, Open};
+            is_plain(token) || is_and(token) || matches!(token.kind, Comma | Dash | Open | Close)
+        };
+        let length = tokens.iter().take_while(|token| is_in_title(token)).count();
+        let (title, rest) = tokens.split_at(length);
+        let is_field = |at: usize| {
+            let left = &title[at - title[..at].iter().rev().take_while(|token| is_plain(token)).count()..at];
+            let right = &title[at + 1..][..title[at + 1..].iter().take_while(|token| is_plain(token)).count()];
+            let is_part = |side: &str| !titles::is_known(side) && !jobs::has_product(side, self.vocabulary);
+            self.words(left).is_some_and(|left| !titles::ends_in_person(left) && is_part(left))
+                && self.words(right).is_some_and(is_part)
+        };
+        let ands: Vec<usize> = (0..length).filter(|at| is_and(&title[*at])).collect();
+        let is_job = |text: &str| titles::has_english_head(text) && jobs::names_job(text, self.vocabulary);
+        if self.vocabulary.ranks_jobs()
+            && !ands.is_empty()
+            && !is_strict(rest)
+            && ands.iter().all(|at| is_field(*at))
+            && self.words(title).is_some_and(is_job)
+        {
+            ands.into_iter().rev().for_each(|at| _ = tokens.remove(at));
+        }
+    }
+
+    /// The text from the first of some tokens to the last.
+    fn words(&self, tokens: &[Token<'_>]) -> Option<&'a str> {
+        Some(self.text(tokens.first()?.span.at, tokens.last()?.span.end()))
+    }
+
     fn is_one_name(&self, run: &[Token<'_>]) -> bool {
-        let [first, .., last] = run else { return false };
-        let text = self.text(first.span.at, last.span.end());
+        let Some(text) = self.words(run) else { return false };
         let name = spelling(text);
         if self.vocabulary.meaning(&name).is_some() {
             return true;
@@ -115,12 +150,17 @@ impl<'a> Reader<'a, '_> {
             && (wording::words(text).count() == 1 || self.vocabulary.ranks_jobs() && is_listed())
     }
 
+    fn is_title(&self, name: &str) -> bool {
+        self.vocabulary.ranks_jobs() && jobs::is_known_title(name, self.vocabulary)
+    }
+
+    fn is_skill(&self, name: &str) -> bool {
+        matches!(self.vocabulary.meaning(name), Some(Meaning::Skill(_) | Meaning::OneOf(_)))
+            || phrased(name, self.vocabulary).is_some()
+    }
+
     fn is_known(&self, name: &str) -> bool {
-        !name.is_empty()
-            && (self.vocabulary.meaning(name).is_some()
-                || self.vocabulary.ranks_jobs()
-                    && (phrased(name, self.vocabulary).is_some()
-                        || titles::ends_in_person(name) && titles::is_known(name)))
+        !name.is_empty() && (self.is_skill(name) || self.is_title(name))
     }
 
     /// A slash between two known names is OR, and binds them alone: `Java/Python SQL`. Any other is a space.
@@ -158,13 +198,18 @@ impl<'a> Reader<'a, '_> {
         {
             return None;
         }
-        let right = (0..=following).rev().find(|words| self.is_known(self.text(last + 1, end(*words))))?;
+        let is_chained = word.starts_with('/') && read.last().is_some_and(is_implied_close);
+        let left = (0..=before).rev().find(|words| self.is_known(self.text(start(*words), first)));
+        // In `Java/Python developer` the choice is between the skills.
+        let is_of_skills = left.is_some_and(|words| !self.is_title(self.text(start(words), first)));
+        let rights = || (0..=following).rev().map(|words| (words, self.text(last + 1, end(words))));
+        let skill = rights().find(|(_, name)| is_of_skills && self.is_skill(name));
+        let (right, _) = skill.or_else(|| rights().find(|(_, name)| self.is_known(name)))?;
         let end = end(right);
-        if !(word.starts_with('/') && reopen(read)) {
-            let start =
-                |words: usize| if words == 0 { token.span.at } else { read[read.len() - words].span.at };
-            let left = (0..=before).rev().find(|words| self.is_known(self.text(start(*words), first)))?;
-            let from = start(left);
+        if is_chained {
+            read.pop();
+        } else {
+            let (left, from) = (left?, start(left?));
             read.truncate(read.len() - left);
             read.extend([implied(TokenKind::Open, from), self.word(from, first)]);
         }
@@ -177,14 +222,7 @@ impl<'a> Reader<'a, '_> {
 
     /// A comma between job titles is OR, and binds them alone: `nurse, midwife -agency`.
     fn commas(&self, tokens: &[Token<'a>]) -> Vec<Token<'a>> {
-        let is_title = |words: &[Token<'_>]| {
-            let text = words
-                .first()
-                .zip(words.last())
-                .map(|(first, last)| self.text(first.span.at, last.span.end()));
-            self.vocabulary.ranks_jobs()
-                && text.is_some_and(|text| jobs::is_whole_title(text, self.vocabulary))
-        };
+        let is_title = |words: &[Token<'_>]| self.words(words).is_some_and(|text| self.is_title(text));
         let (mut read, mut rest, mut ends_in_title) = (Vec::new(), tokens, false);
         while let [token, after @ ..] = rest {
             let before = read.iter().rev().take_while(|token: &&Token<'_>| token.kind.is_word()).count();
@@ -198,7 +236,7 @@ impl<'a> Reader<'a, '_> {
                 rest = after;
                 continue;
             }
-            if before > 0 || !reopen(&mut read) {
+            if before > 0 || read.pop_if(|last| is_implied_close(last)).is_none() {
                 read.insert(start, implied(TokenKind::Open, read[start].span.at));
             }
             read.push(implied(TokenKind::Or, token.span.at));
@@ -215,7 +253,6 @@ const fn implied(kind: TokenKind<'_>, at: usize) -> Token<'_> {
     Token { kind, span: Span { at, length: 0 } }
 }
 
-/// Opens the implied parentheses again with which the tokens end, if they do.
-fn reopen(tokens: &mut Vec<Token<'_>>) -> bool {
-    tokens.pop_if(|last| last.kind == TokenKind::Close && last.span.length == 0).is_some()
+fn is_implied_close(token: &Token<'_>) -> bool {
+    token.kind == TokenKind::Close && token.span.length == 0
 }

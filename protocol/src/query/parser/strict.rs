@@ -2,6 +2,8 @@
 //!
 //! Specification: `spec/query.md`, "Strict terms".
 
+use std::collections::BTreeSet;
+
 use super::{Parser, error, filter::shown, jobs, lexer::Span, names, unknown};
 use crate::{
     extraction::{namesakes, phrased},
@@ -36,14 +38,12 @@ impl Parser<'_> {
         // A star needs three letters among words, and two among the names of skills.
         let asks_for_claims =
             asks_for_claims || words.is_err() && !(sense.named.is_empty() && sense.near.is_empty());
-        if asks_for_claims
-            && sense.kind != TermKind::Title
-            && (sense.named.is_empty() || sense.kind == TermKind::Start)
-        {
-            sense.named.append(&mut sense.near);
-        }
-        if sense.named.is_empty() && sense.near.is_empty() {
+        if sense.named.is_empty() && sense.kind == TermKind::Words {
             self.read.correction = self.correction(name);
+        }
+        let is_topic = sense.kind == TermKind::Words && sense.named.is_empty() && self.read.correction.is_none();
+        if asks_for_claims && (is_topic || sense.kind == TermKind::Start) {
+            sense.named.append(&mut sense.near);
         }
         if self.read.correction.is_none() && self.may_be_credential(name, is_quoted, &sense) {
             sense.named.extend(licence::credential_id(name).iter().flat_map(licence::accepted_for));
@@ -61,13 +61,18 @@ impl Parser<'_> {
 
     fn term_of(&mut self, typed: &str, words: Vec<Words>, sense: Sense) -> Result<Expr, QueryError> {
         let (vocabulary, Sense { kind, mut named, mut near }) = (self.vocabulary, sense);
-        let is_shown = |id: &&SkillId| words.is_empty() || !licence::is_named_credential(id);
-        self.read.take_for(kind, named.iter().filter(is_shown).cloned().collect(), vocabulary);
+        let mut seen = BTreeSet::new();
+        named.retain(|id| seen.insert(id.clone()));
+        // Licences that include the one that is named, and a credential that may have the words as its title, go without saying.
+        let licence = named.iter().find(|id| licence::is_exact(id));
+        let licence = licence.filter(|id| words.is_empty() || !licence::is_named_credential(id));
+        let shown = named.iter().filter(|id| !licence::is_exact(id) || licence == Some(*id));
+        self.read.take_for(kind, shown.cloned().collect(), vocabulary);
         // A claim may name the skill as an earlier or a later version of its classification does.
         named.extend(named.iter().flat_map(|id| vocabulary.same(id)).cloned().collect::<Vec<_>>());
         self.cut |= named.len() >= QUERY_EXPANSION_MAX;
         named.truncate(QUERY_EXPANSION_MAX - 1);
-        near.retain(|id| !named.contains(id));
+        near.retain(|id| !named.contains(id) && seen.insert(id.clone()));
         near.truncate((self.room() / 4).min(QUERY_EXPANSION_MAX - 1 - named.len()));
         let (min, max) = self.noted_levels(self.note(typed, &words, &near))?;
         Ok(match named.as_slice() {
@@ -105,10 +110,7 @@ impl Parser<'_> {
         };
         // A certificate may share the name of a skill or a job: `CPR`, `registered nurse`.
         if let Some(entry) = vocabulary.licence_named(name) {
-            let accepted = licence::accepted_for(&entry.id);
-            sense
-                .named
-                .extend(accepted.into_iter().filter(|id| !sense.named.contains(id)).collect::<Vec<_>>());
+            sense.named.extend(licence::accepted_for(&entry.id));
             sense.kind = if sense.kind == TermKind::Words { TermKind::Licence } else { sense.kind };
         }
         sense
@@ -122,8 +124,8 @@ impl Parser<'_> {
             Some(Meaning::Occupations(all)) => all,
             _ => Vec::new(),
         };
-        let is_title = jobs::is_whole_title(name, vocabulary) && !self.is_other_name(name);
-        let job = is_title.then(|| jobs::job_of(name, false, vocabulary)).flatten();
+        let is_title = jobs::is_whole_title(name, vocabulary) && !self.is_other_name(name) && !names::is_skill_phrase(name, vocabulary);
+        let job = is_title.then(|| jobs::job_of(name, vocabulary)).flatten();
         if job.is_none() && (listed.is_empty() || jobs::is_product(name, vocabulary)) {
             return None;
         }
@@ -133,16 +135,15 @@ impl Parser<'_> {
         let is_credential = listed.is_empty() && self.has_filter("issuer");
         let is_name = !is_quoted && !jobs::says_more(name, vocabulary);
         let is_first_meant = asks_for_claims && !is_credential || is_name && titles::is_certain(name, None);
-        let words = Words::plain(name).ok()?;
+        // A web developer is a developer, but a nurse assistant is no nurse.
+        let keys = |text: &str| wording::words(text).map(|word| word.key()).collect::<Vec<_>>();
+        let own = keys(name);
         let is_named = |(at, id): &(usize, &SkillId)| {
             *at == 0 && is_first_meant
-                || words.occur_in(vocabulary.label(id))
-                || is_name && listed.iter().any(|one| one.id == **id)
+                || keys(vocabulary.label(id)).ends_with(&own)
+                || is_name && matches!(listed[..], [one] if one.id == **id)
         };
-        let mut named: Vec<SkillId> = Vec::new();
-        for (_, id) in near.iter().enumerate().filter(is_named) {
-            named.extend((!named.contains(id)).then(|| id.clone()));
-        }
+        let named = near.iter().enumerate().filter(is_named).map(|(_, id)| id.clone()).collect();
         match job {
             Some(job) if self.room() > 0 => near.extend(job.reach(vocabulary)),
             _ => near.extend(
@@ -196,14 +197,17 @@ impl Parser<'_> {
         std::iter::once(typed).chain(others).take(QUERY_NAMES_MAX).collect()
     }
 
-    fn correction(&self, name: &str) -> Option<String> {
+    /// The label that was probably meant. A slip of one of its other names would be offered as quite another word.
+    pub(super) fn correction(&self, name: &str) -> Option<String> {
         let label = match names::misspelled(name, self.vocabulary)? {
             Meaning::Skill(skill) => &skill.label,
             Meaning::OneOf(skills) => &skills.first()?.label,
             Meaning::Occupation(occupation) => &occupation.label,
             Meaning::Occupations(all) => &all.first()?.label,
         };
-        Some(names::unqualified(label).to_owned())
+        let (label, typed) = (names::unqualified(label), wording::words(name).next()?.key());
+        let is_like = |key: String| key.chars().next() == typed.chars().next() && key.len().abs_diff(typed.len()) <= 2;
+        wording::words(label).any(|word| is_like(word.key())).then(|| label.to_owned())
     }
 
     /// Whether the query has `match:claims`, or a `tier:` or an `issuer:` in an AND around the term at hand.
