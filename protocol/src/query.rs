@@ -420,7 +420,7 @@ impl Expr {
         }
     }
 
-    fn has_strict_term(&self) -> bool {
+    pub(crate) fn has_strict_term(&self) -> bool {
         match self {
             Expr::And(parts) | Expr::Or(parts) => parts.iter().any(Expr::has_strict_term),
             other => matches!(other, Expr::Term(_)),

@@ -5,12 +5,13 @@ use std::sync::LazyLock;
 use knackmesh_protocol::{
     consent::{Consent, Present},
     credential::cv::{self, CvFormat},
+    former::Format2,
     id::NodeId,
     key::SecretKey,
     keywords::OwnWords,
     limits::LEASE_DEFAULT_MS,
     query::{Finding, MetBy, Parsed, TermKind, Tree, outline, parse, parse_with},
-    ranking::{self, Band, Ranker},
+    ranking::{self, Band, Ranker, Recomputed, ScoreStatement},
     signed::Signed,
     skill::{Level, SkillId},
     summary::{Reach, Selection, Summary, Terms},
@@ -221,6 +222,8 @@ fn every_spelling_of_an_operator_finds_keywords_and_claims() {
     assert!(
         points("Kafka OR Spring OR SQL", "java").points > points("Kafka OR Spring OR SQL", "python").points
     );
+    let rests_on_words = |typed| finding(&read(typed), &people[0].1).unwrap().rests_on_words();
+    assert!(rests_on_words("SQL Kafka") && !rests_on_words("SQL Java"));
     let by_word = points("Kafka", "java");
     assert_eq!((by_word.points, by_word.terms[0].term.as_str()), (250_000, "text kafka: stated, not proven"));
 }
@@ -274,7 +277,10 @@ fn the_reading_says_what_each_term_was_taken_for() {
     assert_ne!(first(read("Informatica")).kind, TermKind::Job);
     assert_eq!(first(read("kubernets")).correction.as_deref(), Some("Kubernetes"));
     assert_eq!(first(read("Dapper")).correction, None);
-    assert_eq!(first(read("nurse -agency")).names, ["nurse responsible for general care", "specialist nurse"]);
+    assert_eq!(
+        first(read("nurse -agency")).names,
+        ["nurse responsible for general care", "specialist nurse"]
+    );
     assert_eq!(first(read("Java Developer, Kafka")).exact.as_deref(), Some("\"Java Developer\" \"Kafka\""));
     assert_eq!(first(read(id("machine learning").as_str())).ids, [id("machine learning")]);
     let german = |name: &str| (name == "Wundversorgung").then(|| id("wound care"));
@@ -287,7 +293,8 @@ fn the_reading_says_what_each_term_was_taken_for() {
         ("developer -java (x", 16),
         ("NOT nurse", 0),
         ("nurse or", 8),
-        ("java a*", 5), ("kubernets>=2", 0),
+        ("java a*", 5),
+        ("kubernets>=2", 0),
     ] {
         assert_eq!(
             parse(typed, &VOCABULARY, NOW).map(|parsed| parsed.reading).unwrap_err().at,
@@ -305,4 +312,31 @@ fn the_reading_says_what_each_term_was_taken_for() {
     ] {
         assert_eq!(written(&outline(typed).unwrap().map(&|run| run.text.clone())), expected);
     }
+}
+
+#[test]
+fn a_statement_that_compared_words_letter_for_letter_is_still_the_same() {
+    let key = SecretKey::from_seed([1; 32]);
+    let summary = Signed::sign(member(["", "Welder", "welder", "pipelines"]).1, &key);
+    let (query, standing) =
+        (read("text:welder text:pipeline").query, ranking::stated_for_anyone(summary.body()));
+    let score = ranking::score(&query, summary.body(), &standing, &VOCABULARY, NOW);
+    assert_eq!(score.terms.len(), 2);
+    let recomputed = |terms: &[ranking::Term]| {
+        let statement = ScoreStatement {
+            format: Format2,
+            seeker: key.public(),
+            weights: ranking::version_for(&query, &standing, &VOCABULARY),
+            query: query.clone(),
+            idf: VOCABULARY.digest(),
+            time: NOW,
+            seed: [0; 32],
+            summary: summary.id(),
+            standing: standing.clone(),
+            points: terms.iter().map(|term| term.points.unsigned_abs()).sum(),
+            terms: terms.to_vec(),
+        };
+        statement.recompute(&summary, &VOCABULARY).unwrap() == Recomputed::Same
+    };
+    assert_eq!([&score.terms[..], &score.terms[..1], &score.terms[1..]].map(recomputed), [true, true, false]);
 }

@@ -59,6 +59,13 @@ pub enum MetBy {
 }
 
 impl Finding {
+    /// Whether some term is met by words alone, which nothing proves.
+    pub fn rests_on_words(&self) -> bool {
+        self.terms
+            .iter()
+            .any(|term| matches!(term.by, Some(MetBy::Words { .. } | MetBy::UnstatedLicence { .. })))
+    }
+
     /// How many of the terms are met.
     pub fn met(&self) -> usize {
         self.terms.iter().filter(|term| !matches!(term.by, None | Some(MetBy::Related { .. }))).count()

@@ -75,7 +75,7 @@ impl Scoring {
     ) -> Vec<Found> {
         let explain = |Ranked { summary, standing, published, proof }| {
             let score = ranker.score(summary.body(), &standing);
-            let (verified, recognised) = verdict(&self.query, asked, &standing);
+            let (verified, recognised) = verdict(&self.query, asked, summary.body(), &standing);
             let statement = ScoreStatement {
                 format: Format2,
                 seeker: seeker.public(),

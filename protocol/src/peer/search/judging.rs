@@ -6,7 +6,7 @@ use super::Proof;
 use crate::{
     published::{ProofState, Published},
     query::{Query, Requirement},
-    ranking::{JobScorer, Recognition, SCALE, Standing},
+    ranking::{self, JobScorer, Recognition, SCALE, Standing},
     skill::{SkillId, Tier},
     summary::Summary,
     vocabulary::Vocabulary,
@@ -42,8 +42,14 @@ pub(super) fn provable(summary: &Summary, asked: &Asked<'_>) -> Vec<SkillId> {
     backed.map(|c| c.skill().clone()).filter(is_asked).collect()
 }
 
-/// Verified: every skill that meets a requirement is proven, and there is one. Recognised: by listed issuers only.
-pub(super) fn verdict(query: &Query, asked: &Asked<'_>, standing: &[Standing]) -> (bool, bool) {
+/// Verified: every skill that meets a requirement is proven, there is one, and no strict term is met by words alone.
+/// Recognised: by listed issuers only.
+pub(super) fn verdict(
+    query: &Query,
+    asked: &Asked<'_>,
+    summary: &Summary,
+    standing: &[Standing],
+) -> (bool, bool) {
     let mut met: Vec<&Standing> = Vec::new();
     for requirement in query.requirements() {
         if let Some(term) = requirement.claims() {
@@ -63,7 +69,11 @@ pub(super) fn verdict(query: &Query, asked: &Asked<'_>, standing: &[Standing]) -
     if asked.names_nothing {
         met.extend(standing.iter().filter(|s| s.tier > Tier::Claimed));
     }
-    let verified = !met.is_empty() && met.iter().all(|s| s.award.is_some());
+    let rests_on_words = || {
+        query.expr().has_strict_term()
+            && ranking::finding(query, summary, standing, asked.vocabulary).rests_on_words()
+    };
+    let verified = !met.is_empty() && met.iter().all(|s| s.award.is_some()) && !rests_on_words();
     let listed = |s: &&Standing| s.award.as_ref().is_some_and(|a| a.recognition == Recognition::Listed);
     (verified, verified && met.iter().all(listed))
 }

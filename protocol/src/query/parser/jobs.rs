@@ -255,8 +255,7 @@ pub(super) fn job_of(title: &str, vocabulary: &Vocabulary) -> Option<Job> {
     }
     // A chance likeness of letters makes no SAP consultant a forester.
     let has_product = pieces.iter().any(|(_, skill)| skill.is_some_and(is_proper_name));
-    if has_product && reading.language != "en" && !titles::is_title(&plain)
-    {
+    if has_product && reading.language != "en" && !titles::is_title(&plain) {
         reading.occupations.clear();
     }
     let is_meant = |words: &str, skill: &Skill| {

@@ -105,7 +105,8 @@ impl<'a> Reader<'a, '_> {
         let (title, rest) = tokens.split_at(length);
         let is_field = |at: usize| {
             let left = &title[at - title[..at].iter().rev().take_while(|token| is_plain(token)).count()..at];
-            let right = &title[at + 1..][..title[at + 1..].iter().take_while(|token| is_plain(token)).count()];
+            let right =
+                &title[at + 1..][..title[at + 1..].iter().take_while(|token| is_plain(token)).count()];
             let is_part = |side: &str| !titles::is_known(side) && !jobs::has_product(side, self.vocabulary);
             self.words(left).is_some_and(|left| !titles::ends_in_person(left) && is_part(left))
                 && self.words(right).is_some_and(is_part)

@@ -41,7 +41,8 @@ impl Parser<'_> {
         if sense.named.is_empty() && sense.kind == TermKind::Words {
             self.read.correction = self.correction(name);
         }
-        let is_topic = sense.kind == TermKind::Words && sense.named.is_empty() && self.read.correction.is_none();
+        let is_topic =
+            sense.kind == TermKind::Words && sense.named.is_empty() && self.read.correction.is_none();
         if asks_for_claims && (is_topic || sense.kind == TermKind::Start) {
             sense.named.append(&mut sense.near);
         }
@@ -124,7 +125,9 @@ impl Parser<'_> {
             Some(Meaning::Occupations(all)) => all,
             _ => Vec::new(),
         };
-        let is_title = jobs::is_whole_title(name, vocabulary) && !self.is_other_name(name) && !names::is_skill_phrase(name, vocabulary);
+        let is_title = jobs::is_whole_title(name, vocabulary)
+            && !self.is_other_name(name)
+            && !names::is_skill_phrase(name, vocabulary);
         let job = is_title.then(|| jobs::job_of(name, vocabulary)).flatten();
         if job.is_none() && (listed.is_empty() || jobs::is_product(name, vocabulary)) {
             return None;
@@ -206,7 +209,8 @@ impl Parser<'_> {
             Meaning::Occupations(all) => &all.first()?.label,
         };
         let (label, typed) = (names::unqualified(label), wording::words(name).next()?.key());
-        let is_like = |key: String| key.chars().next() == typed.chars().next() && key.len().abs_diff(typed.len()) <= 2;
+        let is_like =
+            |key: String| key.chars().next() == typed.chars().next() && key.len().abs_diff(typed.len()) <= 2;
         wording::words(label).any(|word| is_like(word.key())).then(|| label.to_owned())
     }
 
