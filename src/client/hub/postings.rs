@@ -178,8 +178,11 @@ impl Hubs<'_> {
     /// key signs, so the request names no member.
     pub(crate) async fn search_adverts(&self, text: &str) -> Result<Option<ByText>, Error> {
         while !is_browser() && HubSettings::path(self.client.home()?).exists() {
-            if let Some(by_text) = self.client.call(SearchAdverts { text: text.to_owned() }).await? {
-                return Ok(Some(by_text));
+            match self.client.call(SearchAdverts { text: text.to_owned() }).await.or_log("the hub's adverts")
+            {
+                Some(Some(by_text)) => return Ok(Some(by_text)),
+                Some(None) => {}
+                None => break,
             }
         }
         let (hubs, key) = (self.reading_hubs().await?, SecretKey::from_seed(random()?));
