@@ -43,7 +43,7 @@ pub(super) fn title_in(line: &str, language: usize, is_job: bool) -> Option<(Str
         for (at, part) in parts.iter().enumerate().take(if parts.len() > 5 { 0 } else { 3 }) {
             if let (1, Some(next)) = (words(&without_noise(part)).count(), parts.get(at + 1))
                 && ends_in_head(part, language)
-                && !Title::new(part, Some(language)).is_exact()
+                && needs_field(&Title::new(part, Some(language)))
             {
                 readings.push(format!("{part}, {next}"));
                 // Of several fields, which make it too long, the first.
@@ -105,6 +105,11 @@ pub(super) fn title_in(line: &str, language: usize, is_job: bool) -> Option<(Str
                 || piece.len() > 12);
         is_one.then_some((piece, title))
     })
+}
+
+/// Whether a word alone says too little, so that its field may follow a comma: `Director, Marketing`.
+fn needs_field(title: &Title) -> bool {
+    !title.is_exact() || title.text == "director"
 }
 
 /// Whether a word in another language than English names a person at work, other than one who learns it.

@@ -134,6 +134,8 @@ const BORROWING: [(&str, &str); 8] = [
 /// Titles whose meaning depends on what follows them.
 const BROAD: &str = "manager director consultant engineer developer designer teacher lecturer professor researcher driver nurse \
     mechanic therapist";
+/// Nouns that say what kind of work a title is. Most others, such as `specialist` or `intern`, say less than its field.
+const TRADES: &str = "tech technician mechanic engineer nurse driver";
 /// Words for somebody above or below those who do the work.
 const OTHER_GRADES: &str =
     "manager director supervisor lead leader assistant aide helper intern trainee apprentice";
@@ -493,7 +495,7 @@ impl Title {
 
     /// A commercial tech is some kind of technician, however well its first word fits a director.
     fn favour_noun(&self, points: &mut [i32]) {
-        let Some(noun) = words(&self.text).last().filter(|last| is_head_word(ENGLISH, last)) else { return };
+        let Some(noun) = words(&self.text).last().filter(|last| is_among(TRADES, last)) else { return };
         let with_noun = TitleIndex::of(ENGLISH).overlaps(noun).containing;
         for (points, _) in points.iter_mut().zip(with_noun).filter(|(_, titles)| *titles == 0) {
             *points -= OTHER_NOUN;
