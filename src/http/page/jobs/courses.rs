@@ -3,7 +3,7 @@
 use knackmesh_protocol::{
     job_search::{JobFacts, JobKeys, KeySet},
     place::Town,
-    role::{Cost, Offer},
+    role::Cost,
     skill::Level,
     summary::Terms,
     terms::WorkMode,

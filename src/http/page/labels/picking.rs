@@ -118,6 +118,11 @@ impl Labels<'_> {
         picked.is_occupation && name != picked.id.as_str() && !words(name).any(is_in_label)
     }
 
+    /// Whether a skill or an occupation has just this name.
+    pub(crate) fn is_name(&self, name: &str) -> bool {
+        self.exact(name, Wanted::Either).is_some()
+    }
+
     /// What an English or German name or a URI means; else a sentence with close names.
     pub fn resolve(&self, typed: &str, wanted: Wanted) -> Result<Picked, String> {
         let typed = typed.trim();
