@@ -222,7 +222,8 @@ impl Knack {
                 advert,
                 format!("{}\n\nRequirements:\n{}", occupation.label, skills.collect::<String>()),
             )?;
-            let (title, advert) = (format!("\"{}\"", occupation.label), advert.to_str().ok_or("not UTF-8")?);
+            let (title, advert) =
+                (format!("title:\"{}\"", occupation.label), advert.to_str().ok_or("not UTF-8")?);
             for query in [&[title.as_str()][..], &["--role", advert]] {
                 let report = self.json(&[&["query", "--deadline", "300ms"], query].concat())?;
                 found += report["results"].as_array().map_or(0, Vec::len);

@@ -133,7 +133,8 @@ fn commands(knack: &Knack, people: &People, table: &mut Table) {
 
 /// Searches for a title in the web UI, and waits for the page of results.
 pub fn find(visitor: &Visitor, title: &str) {
-    let form = format!("skill={}&level=0", title.trim_matches('"').replace(' ', "+"));
+    let form =
+        format!("skill={}&level=0", title.trim_start_matches("title:").trim_matches('"').replace(' ', "+"));
     let begun = visitor.post("/find", &form);
     let path = begun.lines().find_map(|line| line.strip_prefix("location: ")).expect("a search begins");
     let mut pages = std::iter::repeat_with(|| visitor.get(path));
