@@ -253,7 +253,7 @@ fn leaf() -> impl Strategy<Value = Expr> {
                 max: a.max(b).try_into().unwrap(),
             })
         }),
-        1 => "[\\PC]{0,6}[a-zA-Zéß0-9]".prop_map(|text| Expr::Text(text.parse().unwrap())),
+        1 => "[\\PC]{0,6}[a-zA-Zéß0-9]".prop_map(|text| Expr::Text(Words::plain(&text).unwrap())),
         2 => (prop::collection::vec("[a-c]{3}( c#)?\\*?", 0..3), prop::collection::vec("urn:[a-c]", 0..4), 0..3usize)
             .prop_map(|(words, ids, near)| {
                 let mut named: Vec<SkillId> = ids.iter().map(|id| id.parse().unwrap()).collect();

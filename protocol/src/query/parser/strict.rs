@@ -15,6 +15,9 @@ use crate::{
     wording,
 };
 
+/// Occupations that are taken for near a title. Every replica of a search gets their ids.
+const SIMILAR_MAX: usize = 10;
+
 /// What a name stands for besides its words.
 struct Sense {
     kind: TermKind,
@@ -148,7 +151,11 @@ impl Parser<'_> {
         };
         let named = near.iter().enumerate().filter(is_named).map(|(_, id)| id.clone()).collect();
         match job {
-            Some(job) if self.room() > 0 => near.extend(job.reach(vocabulary)),
+            Some(job) if self.room() > 0 => {
+                near.extend(
+                    job.reach(vocabulary).into_iter().filter(SkillId::is_occupation).take(SIMILAR_MAX),
+                );
+            }
             _ => near.extend(
                 listed.iter().flat_map(|one| vocabulary.essential(one)).map(|skill| skill.id.clone()),
             ),
