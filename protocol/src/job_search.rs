@@ -40,6 +40,8 @@ pub struct Term {
     words: Vec<Spellings>,
     /// One of these in a job's heading does as well.
     in_heading: Vec<Key>,
+    /// What its text must have besides: the words of a title in a row.
+    in_text: Vec<Key>,
 }
 
 /// The keys of each way to write a word.
@@ -63,16 +65,17 @@ pub enum Sense {
     Remote,
 }
 
-/// Where a job meets a search, the best first.
+/// How well a job meets a search, the least being the best: the sum over the terms that are required.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Met {
+pub struct Met(u32);
+
+impl Met {
     /// In its title, employer or place.
-    Heading,
+    pub const HEADING: Met = Met(0);
     /// By its occupation.
-    Occupation,
+    pub const OCCUPATION: Met = Met(1);
     /// Only in its text.
-    Text,
+    pub const TEXT: Met = Met(3);
 }
 
 /// What the texts that a hub has change about a search, for a reader who has only the postings.
@@ -95,7 +98,7 @@ impl ByText {
     pub fn correct(&self, key: &PublicKey, met: Option<Met>) -> Option<Met> {
         match met {
             Some(_) => met.filter(|_| self.excluded.binary_search(&mark(key)).is_err()),
-            None => self.found.binary_search(&mark(key)).ok().map(|_| Met::Text),
+            None => self.found.binary_search(&mark(key)).ok().map(|_| Met::TEXT),
         }
     }
 }
@@ -137,7 +140,7 @@ impl JobSearch {
         terms::is_empty(&self.0)
     }
 
-    /// Where a job meets it, if it does. Without a `text`, the names of the job's required skills stand in.
+    /// How well a job meets it, if it does. Without a `text`, the names of the job's required skills stand in.
     pub fn met_by(&self, job: &JobKeys, text: Option<&KeySet>) -> Option<Met> {
         met(&self.0, job, text.unwrap_or(&job.skills))
     }
@@ -146,10 +149,10 @@ impl JobSearch {
 fn met(search: &Tree<Term>, job: &JobKeys, text: &KeySet) -> Option<Met> {
     match search {
         Tree::All(parts) => {
-            parts.iter().try_fold(Met::Heading, |worst, part| Some(worst.max(met(part, job, text)?)))
+            parts.iter().try_fold(Met::HEADING, |sum, part| Some(Met(sum.0 + met(part, job, text)?.0)))
         }
         Tree::Any(parts) => parts.iter().filter_map(|part| met(part, job, text)).min(),
-        Tree::Not(part) => met(part, job, text).is_none().then_some(Met::Heading),
+        Tree::Not(part) => met(part, job, text).is_none().then_some(Met::HEADING),
         Tree::Term(term) => term.met_by(job, text),
     }
 }
@@ -222,11 +225,12 @@ impl Term {
             Sense::Remote => (job.is_remote || is_in_heading(), false),
         };
         if is_met {
-            Some(Met::Heading)
+            Some(Met::HEADING)
         } else if matches!(&self.sense, Sense::Work(ids) if job.work.iter().any(|id| ids.contains(id))) {
-            Some(Met::Occupation)
+            Some(Met::OCCUPATION)
         } else {
-            (text_counts && is_in(&|key| job.heading.has(key) || text.has(key))).then_some(Met::Text)
+            let has = |key: &Key| job.heading.has(key) || text.has(key);
+            (text_counts && self.in_text.iter().all(has) && is_in(&has)).then_some(Met::TEXT)
         }
     }
 }

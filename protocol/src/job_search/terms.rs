@@ -5,6 +5,7 @@ use crate::{
     place::{self, Hours, Lookup},
     query::{Run, Tree},
     skill::SkillId,
+    terms::Region,
     titles,
     vocabulary::{Kind, Meaning, Vocabulary, licence},
     wording::{self, Key, Words},
@@ -14,6 +15,7 @@ use crate::{
 const NAME_WORDS: usize = 4;
 /// A smaller town is a word like any other, which still finds its jobs. Many are named like a product or a firm.
 const TOWN_INHABITANTS: u32 = 20_000;
+const CITY_INHABITANTS: u32 = 300_000;
 /// Letters from which a word counts inside a compound.
 const PART_LETTERS: usize = 5;
 
@@ -27,15 +29,18 @@ const JOBS: [&str; 8] =
     ["job", "vacancy", "position", "role", "stelle", "stellen", "stellenangebot", "stellenangebote"];
 /// The keys of words that lead to a place or a title, besides the [links](wording::is_link).
 const LEADING: [&str; 4] = ["near", "around", "bei", "als"];
+const BEFORE_PLACE: [&str; 4] = ["in", "near", "around", "bei"];
 /// How the name of a field ends, and how the words for those who work in it may.
-const FIELDS: [(&str, &[&str]); 10] = [
+const FIELDS: [(&str, &[&str]); 12] = [
     ("ing", &["e", "er", "or", "ant", "ist", ""]),
     ("ment", &["r", "er"]),
     ("ion", &["or", "ionist"]),
     ("ancy", &["ant"]),
     ("ery", &["er", "eon"]),
     ("ifery", &["ife"]),
-    ("ry", &["er", ""]),
+    ("ry", &["er"]),
+    ("stry", &["st"]),
+    ("nry", &["n"]),
     ("y", &["ist", "er"]),
     ("al", &["ian"]),
     ("ung", &["er"]),
@@ -71,7 +76,13 @@ impl Reader {
             Tree::Not(part) => not(self.outline(part)),
             Tree::Term(run) if run.is_quoted => all(Vec::from_iter(exact(&run.text).map(|words| {
                 let (text, words) = (run.text.trim().to_owned(), vec![Spellings(vec![words.keys()])]);
-                Tree::Term(Term { text, sense: Sense::Words, words, in_heading: Vec::new() })
+                Tree::Term(Term {
+                    text,
+                    sense: Sense::Words,
+                    words,
+                    in_heading: Vec::new(),
+                    in_text: Vec::new(),
+                })
             }))),
             Tree::Term(run) => self.run(&run.text),
         }
@@ -102,7 +113,11 @@ impl Reader {
         let (mut terms, mut at) = (Vec::new(), 0);
         while at < words.len() {
             let rest = &words[at..];
-            let named = |length: usize| Some((length, name(&rest[..length])?));
+            // `in Reading`, `nurse Bath`
+            let is_last = rest.len() == 1 && rest[0].starts_with(char::is_uppercase);
+            let is_place =
+                at > 0 && (is_last || BEFORE_PLACE.contains(&words[at - 1].to_lowercase().as_str()));
+            let named = |length: usize| Some((length, name(&rest[..length], is_place)?));
             if let Some((length, term)) = (1..=NAME_WORDS.min(rest.len())).rev().find_map(named) {
                 terms.push(Tree::Term(term));
                 at += length;
@@ -132,8 +147,8 @@ impl Reader {
     }
 }
 
-/// The term of some words, if together they name something.
-fn name(words: &[&str]) -> Option<Term> {
+/// The term of some words, if together they name something. `is_place` says that they stand where a town does.
+fn name(words: &[&str], is_place: bool) -> Option<Term> {
     let text = words.join(" ");
     let plain = Words::plain(&text).ok().filter(|_| !text.contains(['*', '/']))?;
     if let Some((sense, names)) = FILTERS.into_iter().find(|(_, names)| names.contains(&plain.as_str())) {
@@ -143,6 +158,7 @@ fn name(words: &[&str]) -> Option<Term> {
             sense,
             words: vec![Spellings(spellings.collect())],
             in_heading: Vec::new(),
+            in_text: Vec::new(),
         });
     }
     if is_filler(words.first()?) || is_filler(words.last()?) {
@@ -151,9 +167,16 @@ fn name(words: &[&str]) -> Option<Term> {
     let whole = |sense| term(words, 0..words.len(), sense);
     let ids = work(words);
     if !ids.is_empty() || words.len() == 1 && is_person(&text) {
-        return Some(whole(Sense::Work(ids)));
+        let vocabulary = Vocabulary::standard();
+        let labels = ids.iter().filter(|id| id.is_occupation()).map(|id| vocabulary.label(id));
+        // A physio is a physiotherapist, whatever else a title says.
+        let nouns = Vec::from_iter(labels.filter(|label| !label.contains(' ')).map(wording::key));
+        let mut title = whole(Sense::Work(ids));
+        title.in_heading.extend(nouns.into_iter().map(Key::Whole));
+        title.in_text = if words.len() > 1 { plain.keys() } else { Vec::new() };
+        return Some(title);
     }
-    if let Some(sense) = place_named(&text) {
+    if let Some(sense) = place_named(&text, is_place) {
         return Some(whole(sense));
     }
     let people = if words.len() == 1 { people_in(&text) } else { Vec::new() };
@@ -175,8 +198,9 @@ fn work(words: &[&str]) -> Vec<SkillId> {
     }
     let vocabulary = Vocabulary::standard();
     let is_label = ids.iter().any(|id| wording::key(vocabulary.label(id)) == wording::key(&text));
+    let is_same = |rest: &[&str]| titles::named(&rest.join(" ")) == ids;
     let is_narrowed = words.iter().any(|word| is_product(word))
-        || [&words[1..], &words[..words.len() - 1]].iter().any(|rest| titles::named(&rest.join(" ")) == ids);
+        || (1..words.len()).any(|at| is_same(&words[at..]) || is_same(&words[..at]));
     if is_narrowed && !is_label { Vec::new() } else { ids }
 }
 
@@ -204,17 +228,23 @@ fn people_in(field: &str) -> Vec<String> {
     people
 }
 
-fn place_named(text: &str) -> Option<Sense> {
+fn place_named(text: &str, is_place: bool) -> Option<Sense> {
     // Shorter words are mostly acronyms, and `IT` is not Italy.
     let is_short = text.chars().count() < 4 && !["uk", "us", "usa"].contains(&text.to_lowercase().as_str());
-    if is_short || text.contains(char::is_numeric) || Vocabulary::standard().meaning(text).is_some() {
+    let is_skill = || match Vocabulary::standard().meaning(text) {
+        Some(Meaning::Skill(skill)) => skill.kind == Kind::Technology || !is_place,
+        Some(Meaning::OneOf(_)) => !is_place,
+        other => other.is_some(),
+    };
+    if is_short || text.contains(char::is_numeric) || is_skill() {
         return None;
     }
     let region = place::country(text).found();
     if let Some(country) = region.as_ref().filter(|region| region.country() == region.as_str()) {
         return Some(Sense::Region(country.clone()));
     }
-    if titles::is_title_word(text) {
+    let is_title_word = titles::is_title_word(text);
+    if is_title_word && !is_place {
         return None;
     }
     let mut towns = match place::by_own_name(text) {
@@ -223,7 +253,16 @@ fn place_named(text: &str) -> Option<Sense> {
         _ => Vec::new(),
     };
     towns.retain(|town| town.inhabitants() >= TOWN_INHABITANTS && !place::is_word(*town));
-    if towns.is_empty() { region.map(Sense::Region) } else { Some(Sense::Town(towns)) }
+    // Kent is a county, although a town elsewhere has its name. Portland is a city, and not the parish.
+    let is_elsewhere = |region: &Region| {
+        towns
+            .iter()
+            .all(|town| town.region().country() != region.country() && town.inhabitants() < CITY_INHABITANTS)
+    };
+    match region.filter(|region| !is_title_word && is_elsewhere(region)) {
+        Some(region) => Some(Sense::Region(region)),
+        None => (!towns.is_empty()).then_some(Sense::Town(towns)),
+    }
 }
 
 /// The term of some of the words. Each is also found when it is written as one with its neighbour: `front end`.
@@ -244,6 +283,7 @@ fn term(words: &[&str], own: std::ops::Range<usize>, sense: Sense) -> Term {
     Term {
         words: own.filter(|at| !is_filler(words[*at])).map(spellings).collect(),
         in_heading: parts.iter().flat_map(|part| inside(part)).collect(),
+        in_text: Vec::new(),
         text,
         sense,
     }
@@ -274,7 +314,7 @@ fn is_ignored(words: &[&str], at: usize) -> bool {
     let key = wording::key(words[at]);
     let ends_phrase = || {
         words.get(at + 1).is_none_or(|next| {
-            is_filler(next) || name(&[*next]).is_some_and(|term| !matches!(term.sense, Sense::Work(_)))
+            is_filler(next) || name(&[*next], false).is_some_and(|term| !matches!(term.sense, Sense::Work(_)))
         })
     };
     is_filler(words[at])

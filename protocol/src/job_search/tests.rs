@@ -43,6 +43,9 @@ fn ordinary_words_are_read_as_they_are_meant() {
         ("\"java developer\"", "java developer"),
         ("welding work from home", "(work:welding & mode:remote)"),
         ("chef NOT part time", "(work:chef & -hours:part-time)"),
+        ("secretary part time", "(work:secretary & hours:part-time)"),
+        ("nurse in Reading", "(work:nurse & town:Reading)"),
+        ("nurse Kent", "(work:nurse & region:GB-KEN)"),
         ("IT UK", "(IT & region:GB)"),
         ("not for profit", "profit"),
         ("OR nurse", "work:nurse"),
@@ -61,7 +64,7 @@ fn a_mistake_is_refused_at_its_place_unless_an_alert_has_it() {
     {
         assert_eq!(JobSearch::parse(text).unwrap_err().at, at, "{text}");
     }
-    assert_eq!(JobSearch::of_alert("(welder", false).met_by(&job("Welder"), None), Some(Met::Heading));
+    assert_eq!(JobSearch::of_alert("(welder", false).met_by(&job("Welder"), None), Some(Met::HEADING));
 }
 
 fn job(title: &str) -> JobKeys {
@@ -72,18 +75,21 @@ fn job(title: &str) -> JobKeys {
 #[test]
 fn a_job_meets_a_search_by_its_heading_before_its_text() {
     let cases = [
-        ("front end", "Frontend Developer", "", Some(Met::Heading)),
-        ("front-end", "Frontend Developer", "", Some(Met::Heading)),
-        ("Pflege", "Altenpflegerin", "", Some(Met::Heading)),
+        ("front end", "Frontend Developer", "", Some(Met::HEADING)),
+        ("front-end", "Frontend Developer", "", Some(Met::HEADING)),
+        ("Pflege", "Altenpflegerin", "", Some(Met::HEADING)),
         ("intern", "International Buyer", "", None),
-        ("teaching", "Maths Teacher", "", Some(Met::Heading)),
+        ("teaching", "Maths Teacher", "", Some(Met::HEADING)),
         ("nursery", "Staff Nurse", "", None),
+        ("physio", "Specialist MSK Physiotherapist", "", Some(Met::HEADING)),
+        ("social worker", "Support Worker", "Health and social care.", None),
+        ("social worker", "Team Leader", "You are a social worker.", Some(Met::TEXT)),
         ("IT", "Baker", "We bake it daily.", None),
-        ("baker IT", "Baker", "You look after our IT.", Some(Met::Text)),
-        ("part-time", "Baker", "This is a part time post.", Some(Met::Text)),
-        ("baker Bradford", "Baker", "", Some(Met::Heading)),
+        ("baker IT", "Baker", "You look after our IT.", Some(Met::TEXT)),
+        ("part-time", "Baker", "This is a part time post.", Some(Met::TEXT)),
+        ("baker Bradford", "Baker", "", Some(Met::HEADING)),
         ("baker Bristol", "Baker", "Our head office is in Bristol.", None),
-        ("baker England", "Baker", "", Some(Met::Heading)),
+        ("baker England", "Baker", "", Some(Met::HEADING)),
         ("remote", "Baker", "No remote work.", None),
     ];
     for (text, title, advert, expected) in cases {

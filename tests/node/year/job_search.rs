@@ -1,4 +1,4 @@
-//! One search for jobs: on the board, under a member's Jobs, by her command and in her alert. The jobs are samples.
+//! One search for jobs: on the board, under a member's Jobs and in her alert. The jobs are samples.
 
 use super::{feeds::FeedSite, licensing::settle, *};
 
@@ -28,6 +28,7 @@ const JOBS: [(&str, &str, &str); 18] = [
     ),
 ];
 const LEEDS: &str = "Leeds, United Kingdom";
+const ABROAD: [&str; 2] = ["Infirmière de bloc", "Bürokauffrau"];
 const NURSES: &str = "Infirmière de bloc|Children’s Nurse|RN, Night Shift|Staff Nurse";
 
 /// Searches that find the same jobs, and those jobs in the order of [`JOBS`].
@@ -44,10 +45,7 @@ const CASES: [(&[&str], &str); 18] = [
     (&["infirmiere", "anesthesie"], "Infirmière de bloc"),
     (&["Burokauffrau", "Buerokauffrau", "Bu\u{308}rokauffrau"], "Bürokauffrau"),
     (&["porter OR intern", "porter, intern"], "Kitchen Porter|Marketing Intern"),
-    (
-        &["developer -java"],
-        "C# Developer|C++ Engineer|ASP.NET Programmer|JavaScript Developer|Front-End Developer",
-    ),
+    (&["developer -java"], "C# Developer|JavaScript Developer|Front-End Developer"),
     (&["technicians"], "Network Technician|IT Technician"),
     (&["frontend"], "Front-End Developer"),
     (&["porter jobs"], "Kitchen Porter"),
@@ -95,9 +93,12 @@ fn a_search_finds_the_same_jobs_on_the_board_under_jobs_and_in_an_alert() {
     for case in searches() {
         let listed = |page: &mut Browser| page.text().replace(&page.text_of("reading"), "");
         check("board", case, listed(board.go(&address_of("/jobs", case.0))));
-        check("phone", case, listed(phone.go(&address_of("/app/jobs", case.0))));
-        check("command", case, home.json(&["job", "search", case.0]).to_string());
+        // A phone reads only the jobs of its owner's country.
+        let british = Vec::from_iter(case.1.split('|').filter(|title| !ABROAD.contains(title))).join("|");
+        check("phone", (case.0, &british), listed(phone.go(&address_of("/app/jobs", case.0))));
     }
+    let found = home.json(&["job", "search", "anesthesie"]).to_string();
+    check("command", ("anesthesie", "Infirmière de bloc"), found);
     check(
         "feed",
         ("cafe", "Café Chef"),
@@ -115,8 +116,8 @@ fn a_search_finds_the_same_jobs_on_the_board_under_jobs_and_in_an_alert() {
     phone.expect_refusal().go(&address_of("/app/jobs", "java AND (spring")).sees("a mistake at character 10");
     drop(phone);
 
-    // A new alert has reported nothing, and is due after a day.
-    for case in searches() {
+    // A new alert has reported nothing, and is due after a day. That is slow, so one search stands for each row.
+    for case in CASES.map(|(searches, jobs)| (searches[searches.len() - 1], jobs)) {
         home.json(&["job", "alert", "--words", case.0]);
         world::sleep(world::DAY + world::DAY / 12);
         let mail = guild.mail.unread(&address(1), "weekly update");

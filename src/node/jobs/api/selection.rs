@@ -36,7 +36,7 @@ pub enum Selection {
     Listed { seeker: Seeker, within: Option<Within>, filter: JobFilter },
     /// Others' jobs that fit her work or her other titles, go against no wish and are not known to be too far, newest first.
     Newest { seeker: Seeker, within: Option<Within> },
-    /// Jobs that meet a search and are not known to be too far, newest first.
+    /// Jobs that meet a search and are not known to be too far: the best first, and then the newest.
     Searched { filter: JobFilter, within: Option<Within> },
 }
 

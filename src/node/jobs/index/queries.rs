@@ -55,7 +55,7 @@ struct Scored<'p> {
     totals: Totals,
     is_recognised: bool,
     is_near: bool,
-    /// Where it meets a search.
+    /// How well it meets a search.
     met: Met,
 }
 
@@ -135,11 +135,12 @@ impl<'p> Postings<'p> {
             }
             Selection::Searched { filter, within } => {
                 let matcher = Matcher::new(self.index, home, filter);
-                let is_met = |job: &Entry| filter.correct(&job.key, matcher.with_text(job)).is_some();
-                let (mut jobs, total) =
-                    by_key(&|entry| entry.is_job && !entry.is_beyond(*within) && is_met(entry));
-                jobs.sort_by_key(|job| Reverse(job.posted));
-                (jobs, total)
+                let near = self.jobs().filter(|job| !job.is_beyond(*within));
+                let met = |job: &Entry| filter.correct(&job.key, matcher.with_text(job));
+                let mut jobs = Vec::from_iter(near.filter_map(|job| Some((met(job)?, job))));
+                jobs.sort_by_key(|(met, job)| (*met, Reverse(job.posted)));
+                let total = jobs.len();
+                (jobs.into_iter().map(|(_, job)| job).collect(), total)
             }
             Selection::Readiest { seeker, least_percent } => {
                 let mut jobs = self.scored(self.scope(seeker, own), seeker, None, vocabulary);
@@ -202,7 +203,7 @@ impl<'p> Postings<'p> {
             job,
             totals: scorer.totals(&job.must),
             is_recognised: scope.recognises(job),
-            met: Met::Heading,
+            met: Met::HEADING,
             is_near: job.is_remote
                 || within.is_some_and(|within| job.town().is_some_and(|town| within.contains(town))),
         };

@@ -155,7 +155,7 @@ impl<'m> Matcher<'m> {
 
     fn met(&self, job: &Entry, text: Option<&KeySet>) -> Option<Met> {
         if self.search.is_empty() {
-            return Some(Met::Heading);
+            return Some(Met::HEADING);
         }
         // Few employers have another name in a directory, and that may change at any time.
         let keys =
