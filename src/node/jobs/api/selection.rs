@@ -107,7 +107,11 @@ impl JobFilter {
     pub fn checked(text: &str) -> Result<JobFilter, Error> {
         match JobSearch::parse(text) {
             Ok(_) => Ok(JobFilter::new(text)),
-            Err(error) => Err(Error::new(Exit::Usage, error.render(text).trim_end(), "correct the search")),
+            Err(mut error) => {
+                // The parser's examples are a recruiter's.
+                error.hint.clear();
+                Err(Error::new(Exit::Usage, error.render(text).trim_end(), "see `knack job search --help`"))
+            }
         }
     }
 
