@@ -119,6 +119,7 @@ fn no_required_line_vanishes() {
         ("Bachelor's degree in computer science, plus 7 years of programming experience", ""),
         ("Design and development of MySQL stored procedures", ""),
         ("AAT Level 3", ""),
+        ("Minimum of High School Diploma", ""),
         ("NVQ Level 4 in site supervision", ""),
         ("Three years in payroll, Zorbix preferred", "Zorbix"),
         ("Able to pass a background check", ""),
@@ -150,6 +151,10 @@ fn no_required_line_vanishes() {
     ] {
         assert_eq!(read(advert).uncompared(), lines);
     }
+    let long = format!("A head for {} heights", ["very great"; 30].join(" "));
+    assert_eq!(requiring(&long).uncompared(), [long]);
+    let values = "Porter\n\nOur values:\nPatient Experience: We go far. Trust: It is earned. Joy: It is shared.\n";
+    assert_eq!(read(values).uncompared(), [""; 0]);
 }
 
 #[test]

@@ -13,6 +13,7 @@ Requirements:
 - Three years of experience in month-end close
 - CPA license to be obtained within six months
 - A head for heights
+- Experience with Moorepay
 `;
 const firm = new Home();
 /** @type {import("playwright-core").Browser} */
@@ -47,10 +48,13 @@ test("the advert's words and the recruiter's decisions survive an edit", async (
   await page.getByRole("link", { name: "Review requirements" }).click();
   await field("skill-2").fill("CPA");
   await field("skill-2").blur();
+  assert.equal(await field("skill-4").inputValue(), "Moorepay");
+  await shot(page, "advert-names");
   for (const [line, choice] of [
     ["CPA license", "Require it"],
     ["A degree", "Ask at interview"],
     ["Three years", "Not needed"],
+    ["Moorepay", "Require it"],
   ]) {
     const group = page.getByRole("group", { name: line });
     await group.getByRole("button", { name: choice }).click();
@@ -61,7 +65,7 @@ test("the advert's words and the recruiter's decisions survive an edit", async (
 
   await page.goto(new URL("/hire/1/edit", page.url()).href);
   assert.equal(await field("pay").inputValue(), "from £40,000 a year");
-  assert.equal(await field("required").inputValue(), "month-end close\nCPA license");
+  assert.equal(await field("required").inputValue(), "month-end close\nCPA license\nMoorepay");
   await field("text").fill(ADVERT.replace("A head for heights", "Knowledge of SQL"));
   await page.getByRole("button", { name: "Save", exact: true }).click();
   assert.equal(

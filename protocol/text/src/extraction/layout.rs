@@ -154,7 +154,14 @@ pub(super) fn unflattened(text: &str, is_heading: impl Fn(&str) -> bool) -> Stri
 fn label_at(parts: &[&str], at: usize, is_heading: &impl Fn(&str) -> bool) -> Option<usize> {
     let is_capitalised = |word: &str| word.starts_with(char::is_uppercase);
     let before = at.checked_sub(1).map(|before| parts[before]);
-    if !is_capitalised(parts[at]) || before.is_some_and(|word| ends_with_one_of(word, DANGLING)) {
+    // `Patient Experience:` opens its sentence, so it is one label.
+    let is_inside_label = || {
+        let mut earlier = parts[..at].iter().rev().take(LABEL_WORDS);
+        let opening = earlier.find(|word| !is_capitalised(word) || word.contains(['.', ':', '\t']));
+        before.is_some_and(|word| word.ends_with(char::is_alphabetic))
+            && opening.map_or(at <= LABEL_WORDS, |word| word.ends_with('.') || word.contains('\t'))
+    };
+    if !is_capitalised(parts[at]) || before.is_some_and(|word| ends_with_one_of(word, DANGLING)) || is_inside_label() {
         return None;
     }
     let is_plain = |word: &str| word.chars().all(char::is_alphabetic);

@@ -132,6 +132,7 @@ fn unknown_names(
     runs.retain(|run| {
         (is_prose || words[run.clone()].iter().any(is_odd))
             && !is_grade(run)
+            && !clause.cues.covers("degree", run.end)
             && !topic.employer.is_meant(clause, run)
     });
     runs

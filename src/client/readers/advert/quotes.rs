@@ -88,7 +88,7 @@ pub(super) fn uncompared(advert: &Advert, found: &Extraction, doubtful: &[usize]
     };
     let quote = |text: &str, line, names| Quote {
         line,
-        text: shown(text.trim_end_matches([',', '(', ' ', '.', ':'])),
+        text: whole(text.trim_end_matches([',', '(', ' ', '.', ':'])),
         names,
     };
     let mut quotes = Vec::new();
@@ -125,6 +125,11 @@ pub(super) fn uncompared(advert: &Advert, found: &Extraction, doubtful: &[usize]
     quotes.retain(|one| !one.text.is_empty());
     quotes.sort_by_key(|one| one.line);
     quotes
+}
+
+/// A clause that is fit to be shown, and not cut short: its last words may be a requirement too.
+fn whole(text: &str) -> String {
+    Vec::from_iter(text.split_whitespace().map(shown).filter(|word| !word.is_empty())).join(" ")
 }
 
 /// Profiles state neither.
