@@ -153,7 +153,8 @@ fn no_required_line_vanishes() {
     }
     let long = format!("A head for {} heights", ["very great"; 30].join(" "));
     assert_eq!(requiring(&long).uncompared(), [long]);
-    let values = "Porter\n\nOur values:\nPatient Experience: We go far. Trust: It is earned. Joy: It is shared.\n";
+    let values =
+        "Porter\n\nOur values:\nPatient Experience: We go far. Trust: It is earned. Joy: It is shared.\n";
     assert_eq!(read(values).uncompared(), [""; 0]);
 }
 

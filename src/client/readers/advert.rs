@@ -106,7 +106,12 @@ impl Reading {
         for quote in quotes {
             advert.offer_names(&quote.text, quote.names);
         }
-        let is_noted = |text: &String| advert.unread.iter().any(|line| line.starts_with(text.as_str()) || text.starts_with(line.as_str()));
+        let is_noted = |text: &String| {
+            advert
+                .unread
+                .iter()
+                .any(|line| line.starts_with(text.as_str()) || text.starts_with(line.as_str()))
+        };
         let others = advert.uncompared().into_iter().filter(|text| !is_noted(text));
         self.notes.extend(others.map(|text| format!("not compared: {text}")));
     }

@@ -161,7 +161,10 @@ fn label_at(parts: &[&str], at: usize, is_heading: &impl Fn(&str) -> bool) -> Op
         before.is_some_and(|word| word.ends_with(char::is_alphabetic))
             && opening.map_or(at <= LABEL_WORDS, |word| word.ends_with('.') || word.contains('\t'))
     };
-    if !is_capitalised(parts[at]) || before.is_some_and(|word| ends_with_one_of(word, DANGLING)) || is_inside_label() {
+    if !is_capitalised(parts[at])
+        || before.is_some_and(|word| ends_with_one_of(word, DANGLING))
+        || is_inside_label()
+    {
         return None;
     }
     let is_plain = |word: &str| word.chars().all(char::is_alphabetic);

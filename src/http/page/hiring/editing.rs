@@ -87,8 +87,9 @@ pub(super) fn fields(form: &Form, advert: &Advert) -> Markup {
     let modes =
         WorkMode::ALL.map(|mode| (mode.name().to_owned(), language.say(&format!("mode-{}", mode.name()))));
     let conditions = advert.conditions();
-    let others =
-        advert.unread.iter().filter(|line| !conditions.iter().any(|one| line.starts_with(&one.text) || one.text.starts_with(line.as_str())));
+    let others = advert.unread.iter().filter(|line| {
+        !conditions.iter().any(|one| line.starts_with(&one.text) || one.text.starts_with(line.as_str()))
+    });
     let unread: Vec<String> = advert.uncompared().into_iter().chain(others.cloned()).collect();
     let unspecified = (String::new(), language.say("places-option-unspecified"));
     html! {
