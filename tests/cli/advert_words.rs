@@ -147,6 +147,8 @@ fn no_required_line_vanishes() {
             &["A head for heights", "Able to apply Zorb rules", "A van"],
         ),
         ("Porter\n\nDuties\nThe ideal candidate will have a van.", &["The ideal candidate will have a van"]),
+        ("Porter\n\nWe require a background check.", &["We require a background check"]),
+        ("Porter\n\nRequirements:\n- SQL\n- Bonus points for a van", &[]),
         ("Porter\n\nPhysical requirements\n- Lifts 50 pounds\n\nBenefits\n- A canteen", &["Lifts 50 pounds"]),
     ] {
         assert_eq!(read(advert).uncompared(), lines);

@@ -403,7 +403,8 @@ fn is_demand(text: &str, is_listed: bool) -> bool {
     let words = words::split(text);
     let cues = Cues::of(&words);
     let is_own = words.first().is_none_or(|first| first.is_in("we")) || text.starts_with("Our ");
-    let insists = words.iter().any(|word| word.is_in("must"))
+    let insists = cues.has("screening") && cues.has("qualification")
+        || words.iter().any(|word| word.is_in("must"))
         || words.last().is_some_and(|last| last.is_in("required"));
     let is_item = is_listed
         && !is_own
