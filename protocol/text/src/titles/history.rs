@@ -578,8 +578,8 @@ fn occupations(
             _ => return None,
         };
         let line = found.remove(&number)?.1;
-        // A profile of one line is its own headline.
-        let is_guess = !stated.contains(&number) && lines.len() > 1;
+        // A profile of one line without dates is its own headline.
+        let is_guess = !stated.contains(&number) && (lines.len() > 1 || entries.iter().any(Entry::is_dated));
         // A carer must not become a nurse by the third reading of her title.
         let is_first = |entry: &Entry| entry.readings.first().is_some_and(|(first, _)| *first == number);
         let is_guess = is_guess || level == 1 && !entries.iter().any(is_first) && is_regulated(number);
