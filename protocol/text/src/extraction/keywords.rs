@@ -175,6 +175,9 @@ impl Keywords {
         let listed = clause.text.split_once(':').filter(|(_, rest)| level::of_text(rest.trim()).is_none());
         // A no-break space that was decoded twice leaves this letter.
         let text = listed.map_or(clause.text, |(_, items)| items).replace('Â', " ");
+        // `R & D` is one item.
+        let spaced = crate::wording::words(clause.text).filter(|word| word.text.contains(' '));
+        let text = spaced.fold(text, |text, word| text.replace(word.text, &word.text.replace(' ', "")));
         let text = [" and ", " / ", " & ", " - "].iter().fold(text, |text, mark| text.replace(mark, ","));
         let is_product = |one: &&Mention| topic.vocabulary.get(&one.skill).is_some_and(names::is_product);
         let products = mentions.iter().filter(is_product).count();
