@@ -345,7 +345,8 @@ fn a_cv_s_words_are_its_work_and_name_nobody() {
         "Maria Okafor\n12 Station Road, Harrogate | maria@example.org | okafor-design.co.uk\n\nExperience\n\
         Payroll Administrator, Thornbury Mills Ltd, Reading, March 2018 - present\n\
         Ran the weekly payroll for 400 people at Brightwater, and reported to Dr Baker and Anna Miller.\n\
-        Handled garnishments in Zellis ResourceLink for the Thornbury site in Ajax and in Salt Lake City.\n\
+        Handled garnishments in Zellis ResourceLink for the Thornbury site in Salt Lake City.\n\
+        Wrote reports in Java, as a native speaker of Polish.\n\
         Reconciled the general ledger with the accounts payable team.\nClient: Northgate Foods\n\
         Kept the P&L of a church hall under ISO 9001.\n\
         Finished the audit during chemotherapy. No experience with Kubernetes.\n\n\
@@ -357,11 +358,13 @@ fn a_cv_s_words_are_its_work_and_name_nobody() {
     assert_finds(
         &offers.words,
         "payroll administrator, Moorepay, Staffology, accounts payable, garnishments, garnish*, reconcil*, CPA, \
-        certified public accountant, P&L, ISO 9001, accounting",
+        certified public accountant, P&L, ISO 9001, accounting, Java",
         "Maria, Okafor, Station, Harrogate, Thornbury, Mills, Reading, March, 2018, 400, Brightwater, Baker, Anna, Miller, \
-        Zellis, Ajax, Salt, Northgate, Foods, church, chemotherapy, Kubernetes, Huddersfield, Leeds, sailing",
+        Zellis, native, Salt, Northgate, Foods, church, chemotherapy, Kubernetes, Huddersfield, Leeds, sailing",
     );
     assert_eq!(offers.waiting, ["Zellis ResourceLink"]);
+    let list = review("Experience\nJava Developer, Ajax, 2019 - present\n").offers.words;
+    assert_finds(&list, "java developer", "Ajax");
 }
 
 #[test]

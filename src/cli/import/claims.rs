@@ -172,7 +172,7 @@ fn print_words(offers: &Offers, is_kept: bool, all: bool) {
     }
     let count = counted(terms.len(), "more word");
     if is_kept {
-        data!("  confirmed employers can find you by {count} from your CV; `knack preview` lists them");
+        data!("  confirmed employers can find you by {count} from your CV; `knack profile` lists them");
     } else {
         data!(
             "  {WEAK}with --claim-all --words, confirmed employers can find you by {count} from your CV{WEAK:#}"

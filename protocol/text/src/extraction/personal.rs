@@ -161,8 +161,9 @@ pub(super) fn telling(sentence: &str, is_listed: bool) -> Vec<Range<usize>> {
     let spans = spans.chain(
         cues.spans("field").filter(|at| at.len() > 1 || !words[at.start].is_in("health children kinder")),
     );
-    let is_telling =
-        |word: &&Word<'_>| word.is_form_of(FAMILY) || word.is_in("sorority fraternity unemployed");
+    let is_telling = |word: &&Word<'_>| {
+        word.is_form_of(FAMILY) || word.is_in("sorority fraternity unemployed spouse birth born")
+    };
     let family = words.iter().filter(is_telling).map(|word| word.at.clone());
     spans.map(|span| words[span.start].at.start..words[span.end - 1].at.end).chain(family).collect()
 }

@@ -19,7 +19,7 @@ use crate::{
     place::{self, Lookup, Town},
     stems::{normalised, stems},
     titles,
-    vocabulary::{Kind, Skill, Vocabulary, licence},
+    vocabulary::{Framework, Kind, Skill, Vocabulary, licence},
     wording,
 };
 
@@ -91,12 +91,15 @@ impl<'v> Knowledge<'v> {
         }
         let (plain, is_capitalised) = (plain(word), word.contains(char::is_uppercase));
         let is_ordinary = self.is_ordinary(&plain) && !(is_capitalised && self.is_only_place(word));
-        let is_product = self.is_product(word) || !is_ordinary && self.is_vendor(word) && !is_place(word);
+        let product = self.product(word);
+        // Of the products that are named like a large place, only the likes of `Java` are better known.
+        let is_popular = product.is_some_and(|skill| skill.framework != Framework::Onet || skill.is_first);
+        let is_product = product.is_some() || !is_ordinary && self.is_vendor(word) && !is_place(word);
         // `P&L`, `R&D`
         let is_pair = word.len() < 6 && word.contains('&');
         let sense = if is_ordinary {
             Sense::Ordinary
-        } else if is_product || is_pair || self.is_in_names(word) {
+        } else if is_popular || (is_product || is_pair || self.is_in_names(word)) && !is_large_place(word) {
             Sense::Product
         } else {
             Sense::Unknown
@@ -186,8 +189,8 @@ impl<'v> Knowledge<'v> {
         is_place(word) && !titles::ends_in_person(word) && !self.vocabulary.about(word).iter().any(has_it)
     }
 
-    fn is_product(&self, word: &str) -> bool {
-        names::skill(word, self.vocabulary).is_some_and(|skill| {
+    fn product(&self, word: &str) -> Option<&'v Skill> {
+        names::skill(word, self.vocabulary).filter(|skill| {
             skill.kind == Kind::Technology || is_product(skill) && !licence::is_exact(&skill.id)
         })
     }
@@ -230,7 +233,7 @@ pub(super) fn is_place(name: &str) -> bool {
 }
 
 /// Whether it is a region, a country or a town that people think of before a product of that name.
-pub(super) fn is_large_place(name: &str) -> bool {
+fn is_large_place(name: &str) -> bool {
     let is_large = |town: &Town| town.inhabitants() >= LARGE_TOWN;
     is_place(name)
         && (place::is_region(name)

@@ -4,7 +4,7 @@ use std::{collections::BTreeSet, ops::Range};
 
 use super::{
     ITEM_WORDS,
-    knowledge::{Knowledge, Sense, is_large_place, is_place},
+    knowledge::{Knowledge, Sense, is_place},
     runs::{Run, Token},
 };
 use crate::{
@@ -74,17 +74,19 @@ pub(super) fn hide(
             }
         }
     }
-    for run in runs {
-        let is_alone = run.is_entry && run.words.len() == 1;
-        for word in run.words.iter_mut().filter(|word| !word.is_licence && !word.is_hidden) {
-            word.is_hidden = barred.contains(&word.key)
-                || match word.sense {
-                    Sense::Unknown => owner.contains(&word.key) || is_place(word.text),
-                    // `Ajax` is a town, except among the skills.
-                    Sense::Product => (run.is_entry || !run.is_listed) && is_large_place(word.text),
-                    // So is `Reading` beside a job's dates.
-                    Sense::Ordinary => is_alone && !word.is_person && is_place(word.text),
-                };
+    for list in runs.chunk_by_mut(|a, b| a.list == b.list) {
+        let is_tool = |run: &&Run<'_>| run.names_product() && !run.words.iter().any(|word| word.is_person);
+        let has_tools = list.iter().filter(is_tool).count() > 1;
+        for run in list {
+            let is_alone = run.is_entry && !has_tools && run.words.len() == 1;
+            for word in run.words.iter_mut().filter(|word| !word.is_licence && !word.is_hidden) {
+                word.is_hidden = barred.contains(&word.key)
+                    || match word.sense {
+                        Sense::Unknown => owner.contains(&word.key) || is_place(word.text),
+                        // Beside a job's dates, `Reading` and `Ajax` are towns.
+                        _ => is_alone && !word.is_person && is_place(word.text),
+                    };
+            }
         }
     }
 }

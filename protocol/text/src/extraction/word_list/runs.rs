@@ -249,8 +249,11 @@ fn hide_within(run: &mut Run<'_>, knowledge: &Knowledge<'_>) {
         let is_private = knowledge.language == "de"
             && (GERMAN_PRIVATE.split(' ').any(|part| word.key.contains(part))
                 || ["strasse", "gasse", "allee"].iter().any(|end| plain(word.text).ends_with(end)));
+        // A native language tells an origin.
+        let is_origin = word.is_in("native") && !before.is_some_and(|before| before.is_in("react cloud"));
         let is_gendered = knowledge.is_inflected(before, word, next);
         let is_licence = word.is_licence && Period::of(word.text).is_none();
-        run.words[at].is_hidden |= is_count && !is_licence || is_gendered || is_private || is_caption;
+        run.words[at].is_hidden |=
+            is_count && !is_licence || is_gendered || is_origin || is_private || is_caption;
     }
 }
