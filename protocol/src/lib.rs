@@ -9,8 +9,8 @@
 extern crate knackmesh_base;
 
 #[doc(hidden)]
-pub use knackmesh_base::at_rest;
-use knackmesh_base::{base58, memo, percent};
+pub use knackmesh_base::{at_rest, memo};
+use knackmesh_base::{base58, percent};
 #[doc(inline)]
 pub use knackmesh_base::{career, id, key, skill, terms, text, time, wire};
 #[doc(inline)]

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
+pub use knackmesh_node::search::typed::Unreadable;
 use knackmesh_node::{
     hiring::fit::{Criteria, result_holdings},
-    search::typed::{TypedSearch, Unreadable, need_of},
+    search::typed::{TypedSearch, need_of},
 };
 use knackmesh_protocol::{
     growth::Need,

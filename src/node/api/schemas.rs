@@ -521,10 +521,13 @@ pub struct MetBy {
     /// `claim`, `words`, `unstated_licence` for words that name a licence, or `related` for a claim that does not meet the term.
     kind: String,
     /// The URI of the claim.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     skill: Option<String>,
     /// Its name.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     label: Option<String>,
     /// The title, keyword or term that has the words.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     text: Option<String>,
 }
 

@@ -4,6 +4,7 @@ use std::{cmp::Reverse, ops::Range};
 
 use knackmesh_protocol::{
     growth::{Holding, Need, has_levels},
+    memo::Memo,
     query::{
         self, Expr, Parsed, Query, QueryError, QueryErrorKind, ReadTerm, Reading, SkillTerm, StrictTerm,
         TermKind, Tree,
@@ -57,8 +58,14 @@ impl From<Unreadable> for Error {
 }
 
 pub(crate) fn parse(text: &str, vocabulary: &Vocabulary) -> Result<Parsed, Unreadable> {
-    query::parse_with(text, vocabulary, now(), &|name| german::skill(name).cloned())
-        .map_err(|error| Unreadable { text: text.to_owned(), error: Box::new(error) })
+    // The page, the request to hubs and the search each read the text, and a misspelled word costs a scan of all names.
+    static RECENT: Memo<Result<Parsed, Unreadable>> = Memo::new(16);
+    let now = now();
+    let key = format!("{} {} {} {text}", vocabulary.digest(), vocabulary.weights(), now.unix_ms() / 60_000);
+    RECENT.get(&key, || {
+        query::parse_with(text, vocabulary, now, &|name| german::skill(name).cloned())
+            .map_err(|error| Unreadable { text: text.to_owned(), error: Box::new(error) })
+    })
 }
 
 impl TypedSearch {

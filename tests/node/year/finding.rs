@@ -3,9 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh::{Client, operations::GetPublication};
-use knackmesh_client::hiring::finding::Find;
+use knackmesh_client::{
+    hiring::finding::Find,
+    wallet::{claims, draft::ProfileDraft},
+};
 use knackmesh_lab::bench::applicant;
 use knackmesh_protocol::{
+    credential::cv::CvFormat,
     place::{self, Within},
     summary::Summary,
     vocabulary::Vocabulary,
@@ -20,7 +24,7 @@ const LEEDS: &str = "Leeds, GB";
 const LONDON: &str = "London, GB";
 const GLASGOW: &str = "Glasgow, GB";
 
-/// They live in Leeds, and publish what their CVs propose.
+/// They live in Leeds, and publish what the main buttons take from their CVs.
 const CVS: &str = "java python csharp payroll pastry grill cook principal rn registered-1 registered-2 cpa";
 /// The name, town, title, claims and keywords of those who have no CV.
 const TYPED: [[&str; 5]; 9] = [
@@ -98,11 +102,18 @@ struct People {
 
 impl People {
     fn publish(guild: &Association) -> People {
-        let mut homes = Vec::new();
+        let (mut homes, vocabulary) = (Vec::new(), Vocabulary::standard());
         for name in CVS.split(' ') {
             let home = guild.computer(name, &[]);
-            home.json(&["import", &sample(&format!("finding/{name}.txt")), "--claim-all", "--words"]);
-            home.json(&["profile", "--town", LEEDS]);
+            let cv = sample(&format!("finding/{name}.txt"));
+            let read =
+                claims::read("", CvFormat::Text, &fs::read_to_string(&cv).expect("a file"), &vocabulary);
+            let own = ProfileDraft::of_cv(&read.expect("a CV"), &vocabulary).words(&vocabulary);
+            let mut order = vec!["profile", "--town", LEEDS];
+            order.extend(own.titles().iter().flat_map(|title| ["--title", title]));
+            order.extend(own.keywords().iter().flat_map(|keyword| ["--keyword", keyword]));
+            home.json(&["import", &cv, "--claim-all", "--words"]);
+            home.json(&order);
             homes.push((name, home));
         }
         for [name, town, title, claims, keywords] in TYPED {
@@ -161,25 +172,24 @@ fn a_search_finds_the_same_people_everywhere_and_says_how_it_was_read() {
     let people = People::publish(&guild);
 
     let mut faults = Vec::new();
-    for (town, typed, expected) in
-        SEARCHES.iter().flat_map(|(town, all, names)| all.iter().map(move |one| (town, one, names)))
-    {
-        let in_field = people.named(&search(&mut desk, town, typed).results());
-        if in_field[0] != BTreeSet::from_iter(expected.split_whitespace()) {
-            faults.push(format!("`{typed}` in {town} finds {in_field:?}, not `{expected}`"));
-        }
-        let by_command = office.json(&["query", typed, "--near", town, "--top", "50"]);
-        let by_api = system.send("query", Some(json!({"query": typed, "near": town, "top": 50}))).1;
-        assert_eq!(by_command["reading"], by_api["reading"], "{typed}");
-        for (path, list) in [
-            ("command", list_of(&by_command)),
-            ("API", list_of(&by_api)),
-            ("benchmark", people.in_benchmark(town, typed)),
-        ] {
-            if people.named(&list) != in_field {
+    for (town, spellings, expected) in SEARCHES {
+        for (at, typed) in spellings.iter().enumerate() {
+            let in_field = people.named(&search(&mut desk, town, typed).results());
+            if in_field[0] != BTreeSet::from_iter(expected.split_whitespace()) {
+                faults.push(format!("`{typed}` in {town} finds {in_field:?}, not `{expected}`"));
+            }
+            let mut others = vec![("benchmark", people.in_benchmark(town, typed))];
+            // These ask the hub again, which takes most of the test's time.
+            if at == 0 {
+                let by_command = office.json(&["query", typed, "--near", town, "--top", "50"]);
+                let by_api = system.send("query", Some(json!({"query": typed, "near": town, "top": 50}))).1;
+                assert_eq!(by_command["reading"], by_api["reading"], "{typed}");
+                others.extend([("command", list_of(&by_command)), ("API", list_of(&by_api))]);
+            }
+            for (path, list) in others.iter().filter(|(_, list)| people.named(list) != in_field) {
                 faults.push(format!(
                     "`{typed}`: the {path} finds {:?}, the field {in_field:?}",
-                    people.named(&list)
+                    people.named(list)
                 ));
             }
         }

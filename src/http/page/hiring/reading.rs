@@ -1,6 +1,5 @@
 //! How a search was read: the row above its list, a mistake at its place, and the terms that each person meets.
 
-use knackmesh_node::search::typed::Unreadable;
 use knackmesh_protocol::query::{MetBy, ReadTerm, Reading, TermKind, TermMet, Tree};
 use maud::{Markup, html};
 
@@ -13,7 +12,7 @@ use super::{
 };
 use crate::{
     api::search::reading::{Demand, demands, retyped, wording},
-    client::hiring::CandidateProfile,
+    client::hiring::{CandidateProfile, finding::Unreadable},
 };
 
 /// Occupations or skills that are named below a term.
