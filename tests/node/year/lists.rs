@@ -123,7 +123,7 @@ fn a_fraction_needs_listed_skills_and_every_requirement_compared() {
     let mut desk = guild.open_workspace(&mut console, FIRM, RECRUITER, false);
     member(&guild, "typed", &["accountant"]);
     member(&guild, "skilled", &["accountant", "check accounting records=3", "Microsoft Excel=3"]);
-    let lines = ["Experience with bank reconciliations", "Microsoft Excel", "A degree in biology"];
+    let lines = ["Experience with reconciliations", "Microsoft Excel", "A degree in biology"];
     for title in ["Accountant", "Staff Accountant", "Accountants for our Columbus office"] {
         let found = search(&mut desk, &advert(title, &lines[..2]));
         for words in ["Close match · 2 of 2 required", "Close match · No skills listed", "reconciliations"]

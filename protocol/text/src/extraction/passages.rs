@@ -24,7 +24,7 @@ const STOP_WORDS: &str = "and or of in on at to for with within from by as into 
 const ASKING: &str = "experience experienced knowledge knowledgeable understanding skill skilled ability able proficiency \
     proficient familiar familiarity expertise competence competency competent confident comfortable background command \
     use using work hold holder have has possess bring need require requirement must essential mandatory necessary \
-    candidate applicant role position job demonstrate demonstrable proven previous prior relevant practical hands \
+    willing willingness candidate applicant role position job demonstrate demonstrable proven previous prior relevant practical hands \
     strong good great excellent solid sound thorough extensive deep depth high highly level valid current active full \
     basic intermediate advanced expert fluent fluency \
     erfahrung erfahrungen kenntnisse gute guter sehr sichere sicherer umgang fundierte erforderlich gultiger gultige";
