@@ -365,6 +365,9 @@ fn a_cv_s_words_are_its_work_and_name_nobody() {
     assert_eq!(offers.waiting, ["Zellis ResourceLink"]);
     let list = review("Experience\nJava Developer, Ajax, 2019 - present\n").offers.words;
     assert_finds(&list, "java developer", "Ajax");
+    let cv = "Singapore citizen\nExperience\nAudited corporations (Canon, Panasonic, Quillon, Zorvex) and their stock.\n\
+        Skills\nExcel\nSage\nXero\nSample General Hospital, SampleHealth\n";
+    assert_finds(&review(cv).offers.words, "stock, Xero", "citizen, Quillon, Zorvex, SampleHealth");
 }
 
 #[test]

@@ -37,6 +37,8 @@ pub(super) const COUNTING: &str = "jan january feb february mar march apr april 
 const PROTECTED: [&str; 8] =
     ["break", "leave", "mine", "private", "health", "belief", "identity", "attribute"];
 const FAMILY: &str = "mother father parent wife husband maternity paternity pregnancy gender age";
+/// Words that tell of somebody's origin, gender or breaks, wherever they are left over.
+const STANDING: &str = "citizen birth born spouse sorority fraternity enlistment conscript unemployed";
 
 /// A CV's lines without personal details.
 pub(super) struct Screened {
@@ -161,9 +163,7 @@ pub(super) fn telling(sentence: &str, is_listed: bool) -> Vec<Range<usize>> {
     let spans = spans.chain(
         cues.spans("field").filter(|at| at.len() > 1 || !words[at.start].is_in("health children kinder")),
     );
-    let is_telling = |word: &&Word<'_>| {
-        word.is_form_of(FAMILY) || word.is_in("sorority fraternity unemployed spouse birth born")
-    };
+    let is_telling = |word: &&Word<'_>| word.is_form_of(FAMILY) || word.is_form_of(STANDING);
     let family = words.iter().filter(is_telling).map(|word| word.at.clone());
     spans.map(|span| words[span.start].at.start..words[span.end - 1].at.end).chain(family).collect()
 }

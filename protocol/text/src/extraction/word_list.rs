@@ -47,7 +47,7 @@ const BYTES_MAX: usize = WORD_LIST_BYTES_MAX - 256;
 const AFTER_TOOL: &str = "system software application database platform tool module framework compliance regulation \
     standard guideline certified certification certificate licence license";
 /// What shows a list in a sentence to be one of organisations.
-const CUSTOMERS: &str = "client customer account partner brand kunden";
+const CUSTOMERS: &str = "client customer account partner brand company corporation bank firm employer kunden";
 /// What stands before a tool's name.
 const BEFORE_TOOL: &str = "using used use with in on via including like mit";
 

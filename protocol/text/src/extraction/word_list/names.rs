@@ -17,10 +17,13 @@ use crate::{
 const MARKERS: &str = "pvt jsc company group holding partner associate bank university college school academy institute \
     polytechnic hospital clinic hotel resort restaurant club foundation association society council county district agency \
     authority ministry airline industry enterprise technology solution center centre trust church street road avenue lane \
-    universitat hochschule fachhochschule schule gymnasium realschule berufskolleg akademie institut klinik klinikum \
+    ecole universite universidad universitat \
+    hochschule fachhochschule schule gymnasium realschule berufskolleg akademie institut klinik klinikum \
     krankenhaus sparkasse gruppe verein stiftung kanzlei strasse str";
 /// Legal forms that are also other words.
 const NO_MARKERS: &str = "ab sa sas se cic ev eg";
+/// Those that are nothing else.
+const ONLY_FORMS: &str = "inc ltd llc llp gmbh pvt";
 /// What stands before the name of an organisation, and of a person.
 const BEFORE_NAME: &str = "at joined by bei firma";
 const HONORIFICS: &str = "mr mrs ms miss dr prof professor herr herrn frau";
@@ -42,7 +45,7 @@ pub(super) fn hide(
     let keys = |name: &str| wording::words(name).map(|word| word.key()).collect::<Vec<_>>();
     let employers: Vec<Vec<String>> = employers.names().map(|name| keys(name)).collect();
     let owner: BTreeSet<String> = outline.owner.iter().flat_map(|name| keys(name)).collect();
-    let mut barred = BTreeSet::new();
+    let (mut barred, mut follows_name) = (BTreeSet::new(), false);
     for at in 0..runs.len() {
         let label =
             at.checked_sub(1).map(|at| &runs[at].words[..]).filter(|_| runs[at].mark.starts_with([':', '-']));
@@ -61,6 +64,15 @@ pub(super) fn hide(
                 doubtful.push(rest);
             }
         }
+        // An organisation's group or district follows its name: `Sample Hospital, SampleHealth`.
+        let is_coined =
+            |word: &Token<'_>| word.sense != Sense::Ordinary && !word.is_product && !word.is_lower();
+        let is_part = follows_name && run.mark == "," && run.words.iter().all(is_coined);
+        sure.extend(is_part.then_some(0..run.words.len()));
+        let ends_run = |name: &Range<usize>| {
+            name.end == run.words.len() && run.words[name.clone()].iter().any(is_marker)
+        };
+        follows_name = sure.iter().any(ends_run) && !run.names_product();
         for (name, is_sure) in
             sure.iter().map(|name| (name, true)).chain(doubtful.iter().map(|name| (name, false)))
         {
@@ -81,6 +93,7 @@ pub(super) fn hide(
             let is_alone = run.is_entry && !has_tools && run.words.len() == 1;
             for word in run.words.iter_mut().filter(|word| !word.is_licence && !word.is_hidden) {
                 word.is_hidden = barred.contains(&word.key)
+                    || word.is_in(ONLY_FORMS)
                     || match word.sense {
                         Sense::Unknown => owner.contains(&word.key) || is_place(word.text),
                         // Beside a job's dates, `Reading` and `Ajax` are towns.
