@@ -8,6 +8,7 @@ use knackmesh_client::{
     wallet::{claims, draft::ProfileDraft},
 };
 use knackmesh_lab::bench::applicant;
+use knackmesh_node::api::{ProfileOrder, publication::SetWordList};
 use knackmesh_protocol::{
     credential::cv::CvFormat,
     place::{self, Within},
@@ -108,12 +109,18 @@ impl People {
             let cv = sample(&format!("finding/{name}.txt"));
             let read =
                 claims::read("", CvFormat::Text, &fs::read_to_string(&cv).expect("a file"), &vocabulary);
-            let own = ProfileDraft::of_cv(&read.expect("a CV"), &vocabulary).words(&vocabulary);
+            let draft = ProfileDraft::of_cv(&read.expect("a CV"), &vocabulary);
+            let own = draft.words(&vocabulary);
             let mut order = vec!["profile", "--town", LEEDS];
             order.extend(own.titles().iter().flat_map(|title| ["--title", title]));
             order.extend(own.keywords().iter().flat_map(|keyword| ["--keyword", keyword]));
-            home.json(&["import", &cv, "--claim-all", "--words"]);
             home.json(&order);
+            let claim = draft.claims().into_iter().map(|(id, rating)| (id.to_string(), rating)).collect();
+            let client = Client::open(home.home()).expect("a home");
+            world::block_on(client.wallet().profile(ProfileOrder { claim, ..ProfileOrder::default() }))
+                .expect("claimed");
+            world::block_on(client.call(SetWordList { list: draft.word_list() })).expect("kept");
+            drop(client);
             homes.push((name, home));
         }
         for [name, town, title, claims, keywords] in TYPED {
@@ -250,7 +257,8 @@ fn the_order_and_the_further_people(desk: &mut Browser, people: &People) {
 fn the_reading_and_the_rows(desk: &mut Browser, people: &People) {
     let reading = search(desk, LEEDS, "developer NOT java").text_of("reading");
     assert!(reading.contains("With developer") && reading.contains("Without java"), "{reading}");
-    desk.sees("developer: “Python Developer” in their own words");
+    desk.sees("developer: software developer");
+    search(desk, LEEDS, "SQL").sees("sql: “SQL Server” in their own words").sees("(similar: PostgreSQL)");
     search(desk, LEEDS, "Java Developer")
         .sees("Work like software developer")
         .press("Search for the exact words");
