@@ -35,8 +35,11 @@ fn the_change_to_shards_survives_a_restart_and_a_new_node_says_what_it_may_miss(
         Some(new.query("rust"))
             .filter(|report| report["coverage"]["cells"].is_object() && report["results"] != json!([]))
     });
-    assert_eq!(json!([report["results"][0]["view"], report["partial"]]), json!([ada.view(), false]));
-    let nobody = new.query("kotlin");
+    // Somebody may have the word without the claim, and words have no shard.
+    assert_eq!(json!([report["results"][0]["view"], report["partial"]]), json!([ada.view(), true]));
+    let claimed = new.query("<urn:knackmesh:onet:43232402:rust>");
+    assert_eq!(json!([claimed["results"][0]["view"], claimed["partial"]]), json!([ada.view(), false]));
+    let nobody = new.query("<urn:knackmesh:onet:43232402:kotlin>");
     assert_eq!(json!([nobody["coverage"]["cells"]["unreached"], nobody["partial"]]), json!([[], false]));
     assert_eq!(new.query("text:zzyzx")["partial"], true);
 
