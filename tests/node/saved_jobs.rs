@@ -82,7 +82,10 @@ fn replies_move_through_the_stages_and_a_filled_position_tells_who_is_waiting() 
     publish(&mut declining, &employer, &["--claim", "nursing science=3", "--town", "Achim, Germany"]);
     publish(&mut silent, &employer, &["--claim", NURSE, "--claim", "infection control=5"]);
     counts_reach(&employer, "matches", 3);
-    assert_eq!(candidates(&employer, "matches")[2]["view"], silent.view(), "no area: after those nearby");
+    let matches = candidates(&employer, "matches");
+    let without_area = matches.iter().find(|one| one["view"] == silent.view()).expect("listed");
+    assert_eq!(without_area["profile"]["band"], "close", "she meets every requirement: {without_area:#}");
+    assert_eq!(matches[2]["view"], declining.view(), "a close match needs no area to come first");
     let past_the_end = Visitor::of(&employer).get("/hire/1?page=2");
     assert!(past_the_end.contains("location: /hire/1?page=1"), "{past_the_end}");
 

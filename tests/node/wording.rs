@@ -39,7 +39,7 @@ fn reword(value: &mut Value) {
         Value::Array(all) => all.iter_mut().for_each(reword),
         Value::Object(fields) => {
             for (name, field) in fields {
-                if ["term", "message", "hint"].contains(&name.as_str()) {
+                if field.is_string() && ["term", "message", "hint"].contains(&name.as_str()) {
                     *field = REWORDED.into();
                 }
                 reword(field);
