@@ -38,7 +38,8 @@ fn reword(value: &mut Value) {
     match value {
         Value::Array(all) => all.iter_mut().for_each(reword),
         Value::Object(fields) => {
-            for (name, field) in fields {
+            // The terms of a search are what the recruiter typed.
+            for (name, field) in fields.iter_mut().filter(|(name, _)| *name != "terms_met") {
                 if field.is_string() && ["term", "message", "hint"].contains(&name.as_str()) {
                     *field = REWORDED.into();
                 }
