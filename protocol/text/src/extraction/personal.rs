@@ -37,8 +37,8 @@ pub(super) const COUNTING: &str = "jan january feb february mar march apr april 
 const PROTECTED: [&str; 8] =
     ["break", "leave", "mine", "private", "health", "belief", "identity", "attribute"];
 const FAMILY: &str = "mother father parent wife husband maternity paternity pregnancy gender age";
-/// Words that tell of somebody's origin, gender or breaks, wherever they are left over.
-const STANDING: &str = "citizen birth born spouse sorority fraternity enlistment conscript unemployed";
+/// Words that tell of somebody's origin, gender or breaks, wherever they are left over. A key spells `iz` as `is`.
+const STANDING: &str = "citisen birth born spouse sorority fraternity enlistment conscript unemployed";
 
 /// A CV's lines without personal details.
 pub(super) struct Screened {
