@@ -185,7 +185,7 @@ pub(super) fn is_asked_of_person(text: &str) -> bool {
     is_protected(words)
         || words.iter().enumerate().any(is_age) && !has("experience erfahrung berufserfahrung hour stunden")
         || has(
-            "old older younger born birth nationality citizen citizenship ethnicity ethnic race healthy illness sick \
+            "old older younger born birth nationality citisen citisenship ethnicity ethnic race healthy illness sick \
                 vaccinate vaccination smoker marital spouse dependant alter staatsangehorigkeit muttersprache \
                 muttersprachler gesund gesundheitliche konfession familienstand schwanger earn verdienen",
         )
