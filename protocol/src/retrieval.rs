@@ -180,6 +180,8 @@ mod tests {
             let query = query(text, &vocabulary);
             let packed = PackedQuery::new(&query, &vocabulary);
             assert!(packed.deflated.len() < most, "{text}: {} bytes", packed.deflated.len());
+            let strict = PackedQuery::new(&query.without_near(), &vocabulary).deflated.len();
+            assert!(strict < 1000, "{text}: {strict} bytes without near claims");
             assert_eq!(packed.open(&vocabulary), Some(query), "{text}");
         }
     }
