@@ -93,8 +93,10 @@ impl KeySet {
 
     /// As [`WordSet::has_key`].
     pub(super) fn has(&self, key: &Key) -> bool {
-        if let Key::Inside(_) = key {
-            return self.words.iter().any(|word| key.is_met_by(self.word(*word)));
+        if let Key::Inside(part) = key {
+            // One pass over all letters rules out most texts. A key may have lost the part's ending.
+            return self.letters.contains(Key::Start(part.clone()).prefix())
+                && self.words.iter().any(|word| key.is_met_by(self.word(*word)));
         }
         let Some((first, rest)) = key.prefix().split_once(' ') else {
             return self.beginning_with(key.prefix()).any(|(_, word)| key.is_met_by(word));
