@@ -220,7 +220,7 @@ fn keys() -> BTreeMap<String, Option<String>> {
     // Sections that are no fields of `Config`.
     defaults.insert("ledgers".into(), toml::Table::new().into());
     defaults.insert("model".into(), toml::Table::from_iter([("vision".into(), false.into())]).into());
-    let budget = ["disk_mb", "daily_traffic_mb"].map(|key| (key.into(), 500.into()));
+    let budget = [("disk_mb", 800), ("daily_traffic_mb", 500)].map(|(key, mb)| (key.into(), mb.into()));
     defaults.insert("budget".into(), toml::Table::from_iter(budget).into());
     let mut keys = BTreeMap::new();
     for name in accepted("") {

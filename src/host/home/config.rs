@@ -197,8 +197,10 @@ fn megabytes<'de, D: serde::Deserializer<'de>>(from: D) -> Result<NonZeroU32, D:
 
 impl Default for BudgetSettings {
     fn default() -> Self {
-        const DEFAULT_MB: NonZeroU32 = NonZeroU32::new(500).expect("not zero");
-        BudgetSettings { disk_mb: DEFAULT_MB, daily_traffic_mb: DEFAULT_MB }
+        /// Room for 50,000 of the largest summaries with their words.
+        const DISK_MB: NonZeroU32 = NonZeroU32::new(800).expect("not zero");
+        const DAILY_TRAFFIC_MB: NonZeroU32 = NonZeroU32::new(500).expect("not zero");
+        BudgetSettings { disk_mb: DISK_MB, daily_traffic_mb: DAILY_TRAFFIC_MB }
     }
 }
 
@@ -462,7 +464,7 @@ mod tests {
         let budget =
             |text: &str| toml::from_str::<ConfigFile>(text).map(|file| file.budget.budget(&file.keeping));
         let default = budget("").expect("legal").expect("a budget");
-        assert_eq!((default.full_summaries(), default.summaries()), (17_857, 31_250));
+        assert_eq!((default.full_summaries(), default.summaries()), (17_857, 50_000));
         assert_eq!(budget("keeping.replica = 'full'"), Ok(None));
         assert_eq!(budget("keeping.summaries = 100000"), Ok(None));
         assert_eq!(budget("budget.disk_mb = 1"), Ok(Some(ReplicaBudget::new(1_000_000, 500_000_000))));

@@ -204,6 +204,12 @@ impl Release {
                     assert_eq!(names["rpc"], "/knack/rpc/2");
                     names.clone_from(before);
                 }
+                // So is the default budget, which holds as many summaries although these have words.
+                let disk = "/budget/disk_mb";
+                if let Some((mb, before)) = now.pointer_mut(disk).zip(then.pointer(disk)) {
+                    assert_eq!((mb.as_u64(), before.as_u64()), (Some(800), Some(500)));
+                    mb.clone_from(before);
+                }
                 // An e-mail that waits for its next try is dated by the clock.
                 if let Some((at, before)) = now.pointer_mut("/3/mail/at").zip(then.pointer("/3/mail/at")) {
                     at.clone_from(before);
