@@ -277,6 +277,7 @@ fn the_reading_says_what_each_term_was_taken_for() {
     assert_ne!(first(read("Informatica")).kind, TermKind::Job);
     assert_eq!(first(read("kubernets")).correction.as_deref(), Some("Kubernetes"));
     assert_eq!(first(read("Dapper")).correction, None);
+    assert_eq!(first(read("POS")).names, ["operate cash register"]);
     assert_eq!(
         first(read("nurse -agency")).names,
         ["nurse responsible for general care", "specialist nurse"]

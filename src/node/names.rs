@@ -5,7 +5,7 @@
 use knackmesh_protocol::{
     extraction::{
         certificates::{self, Sign},
-        phrased,
+        is_stray_acronym, phrased,
     },
     linking::{Confidence, Linker},
     skill::{Level, SkillId},
@@ -37,6 +37,7 @@ pub fn resolve(name: &str, vocabulary: &Vocabulary) -> Result<SkillId, Error> {
         return credential(name);
     }
     let occupation = match vocabulary.meaning(name) {
+        Some(Meaning::Skill(skill)) if is_stray_acronym(name, skill, vocabulary) => None,
         Some(Meaning::Skill(skill)) => return Ok(skill.id.clone()),
         Some(Meaning::OneOf(skills)) => {
             let message = format!("`{name}` means several skills: {}", offered(&mut skills.into_iter()));
@@ -138,6 +139,9 @@ pub fn everyday(name: &str, vocabulary: &Vocabulary) -> Option<SkillId> {
 pub fn is_loose(name: &str, skill: &Skill, vocabulary: &Vocabulary) -> bool {
     /// Letters that make a stem. A shorter name is an abbreviation.
     const STEM: usize = 4;
+    if is_stray_acronym(name, skill, vocabulary) {
+        return true;
+    }
     let word = name.trim().to_lowercase();
     let is_word = word.len() > STEM && word.bytes().all(|b| b.is_ascii_lowercase());
     if !is_word || skill.framework != Framework::Esco || !skill.label.starts_with(char::is_lowercase) {
@@ -188,8 +192,22 @@ pub fn requirement(name: &str, vocabulary: &Vocabulary) -> Result<Vec<SkillId>, 
     })
 }
 
-/// The claims that meet a job's requirement. Any name that is no skill, licence or certificate is required as words.
+/// The claims that meet a job's requirement. Any name that is no skill, licence or certificate is required as words. So is an
+/// acronym that only resembles a skill's name: a bank's `SWIFT` is not *Swift*.
 pub fn requirement_or_words(name: &str, vocabulary: &Vocabulary) -> Result<Vec<SkillId>, Error> {
+    if let Some(Meaning::Skill(skill)) = vocabulary.meaning(name)
+        && licence::named(name).is_none()
+    {
+        let label = skill.label.split(" (").next().unwrap_or_default();
+        let is_other_case = name.bytes().all(|letter| letter.is_ascii_uppercase())
+            && label != name
+            && label.eq_ignore_ascii_case(name);
+        if is_other_case || is_stray_acronym(name, skill, vocabulary) {
+            // A CV with this word claims its everyday meaning.
+            let everyday = phrased(name, vocabulary).filter(|other| other.id != skill.id);
+            return Ok([words(name)?].into_iter().chain(everyday.map(|other| other.id.clone())).collect());
+        }
+    }
     let known = requirement(name, vocabulary)
         .ok()
         .filter(|_| !is_mere_name(name, vocabulary) && !name.ends_with('*'));
@@ -233,10 +251,37 @@ mod tests {
             ("phlebotomy", "take blood samples"),
             ("enhanced DBS", "Enhanced DBS check"),
             ("docker", "Docker"),
+            ("POS", "operate cash register"),
         ] {
             assert_eq!(claim(name, &vocabulary).ok().as_ref().map(|id| vocabulary.label(id)), Some(label));
             let accepted = requirement(name, &vocabulary).unwrap_or_default();
             assert!(accepted.iter().any(|id| vocabulary.label(id) == label), "{name}");
         }
+    }
+
+    #[test]
+    fn an_acronym_that_only_resembles_a_skill_is_required_as_words() {
+        let vocabulary = Vocabulary::standard();
+        let read = |name: &str| {
+            let shown = |id: &SkillId| match worded::text(id) {
+                Some(text) => format!("\"{text}\""),
+                None => vocabulary.label(id).to_owned(),
+            };
+            Vec::from_iter(requirement_or_words(name, &vocabulary).expect("words").iter().map(shown))
+                .join(" or ")
+        };
+        let cases = [
+            ("POS", "\"POS\" or operate cash register"),
+            ("NOC", "\"NOC\""),
+            ("CMM", "\"CMM\""),
+            ("SWIFT", "\"SWIFT\""),
+            ("EEG", "electroencephalography"),
+            ("SEO", "search engine optimisation"),
+            ("SQL", "SQL"),
+        ];
+        assert_eq!(
+            cases.map(|(name, _)| (name, read(name))),
+            cases.map(|(name, read)| (name, read.to_owned()))
+        );
     }
 }

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use super::{Parser, error, filter::shown, jobs, lexer::Span, names, unknown};
 use crate::{
-    extraction::{namesakes, phrased},
+    extraction::{is_stray_acronym, namesakes, phrased},
     limits::{QUERY_EXPANSION_MAX, QUERY_NAMES_MAX},
     query::{Expr, NotWords, QueryError, SkillTerm, StrictTerm, TermKind, Words, lexer::TokenKind},
     skill::SkillId,
@@ -95,6 +95,7 @@ impl Parser<'_> {
             Some(_) => Vec::new(),
             None => Vec::from_iter((self.other_names)(name).and_then(|id| vocabulary.get(&id))),
         };
+        skills.retain(|skill| !is_stray_acronym(name, skill, vocabulary));
         let first = skills.first().copied().filter(|_| skills.len() == 1);
         let has_others = first.is_none() || !self.settings.is_exact;
         skills.extend(phrased(name, vocabulary).filter(|other| has_others && !skills.contains(other)));

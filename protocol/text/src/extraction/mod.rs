@@ -44,7 +44,7 @@ pub use self::{
     clauses::language_level,
     education::highest_education,
     names::{listed, namesakes},
-    naming::{is_plain_name, plain_names},
+    naming::{is_plain_name, is_stray_acronym, plain_names},
     passages::Passage,
     sections::prefix,
 };

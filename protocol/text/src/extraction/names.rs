@@ -63,7 +63,7 @@ pub fn listed<'v>(name: &str, vocabulary: &'v Vocabulary) -> Option<&'v Skill> {
         && skill.kind != Kind::Unstated
         && !unqualified(&skill.label).eq_ignore_ascii_case(name);
     let is_loose = matches!(words::split(name).as_slice(), [word] if (is_alternative && is_common(word)) || is_activity(word, skill));
-    (!is_loose).then_some(skill)
+    (!is_loose && !super::is_stray_acronym(name, skill, vocabulary)).then_some(skill)
 }
 
 /// The skill that the extractor reads in `text`, if all of it is an everyday phrase: `venepuncture` is *take blood samples*.

@@ -7,7 +7,7 @@ use super::{
     patterns::PHRASES,
     words,
 };
-use crate::vocabulary::{Framework, Skill, Vocabulary};
+use crate::vocabulary::{Framework, Kind, Skill, Vocabulary};
 
 /// The names of a skill that mean nothing else wherever they stand: `Kafka`, but not `Access`.
 #[doc(hidden)]
@@ -25,6 +25,32 @@ pub fn plain_names(skill: &Skill, vocabulary: &Vocabulary) -> Vec<String> {
     all.extend(PHRASES.literals(&skill.label));
     all.retain(|name| is_plain_name(name, skill));
     all
+}
+
+/// Whether ESCO merely lists an acronym under a skill whose label does not spell it, and CVs do not use it so: `POS` under
+/// *blockchain consensus mechanisms*. It is no name of that skill.
+#[doc(hidden)]
+pub fn is_stray_acronym(name: &str, skill: &Skill, vocabulary: &Vocabulary) -> bool {
+    let (upper, lower) = (name.trim().to_ascii_uppercase(), name.trim().to_ascii_lowercase());
+    let has = |name: &str| skill.alternatives.iter().any(|other| other == name);
+    let is_listed = skill.framework == Framework::Esco
+        && skill.kind != Kind::Unstated
+        && upper.bytes().all(|letter| letter.is_ascii_uppercase())
+        && has(&upper)
+        && !has(&lower);
+    let is_spelled = || {
+        let label = skill.label.to_lowercase();
+        let mut starts = label.match_indices([' ', '-']).map(|(at, _)| at + 1).chain([0]);
+        starts.any(|at| {
+            let mut letters = label[at..].chars();
+            letters.clone().next() == lower.chars().next()
+                && lower.chars().all(|letter| letters.any(|other| other == letter))
+        })
+    };
+    is_listed
+        && !is_spelled()
+        && vocabulary.licence_named(&upper).is_none()
+        && names::phrased(&upper, vocabulary).is_none_or(|meant| meant.id != skill.id)
 }
 
 /// Whether a name of a skill is more than an ordinary word with other meanings.
