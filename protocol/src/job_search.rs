@@ -18,7 +18,7 @@ use crate::{
     key::PublicKey,
     limits::{JOB_SEARCH_BYTES_MAX, JOB_SEARCH_TOWN_KM},
     place::{Hours, Town},
-    query::{self, QueryError, QueryErrorKind, ReadTerm, Reading, TermKind, Tree},
+    query::{self, Mistake, QueryError, QueryErrorKind, ReadTerm, Reading, TermKind, Tree},
     skill::SkillId,
     terms::Region,
     text::shown,
@@ -165,7 +165,7 @@ impl Reader {
                 kind: QueryErrorKind::TooLarge,
                 at,
                 length: text.len() - at,
-                found: format!("a search of more than {JOB_SEARCH_BYTES_MAX} bytes"),
+                found: Mistake::LongJobSearch,
                 expected: Vec::new(),
                 hint: "fewer words".to_owned(),
             });

@@ -88,7 +88,18 @@ pub(crate) fn marked(language: Language, text: &str, error: &QueryError) -> Mark
                 mark { @if wrong.is_empty() { "…" } @else { (start(wrong)) } }
                 (start(after))
             }
-            @if error.kind == QueryErrorKind::Syntax { p { (language.say("seek-syntax")) } }
+            (found(language, error))
+        }
+    }
+}
+
+/// What stands at the place of a mistake, unless [`fault`] says it all.
+pub(crate) fn found(language: Language, error: &QueryError) -> Markup {
+    use QueryErrorKind::{NothingPositive, Protected, TooLarge};
+    let (kind, code) = error.found.kind_and_code();
+    html! {
+        @if !matches!(kind, NothingPositive | Protected | TooLarge) {
+            p { (language.with("find-mistake-found", [("found", code.into())])) }
         }
     }
 }

@@ -1,6 +1,6 @@
 //! What is wrong with a query, where, and what to write instead.
 
-use super::lexer::Span;
+use super::{Mistake, lexer::Span};
 use crate::limits::QUERY_BYTES_MAX;
 
 /// Why a query's text was not understood.
@@ -14,7 +14,7 @@ pub struct QueryError {
     /// How many bytes it spans; 0 at the end of the text.
     pub length: usize,
     /// What was found there.
-    pub found: String,
+    pub found: Mistake,
     /// What could stand there instead.
     pub expected: Vec<String>,
     /// What to try; empty when `expected` says it all.
@@ -92,25 +92,25 @@ impl QueryError {
     }
 }
 
-pub(super) fn error(span: Span, found: &str, expected: &[&str], hint: &str) -> QueryError {
+pub(super) fn error(span: Span, found: Mistake, expected: &[&str], hint: &str) -> QueryError {
     QueryError {
-        kind: QueryErrorKind::Syntax,
+        kind: found.kind_and_code().0,
         at: span.at,
         length: span.length,
-        found: found.into(),
+        found,
         expected: expected.iter().map(|e| (*e).to_owned()).collect(),
         hint: hint.into(),
     }
 }
 
-pub(super) fn too_large(span: Span, found: &str) -> QueryError {
-    QueryError { kind: QueryErrorKind::TooLarge, ..error(span, found, &[], "several smaller queries") }
+pub(super) fn too_large(span: Span, found: Mistake) -> QueryError {
+    error(span, found, &[], "several smaller queries")
 }
 
 pub(super) fn check_length(source: &str) -> Result<(), QueryError> {
     if source.len() > QUERY_BYTES_MAX {
         let whole = Span { at: 0, length: source.len() };
-        return Err(too_large(whole, &format!("a query of more than {QUERY_BYTES_MAX} bytes")));
+        return Err(too_large(whole, Mistake::LongQuery));
     }
     Ok(())
 }

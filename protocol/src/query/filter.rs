@@ -1,8 +1,8 @@
 //! `key:value` terms, and what no key may be.
 
 use super::{
-    Condition, Expr,
-    error::{QueryError, QueryErrorKind},
+    Condition, Expr, Mistake,
+    error::{QueryError, error},
     lexer::Span,
 };
 use crate::{
@@ -131,14 +131,8 @@ pub(super) fn is_key(name: &str) -> bool {
 
 /// The refusal of a protected attribute.
 pub(super) fn refuse_protected(name: &str, span: Span) -> QueryError {
-    QueryError {
-        kind: QueryErrorKind::Protected,
-        at: span.at,
-        length: span.length,
-        found: format!("`{}` cannot be expressed here, by design", shown(name)),
-        expected: Vec::new(),
-        hint: "ask for skills, levels and terms of work; nobody is selected by who they are".into(),
-    }
+    let hint = "ask for skills, levels and terms of work; nobody is selected by who they are";
+    error(span, Mistake::Protected(shown(name)), &[], hint)
 }
 
 /// The filter and what it was understood as.
@@ -149,17 +143,13 @@ pub(super) fn read(
     value_span: Span,
     now: Timestamp,
 ) -> Result<(Expr, String), QueryError> {
-    let refuse = |expected: String, hint: &str| QueryError {
-        kind: QueryErrorKind::Value,
-        at: value_span.at,
-        length: value_span.length,
-        found: if value.is_empty() {
-            format!("nothing after `{key}:`")
+    let refuse = |expected: String, hint: &str| {
+        let found = if value.is_empty() {
+            Mistake::MissingValue(shown(key))
         } else {
-            format!("`{}`", shown(value))
-        },
-        expected: vec![expected],
-        hint: hint.into(),
+            Mistake::WrongValue(shown(value))
+        };
+        error(value_span, found, &[expected.as_str()], hint)
     };
     match key.to_ascii_lowercase().as_str() {
         "region" => {
@@ -228,20 +218,15 @@ pub(super) fn read(
             Ok((Expr::Condition(condition), note))
         }
         _ if is_protected(key) => Err(refuse_protected(key, span)),
-        other => Err(QueryError {
-            kind: QueryErrorKind::UnknownFilter,
-            at: span.at,
-            length: span.length - value_span.length,
-            found: format!("no filter is called `{}`", shown(key)),
-            expected: FILTERS.iter().map(|f| (*f).to_owned()).collect(),
-            hint: match other {
-                "http" | "https" | "urn" => {
-                    "a skill's URI in angle brackets, as in <urn:example:skill>".into()
-                }
-                "did" => "issuer:did:key:...".into(),
-                _ => String::new(),
-            },
-        }),
+        other => {
+            let hint = match other {
+                "http" | "https" | "urn" => "a skill's URI in angle brackets, as in <urn:example:skill>",
+                "did" => "issuer:did:key:...",
+                _ => "",
+            };
+            let key_span = Span { length: span.length - value_span.length, ..span };
+            Err(error(key_span, Mistake::UnknownFilter(shown(key)), &FILTERS, hint))
+        }
     }
 }
 

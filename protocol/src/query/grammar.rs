@@ -1,7 +1,7 @@
 //! Operators and parentheses, whatever the terms are: recursive descent that goes no deeper than [`QUERY_DEPTH_MAX`].
 
 use super::{
-    Tree,
+    Mistake, Tree,
     error::{QueryError, error, too_large},
     lexer::{Span, Token, TokenKind},
 };
@@ -31,7 +31,7 @@ pub(super) fn read<'a, T>(
     let alternatives = grammar.alternatives(0)?;
     match grammar.peek() {
         None => Ok(alternatives),
-        Some(token) => Err(error(token.span, "a closing parenthesis that nothing opened", &[], "")),
+        Some(token) => Err(error(token.span, Mistake::UnopenedParenthesis, &[], "")),
     }
 }
 
@@ -72,17 +72,15 @@ impl<'a, T> Grammar<'_, 'a, T> {
 
     fn unexpected(&self, expected: &[&str]) -> QueryError {
         let (found, hint) = match self.peek().map(|token| token.kind) {
-            None if self.tokens.is_empty() => ("the query is empty", "rust>=3 AND kubernetes region:DE"),
-            None => ("the query ends here", "rust>=3 AND kubernetes region:DE"),
-            Some(TokenKind::Compare(_)) if self.next == 0 => {
-                ("a comparison without a skill before it", "rust>=3")
+            None if self.tokens.is_empty() => (Mistake::Empty, "rust>=3 AND kubernetes region:DE"),
+            None => (Mistake::EndsEarly, "rust>=3 AND kubernetes region:DE"),
+            Some(TokenKind::Compare(_)) if self.next == 0 => (Mistake::ComparisonFirst, "rust>=3"),
+            Some(TokenKind::Compare(_)) => (Mistake::StrayComparison, "rust>=3, or a range: rust=2..4"),
+            Some(TokenKind::Close) => (Mistake::EarlyParenthesis, ""),
+            Some(TokenKind::Dash) => {
+                return error(self.here(), Mistake::DashAlone, &[], "-java, or NOT java");
             }
-            Some(TokenKind::Compare(_)) => {
-                ("a comparison that follows no skill", "rust>=3, or a range: rust=2..4")
-            }
-            Some(TokenKind::Close) => ("a closing parenthesis", ""),
-            Some(TokenKind::Dash) => return error(self.here(), "a dash alone", &[], "-java, or NOT java"),
-            Some(_) => ("an operator with nothing before it", "rust OR go; in quotation marks it is a word"),
+            Some(_) => (Mistake::OperatorFirst, "rust OR go; in quotation marks it is a word"),
         };
         error(self.here(), found, expected, hint)
     }
@@ -136,7 +134,7 @@ impl<'a, T> Grammar<'_, 'a, T> {
         }
         self.terms += 1;
         if self.terms > QUERY_NODES_MAX {
-            return Err(too_large(token.span, &format!("more than {QUERY_NODES_MAX} terms")));
+            return Err(too_large(token.span, Mistake::ManyTerms));
         }
         let (term, next) =
             (self.term)(Place { token, next: self.next + 1, is_negated: self.is_negated, depth })?;
@@ -146,16 +144,13 @@ impl<'a, T> Grammar<'_, 'a, T> {
 
     fn parentheses(&mut self, opened: Span, depth: usize) -> Result<Tree<T>, QueryError> {
         if depth > QUERY_DEPTH_MAX {
-            return Err(too_large(
-                opened,
-                &format!("more than {QUERY_DEPTH_MAX} parentheses inside each other"),
-            ));
+            return Err(too_large(opened, Mistake::ManyParentheses));
         }
         self.next += 1;
         let alternatives = self.alternatives(depth)?;
         match self.advance_if(TokenKind::Close) {
             true => Ok(one_of(alternatives)),
-            false => Err(error(opened, "a parenthesis that is never closed", &[], "(rust OR go)")),
+            false => Err(error(opened, Mistake::UnclosedParenthesis, &[], "(rust OR go)")),
         }
     }
 }

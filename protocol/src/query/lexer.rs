@@ -1,6 +1,9 @@
 //! A query's text as tokens, each with its place.
 
-use super::error::{QueryError, error};
+use super::{
+    Mistake,
+    error::{QueryError, error},
+};
 use crate::titles;
 
 /// Any of these opens a phrase, and any closes it.
@@ -189,13 +192,10 @@ impl<'a> Lexer<'a> {
                 self.at = opening.end() + length + mark.len();
                 Ok(&inside[..length])
             }
-            None if closing == ['>'] => Err(error(
-                opening,
-                "an angle bracket that is never closed",
-                &[],
-                "<URI of a skill>, or rust<3",
-            )),
-            None => Err(error(opening, "a quotation mark that is never closed", &[], "\"machine learning\"")),
+            None if closing == ['>'] => {
+                Err(error(opening, Mistake::UnclosedAddress, &[], "<URI of a skill>, or rust<3"))
+            }
+            None => Err(error(opening, Mistake::UnclosedQuotation, &[], "\"machine learning\"")),
         }
     }
 

@@ -1,7 +1,8 @@
 //! From text to a query: names become URIs here, and nowhere later.
 
 use super::{
-    Expr, IllegalQuery, JobFields, JobTerm, Query, ReadTerm, Reading, SkillTerm, StrictTerm, TermKind, Tree,
+    Expr, IllegalQuery, JobFields, JobTerm, Mistake, Query, ReadTerm, Reading, SkillTerm, StrictTerm,
+    TermKind, Tree,
     error::{QueryError, QueryErrorKind, check_length, error, too_large},
     filter::{self, shown},
     grammar::{self, Place},
@@ -162,18 +163,14 @@ impl Text<'_> {
         };
         let alternatives = grammar::read(tokens, &mut |place| parser.term(place))?;
         if let Some((_, span)) = alternatives.iter().find(|(tree, _)| !is_positive(&expression(tree))) {
-            return Err(QueryError {
-                kind: QueryErrorKind::NothingPositive,
-                ..error(*span, "this only excludes: it would ask for everyone else", &[], "rust -java")
-            });
+            return Err(error(*span, Mistake::OnlyExcludes, &[], "rust -java"));
         }
         if let Some((name, span)) =
             settings.struck.iter().find(|(_, span)| !parser.used_strikes.contains(span))
         {
-            let found = format!("`{}` is not part of a job title or advert here", shown(name));
             return Err(error(
                 *span,
-                &found,
+                Mistake::NothingStruck(shown(name)),
                 &[],
                 "a name that --explain shows; to exclude people, write -NAME",
             ));
@@ -182,17 +179,14 @@ impl Text<'_> {
         let query = Query::new(expression(&tree)).map_err(|illegal| match illegal {
             IllegalQuery::BindsNothing => error(
                 parser.nested_constraint.unwrap_or(whole),
-                "this binds the skills in its own parentheses, and there are none",
+                Mistake::BindsNothing,
                 &[],
                 "rust tier:issuer, (rust issuer:A) OR (rust tier:peer), or issuer:A|B",
             ),
-            IllegalQuery::Condition => error(
-                whole,
-                "experience, education, contract, sponsor and pay cannot be negated, by design",
-                &[],
-                "ask for what the job needs: experience:3",
-            ),
-            other => too_large(whole, &other.to_string()),
+            IllegalQuery::Condition => {
+                error(whole, Mistake::NegatedCondition, &[], "ask for what the job needs: experience:3")
+            }
+            other => too_large(whole, Mistake::Illegal(other)),
         })?;
         Ok(Parsed { query, reading: tree.map(&|(_, read)| read.clone()), cut: parser.cut })
     }
@@ -313,10 +307,8 @@ impl<'a> Parser<'a> {
     }
 
     fn canonical_term(&mut self, value: &str, span: Span) -> Result<Expr, QueryError> {
-        let term = StrictTerm::read(value, self.levels()?).ok_or_else(|| QueryError {
-            kind: QueryErrorKind::Value,
-            ..error(span, "this is no term as --explain writes one", &[], "words in quotation marks")
-        })?;
+        let term = StrictTerm::read(value, self.levels()?)
+            .ok_or_else(|| error(span, Mistake::WrongTerm, &[], "words in quotation marks"))?;
         let kind = if term.named().is_empty() { TermKind::Words } else { TermKind::Skill };
         self.read.take_for(kind, term.named().to_vec(), self.vocabulary);
         let words = term.words().first().map(|words| format!("\"{words}\" among their own words"));
@@ -348,19 +340,14 @@ impl<'a> Parser<'a> {
             Some((TokenKind::Phrase(name), span)) => (name.to_owned(), self.one_skill(name, span)?),
             Some((TokenKind::Uri(list), span)) => match read_uris(list, span)?.as_slice() {
                 [id] => (list.to_owned(), id.clone()),
-                _ => return Err(error(span, "several skills after ~", &["one skill"], "(~rust OR ~go)")),
+                _ => return Err(error(span, Mistake::TildeOfSeveral, &["one skill"], "(~rust OR ~go)")),
             },
             Some((TokenKind::Filter { key: job_term::KEY, value, value_span }, span)) => {
                 let job = JobTerm::from(read_job(value, value_span)?).job().clone();
                 return self.job(job, "", span);
             }
             _ => {
-                return Err(error(
-                    tilde,
-                    "~ without a skill right after it",
-                    &[],
-                    "~\"computer programming\"",
-                ));
+                return Err(error(tilde, Mistake::TildeAlone, &[], "~\"computer programming\""));
             }
         };
         let (any_of, cut) = self.vocabulary.narrower(&id, QUERY_EXPANSION_MAX);
@@ -415,7 +402,7 @@ impl<'a> Parser<'a> {
         self.next += 1;
         let Some(Token { kind: TokenKind::Word(text), span: level_span }) = self.peek() else {
             let at = self.peek().map_or(span, |token| token.span);
-            return Err(no_level(at, "a comparison without a level"));
+            return Err(no_level(at, Mistake::MissingLevel));
         };
         let range = match (comparison, text.split_once("..")) {
             (Comparison::Equal, Some((min, max))) => read_digit(min).zip(read_digit(max)),
@@ -434,48 +421,32 @@ impl<'a> Parser<'a> {
                 self.next += 1;
                 Ok(levels)
             }
-            None => Err(no_level(level_span, &format!("`{}` leaves no level", shown(text)))),
+            None => Err(no_level(level_span, Mistake::NoLevel(shown(text)))),
         }
     }
 
     fn ambiguous(&self, name: &str, span: Span, ids: &[SkillId]) -> QueryError {
         let choices = ids.iter().take(Vocabulary::NEAREST_MAX);
         QueryError {
-            kind: QueryErrorKind::AmbiguousSkill,
             expected: choices.map(|id| format!("<{id}> ({})", self.vocabulary.label(id))).collect(),
-            ..error(
-                span,
-                &format!("`{}` is the name of {} skills", shown(name), ids.len()),
-                &[],
-                "one of these",
-            )
+            ..error(span, Mistake::AmbiguousSkill(shown(name), ids.len()), &[], "one of these")
         }
     }
 }
 
 fn read_uris(list: &str, span: Span) -> Result<Vec<SkillId>, QueryError> {
     if list.split('|').count() > QUERY_EXPANSION_MAX {
-        return Err(too_large(span, &format!("more than {QUERY_EXPANSION_MAX} skills in one term")));
+        return Err(too_large(span, Mistake::ManySkills));
     }
     list.split('|').map(str::parse).collect::<Result<_, _>>().map_err(|e| {
         let expected = ["the URI of a skill"];
-        QueryError {
-            kind: QueryErrorKind::Value,
-            ..error(span, &format!("{e}"), &expected, "<urn:example:skill>")
-        }
+        error(span, Mistake::WrongAddress(format!("{e}")), &expected, "<urn:example:skill>")
     })
 }
 
 fn read_job(value: &str, span: Span) -> Result<JobFields, QueryError> {
-    JobFields::read(value).ok_or_else(|| QueryError {
-        kind: QueryErrorKind::Value,
-        ..error(
-            span,
-            "this is no job as --explain writes one",
-            &[],
-            "a job title, as in title:\"head baker\"",
-        )
-    })
+    JobFields::read(value)
+        .ok_or_else(|| error(span, Mistake::WrongJob, &[], "a job title, as in title:\"head baker\""))
 }
 
 /// One decimal digit.
@@ -486,9 +457,9 @@ fn read_digit(text: &str) -> Option<u8> {
     }
 }
 
-fn no_level(span: Span, found: &str) -> QueryError {
+fn no_level(span: Span, found: Mistake) -> QueryError {
     let expected = ["a level from 1 (novice) to 5 (expert)"];
-    QueryError { kind: QueryErrorKind::Value, ..error(span, found, &expected, "rust>=3, or rust=2..4") }
+    error(span, found, &expected, "rust>=3, or rust=2..4")
 }
 
 fn unknown(name: &str, span: Span, nearest: Vec<String>) -> QueryError {
@@ -502,6 +473,5 @@ fn unknown(name: &str, span: Span, nearest: Vec<String>) -> QueryError {
     } else {
         "a known skill's name, or its URI in angle brackets".into()
     };
-    let found = format!("`{}` is no known skill", shown(name));
-    QueryError { kind: QueryErrorKind::UnknownSkill, expected: nearest, ..error(span, &found, &[], &hint) }
+    QueryError { expected: nearest, ..error(span, Mistake::UnknownSkill(shown(name)), &[], &hint) }
 }

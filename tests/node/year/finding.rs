@@ -281,7 +281,10 @@ fn the_reading_and_the_rows(desk: &mut Browser, people: &People) {
         search(desk, LEEDS, &typed).sees("Candidate numbers cannot be searched");
     }
     desk.go(&format!("{WORK}/find")).fill(FIELD, "java AND (spring").fill("#town", LEEDS).expect_refusal();
-    desk.press("Search").sees("This search has a mistake at character 10.").sees("Nothing was searched.");
+    desk.press("Search")
+        .sees("This search has a mistake at character 10.")
+        .sees("This bracket is never closed.")
+        .sees("Nothing was searched.");
 
     desk.fill(FIELD, "-java").expect_refusal().press("Search").sees("This search only excludes people.");
 

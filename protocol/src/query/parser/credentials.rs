@@ -3,7 +3,7 @@
 use super::{Parser, error, filter::shown, lexer::Span};
 use crate::{
     extraction::certificates::{self, Sign},
-    query::{Expr, QueryError, QueryErrorKind, SkillTerm, TermKind},
+    query::{Expr, Mistake, QueryError, SkillTerm, TermKind},
     skill::{Level, SkillId},
     vocabulary::{Vocabulary, licence},
 };
@@ -11,9 +11,8 @@ use crate::{
 impl Parser<'_> {
     /// `credential:"NAME"`.
     pub(super) fn credential(&mut self, name: &str, span: Span) -> Result<Expr, QueryError> {
-        let id = licence::credential_id(name).ok_or_else(|| QueryError {
-            kind: QueryErrorKind::Value,
-            ..error(span, "a credential without a name", &[], "credential:\"Senior Project Lead\"")
+        let id = licence::credential_id(name).ok_or_else(|| {
+            error(span, Mistake::NamelessCredential, &[], "credential:\"Senior Project Lead\"")
         })?;
         self.holders(name, &id)
     }

@@ -6,7 +6,7 @@ use crate::{
     keywords::lexicon,
     limits::{QUERY_NODES_MAX, TITLE_BYTES_MAX},
     query::{
-        Expr, Job, JobWords, QueryError, QueryErrorKind, SkillTerm, TermKind, Words,
+        Expr, Job, JobWords, Mistake, QueryError, SkillTerm, TermKind, Words,
         job::NAMESAKE_SHARE,
         lexer::{self, Span, Token, TokenKind},
     },
@@ -300,9 +300,8 @@ impl Parser<'_> {
     pub(super) fn title(&mut self, title: &str, span: Span) -> Result<Expr, QueryError> {
         let job = self.settings.reads_jobs.then(|| job_of(title, self.vocabulary)).flatten();
         let Some(job) = job else {
-            let found = format!("`{}` is like no known job title", shown(title));
             let hint = "a more common title, or the skills that the job needs";
-            return Err(QueryError { kind: QueryErrorKind::UnknownSkill, ..error(span, &found, &[], hint) });
+            return Err(error(span, Mistake::UnknownTitle(shown(title)), &[], hint));
         };
         let has_levels = self.has_levels();
         let is_unrecognised = job.occupations.is_empty();
@@ -361,9 +360,8 @@ impl Parser<'_> {
             used.extend(struck.iter().filter(|(name, _)| means(name)).map(|(_, span)| *span));
             used.len() > before
         };
-        let mut job = job
-            .without(is_struck)
-            .ok_or_else(|| error(span, "all of this job is struck out", &[], "strike out less"))?;
+        let mut job =
+            job.without(is_struck).ok_or_else(|| error(span, Mistake::AllStruck, &[], "strike out less"))?;
         for (name, span) in struck {
             if job.words.remove(name) {
                 self.used_strikes.push(*span);

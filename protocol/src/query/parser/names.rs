@@ -5,7 +5,9 @@ use crate::{
     extraction::phrased,
     limits::QUERY_EXPANSION_MAX,
     linking::occupation_number,
-    query::{Expr, Job, JobWords, QueryError, ROLE, TOPIC, TermKind, grammar::TERMS, lexer::TokenKind},
+    query::{
+        Expr, Job, JobWords, Mistake, QueryError, ROLE, TOPIC, TermKind, grammar::TERMS, lexer::TokenKind,
+    },
     skill::SkillId,
     titles,
     vocabulary::{Meaning, Occupation, Skill, Vocabulary},
@@ -141,7 +143,7 @@ impl<'a> Parser<'a> {
         }
         let words = name
             .parse()
-            .map_err(|e| error(span, &format!("{e}"), &TERMS, "AND, OR and NOT are the operators"))?;
+            .map_err(|e| error(span, Mistake::NoWords(e), &TERMS, "AND, OR and NOT are the operators"))?;
         let similar =
             if nearest.is_empty() { String::new() } else { format!("; similar: {}", nearest.join(", ")) };
         self.read.kind = TermKind::Words;

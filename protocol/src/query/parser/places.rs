@@ -5,7 +5,7 @@ use crate::{
     limits::QUERY_NODES_MAX,
     place::{self, Distance, Lookup, Radius, Town, Within},
     query::{
-        Expr, QueryError, QueryErrorKind,
+        Expr, Mistake, QueryError,
         lexer::{self, Span, Token, TokenKind},
     },
     titles,
@@ -173,10 +173,9 @@ fn by_id(name: &str) -> Option<Town> {
 impl Parser<'_> {
     /// People whose area is near a town.
     pub(super) fn within(&mut self, value: &str, span: Span) -> Result<Expr, QueryError> {
-        let refuse = |found: String, towns: &[Town], hint: &str| QueryError {
-            kind: QueryErrorKind::Value,
+        let refuse = |found: Mistake, towns: &[Town], hint: &str| QueryError {
             expected: towns.iter().take(CHOICES).map(|town| format!("within:\"{town}\"")).collect(),
-            ..error(span, &found, &[], hint)
+            ..error(span, found, &[], hint)
         };
         let (name, distance) = match Radius::in_text(value) {
             Some(
@@ -186,21 +185,20 @@ impl Parser<'_> {
             _ => (value, Distance::of_km(Within::KM_DEFAULT)),
         };
         if distance.km > Within::KM_MAX {
-            let found = format!("a distance of more than {} km", Within::KM_MAX);
-            return Err(refuse(found, &[], "a smaller distance, or a country such as region:DE"));
+            return Err(refuse(Mistake::TooFar, &[], "a smaller distance, or a country such as region:DE"));
         }
         let town = match by_id(name).map_or_else(|| place::find(name), Lookup::Found) {
             Lookup::Found(town) => town,
             Lookup::Ambiguous(towns) => {
-                let found = format!("`{}` is the name of {} towns", shown(name), towns.len());
+                let found = Mistake::AmbiguousTown(shown(name), towns.len());
                 return Err(refuse(found, &towns, "one of these, or add the state or country"));
             }
             Lookup::Unknown(_) if place::is_postcode(name) => {
-                let found = format!("`{}` looks like a postcode, and postcodes are not known", shown(name));
+                let found = Mistake::Postcode(shown(name));
                 return Err(refuse(found, &[], "the name of the town, as in within:\"Bremen + 30 km\""));
             }
             Lookup::Unknown(similar) => {
-                let found = format!("`{}` is no known town", shown(name));
+                let found = Mistake::UnknownTown(shown(name));
                 return Err(refuse(
                     found,
                     &similar,

@@ -3,7 +3,7 @@
 use super::error;
 use crate::{
     query::{
-        QueryError,
+        Mistake, QueryError,
         lexer::{Span, Token, TokenKind},
     },
     vocabulary::Vocabulary,
@@ -36,7 +36,7 @@ impl<'a> Settings<'a> {
                     if !is_claims && !value.eq_ignore_ascii_case("exact") {
                         return Err(error(
                             value_span,
-                            "an unknown way to match",
+                            Mistake::UnknownMatch,
                             &["exact", "claims"],
                             "match:exact",
                         ));
@@ -53,12 +53,7 @@ impl<'a> Settings<'a> {
                 }
             }
             if tokens.last().is_some_and(|before| matches!(before.kind, TokenKind::Not | TokenKind::Tilde)) {
-                return Err(error(
-                    token.span,
-                    "this cannot be negated or expanded",
-                    &[],
-                    "write it on its own",
-                ));
+                return Err(error(token.span, Mistake::NegatedSetting, &[], "write it on its own"));
             }
             tokens.pop_if(|before| before.kind == TokenKind::And);
         }

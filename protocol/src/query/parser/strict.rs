@@ -8,7 +8,7 @@ use super::{Parser, error, filter::shown, jobs, lexer::Span, names, unknown};
 use crate::{
     extraction::{is_stray_acronym, namesakes, phrased},
     limits::{QUERY_EXPANSION_MAX, QUERY_NAMES_MAX},
-    query::{Expr, NotWords, QueryError, SkillTerm, StrictTerm, TermKind, Words, lexer::TokenKind},
+    query::{Expr, Mistake, NotWords, QueryError, SkillTerm, StrictTerm, TermKind, Words, lexer::TokenKind},
     skill::SkillId,
     titles,
     vocabulary::{Meaning, Skill, licence},
@@ -282,5 +282,5 @@ impl Parser<'_> {
 }
 
 fn no_words(span: Span, why: NotWords) -> QueryError {
-    error(span, &why.to_string(), &[], "recruit*, *buchhalt*, or words in quotation marks")
+    error(span, Mistake::NoWords(why), &[], "recruit*, *buchhalt*, or words in quotation marks")
 }

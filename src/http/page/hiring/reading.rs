@@ -6,13 +6,13 @@ use maud::{Markup, html};
 use super::{
     card::Backing,
     finding::Search,
-    frame::sentence,
     labels::Labels,
     words::{Language, Translate},
 };
 use crate::{
     api::search::reading::{Demand, demands, retyped, wording},
     client::hiring::{CandidateProfile, finding::Unreadable},
+    job_reading,
 };
 
 /// Occupations or skills that are named below a term.
@@ -97,15 +97,15 @@ pub(super) fn mistake(language: Language, Unreadable { text, error }: &Unreadabl
     let end = error.at.saturating_add(error.length);
     let [before, marked, after] =
         [text.get(..error.at), text.get(error.at..end), text.get(end..)].map(Option::unwrap_or_default);
-    let values = [("kind", error.kind.code().into()), ("at", (before.chars().count() + 1).into())];
+
     let shown = html! {
         div.note.bad #mistake {
             p.raw { (before) mark { @if marked.is_empty() { "…" } @else { (marked) } } (after) }
-            p lang="en" { (sentence(&error.found.replace('`', "\""))) "." }
+            (job_reading::found(language, error))
             p.soft { (language.say("find-mistake-nothing")) }
         }
     };
-    (language.with("find-mistake", values), shown)
+    (job_reading::fault(language, text, error), shown)
 }
 
 /// What somebody has for a term: her claim with what backs it, or her own words.

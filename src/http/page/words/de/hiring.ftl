@@ -314,6 +314,45 @@ find-mistake = { $kind ->
     [too_large] Diese Suche ist zu lang. Teilen Sie sie auf.
    *[other] Diese Suche hat bei Zeichen { $at } einen Fehler.
 }
+find-mistake-found = { $found ->
+    [empty] Die Suche ist leer.
+    [ends_early] Am Ende fehlt ein Begriff.
+    [operator_first] Vor diesem Operator fehlt ein Begriff.
+    [dash_alone] Ein Strich steht allein. Um ein Wort auszuschließen, setzen Sie ihn direkt davor.
+    [unclosed_parenthesis] Diese Klammer wird nicht geschlossen.
+    [unopened_parenthesis] Diese Klammer wurde nicht geöffnet.
+    [early_parenthesis] Vor dieser Klammer fehlt ein Begriff.
+    [unclosed_quotation] Dieses Anführungszeichen wird nicht geschlossen.
+    [unclosed_address] Diese spitze Klammer wird nicht geschlossen.
+    [comparison_first] Vor diesem Vergleich fehlt eine Kenntnis.
+    [stray_comparison] Ein Niveau kann nur hinter einer einzelnen Kenntnis stehen.
+    [tilde_alone] Auf ~ muss direkt eine Kenntnis folgen.
+    [tilde_of_several] Auf ~ kann nur eine Kenntnis folgen.
+    [no_words] Ein Begriff braucht einen Buchstaben oder eine Ziffer und muss kurz sein. Ein Stern folgt auf mindestens drei Buchstaben, etwa buchhalt*.
+    [unknown_match] Schreiben Sie match:exact oder match:claims.
+    [negated_setting] Das kann nicht hinter NOT oder ~ stehen.
+    [nothing_struck] Das gehört nicht zur Berufsbezeichnung oder Anzeige.
+    [all_struck] Von dieser Stelle ist alles gestrichen.
+    [binds_nothing] Das gilt für die Kenntnisse in derselben Klammer, und dort steht keine.
+    [negated_condition] Sie können niemanden nach Erfahrung, Abschluss, Vertrag, Arbeitserlaubnis oder Gehalt ausschließen.
+    [missing_level] Es fehlt ein Niveau von 1 bis 5.
+    [no_level] Die Niveaus reichen von 1 bis 5.
+    [missing_value] Dieser Filter hat keinen Wert.
+    [wrong_value] Der Filter kennt diesen Wert nicht.
+    [wrong_address] Das ist nicht die Adresse einer Kenntnis.
+    [wrong_term] Dieser Begriff ist nicht lesbar. Setzen Sie Wörter in Anführungszeichen.
+    [wrong_job] Diese Stelle ist nicht lesbar. Geben Sie eine Berufsbezeichnung ein.
+    [nameless_credential] Es fehlt der Name des Zertifikats.
+    [too_far] Dieser Umkreis ist zu groß.
+    [ambiguous_town] Mehrere Orte heißen so. Ergänzen Sie die Region oder das Land.
+    [postcode] Postleitzahlen sind nicht bekannt. Geben Sie den Namen des Ortes ein.
+    [unknown_town] Dieser Ort ist nicht bekannt. Versuchen Sie den nächsten größeren.
+    [unknown_skill] Diese Kenntnis ist nicht bekannt.
+    [unknown_title] Das ähnelt keiner bekannten Berufsbezeichnung.
+    [ambiguous_skill] Mehrere Kenntnisse heißen so.
+    [unknown_filter] Kein Filter heißt so. Wörter mit Doppelpunkt suchen Sie in Anführungszeichen.
+   *[other] Das ist nicht lesbar.
+}
 find-mistake-nothing = Es wurde nicht gesucht.
 find-terms-met = Ihre Begriffe: { $met } von { $all }
 find-own-words = „{ $words }“ in eigenen Worten

@@ -15,7 +15,6 @@ jobs-none-filtered = Versuchen Sie ein anderes Wort, oder lassen Sie das Land le
 seek-words = Wörter der Anzeige
 seek-work = Diese Wörter oder dieser Beruf
 seek-near = Bis { $km } km um { $town }
-seek-syntax = Schließen Sie alle Klammern und Anführungszeichen, und setzen Sie vor und hinter AND und OR ein Wort.
 seek-no-texts = Durchsucht wurden Titel, Arbeitgeber, Orte und verlangte Kenntnisse, aber nicht der Text der Anzeigen.
 jobs-no-skills = Tragen Sie Ihre Kenntnisse ein, um passende Stellen zu sehen.
 jobs-no-town = Tragen Sie Ihren Wohnort ein, um Stellen in der Nähe zuerst zu sehen.

@@ -314,6 +314,45 @@ find-mistake = { $kind ->
     [too_large] This search is too long. Split it into several.
    *[other] This search has a mistake at character { $at }.
 }
+find-mistake-found = { $found ->
+    [empty] The search is empty.
+    [ends_early] A term is missing at the end.
+    [operator_first] A term is missing before this operator.
+    [dash_alone] A dash stands alone. To exclude a word, put the dash right before it.
+    [unclosed_parenthesis] This bracket is never closed.
+    [unopened_parenthesis] This bracket was never opened.
+    [early_parenthesis] A term is missing before this bracket.
+    [unclosed_quotation] This quotation mark is never closed.
+    [unclosed_address] This angle bracket is never closed.
+    [comparison_first] A skill is missing before this comparison.
+    [stray_comparison] A level can only follow a single skill.
+    [tilde_alone] A skill must follow ~ directly.
+    [tilde_of_several] Only one skill can follow ~.
+    [no_words] A term needs a letter or digit, and must be short. A star follows three or more letters, as in recruit*.
+    [unknown_match] Write match:exact or match:claims.
+    [negated_setting] This cannot follow NOT or ~.
+    [nothing_struck] This is not part of the job title or advert.
+    [all_struck] All of this job is struck out.
+    [binds_nothing] This applies to the skills in its own brackets, and there are none.
+    [negated_condition] You cannot exclude people by experience, education, contract, work permit or pay.
+    [missing_level] A level from 1 to 5 is missing.
+    [no_level] Levels go from 1 to 5.
+    [missing_value] This filter has no value.
+    [wrong_value] The filter does not know this value.
+    [wrong_address] This is not the address of a skill.
+    [wrong_term] This term cannot be read. Put words in quotation marks.
+    [wrong_job] This job cannot be read. Type a job title.
+    [nameless_credential] The name of the certificate is missing.
+    [too_far] This distance is too great.
+    [ambiguous_town] Several towns have this name. Add the state or country.
+    [postcode] Postcodes are not known. Type the name of the town.
+    [unknown_town] This town is not known. Try the nearest larger one.
+    [unknown_skill] This is no known skill.
+    [unknown_title] This is like no known job title.
+    [ambiguous_skill] Several skills have this name.
+    [unknown_filter] No filter has this name. To search for words with a colon, put them in quotation marks.
+   *[other] This cannot be read.
+}
 find-mistake-nothing = Nothing was searched.
 find-terms-met = Your terms: { $met } of { $all }
 find-own-words = “{ $words }” in their own words

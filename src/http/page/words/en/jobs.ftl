@@ -15,7 +15,6 @@ jobs-none-filtered = Try another word, or leave the country empty.
 seek-words = Words of the advert
 seek-work = These words, or that occupation
 seek-near = Within { $km } km of { $town }
-seek-syntax = Close each bracket and quotation mark, and put a word on both sides of AND and OR.
 seek-no-texts = Titles, employers, towns and required skills were searched, but not the text of the adverts.
 jobs-no-skills = Add your skills to see which jobs fit you.
 jobs-no-town = Add your town to see nearby jobs first.
