@@ -28,7 +28,10 @@ use crate::{
     api::{
         Error,
         carried::Cbor,
-        hub::{FollowProfiles, ForgetUnreadable, GetReadable, ListHeldProfiles, search::Held},
+        hub::{
+            FollowProfiles, ForgetUnreadable, GetReadable, ListHeldProfiles,
+            search::{Held, HubOutcome},
+        },
     },
     duties::Pass,
 };
@@ -42,6 +45,14 @@ pub(crate) struct Checked {
     pub gone: Vec<PublicKey>,
     /// Their hubs did not say.
     pub unchecked: Vec<PublicKey>,
+}
+
+/// What one hub has of some views.
+struct LookedUp {
+    profiles: Vec<Signed<Summary>>,
+    /// It has said nothing certain about these.
+    unchecked: Vec<PublicKey>,
+    is_refused: bool,
 }
 
 #[knackmesh_macros::boxed]
@@ -103,15 +114,21 @@ impl Hubs<'_> {
         }
         if !missing.is_empty() {
             // A move must not cost the recruiter her notes.
-            let moved = timeout(LOOK_UP_WAIT * 2, self.look_elsewhere(reader, &missing)).await;
-            for profile in moved.unwrap_or_default() {
+            let (moved, mut unsure) = self.look_elsewhere(reader, &missing).await;
+            for profile in moved {
                 missing.remove(&profile.body().view());
                 profiles.push(profile);
             }
             checked.gone.extend(missing.into_iter().filter_map(|(view, one)| one.hub.map(|_| view)));
-        }
-        if !checked.gone.is_empty() {
-            self.client.call(ForgetUnreadable(checked.gone.clone())).await?;
+            if reader.omits_silent {
+                unsure.extend(checked.gone.iter().copied());
+            }
+            if !checked.gone.is_empty() {
+                let (doubtful, gone) = checked.gone.iter().copied().partition(|view| unsure.contains(view));
+                let kept = self.client.call(ForgetUnreadable { gone, doubtful }).await?;
+                checked.gone.retain(|view| !kept.contains(view));
+                checked.unchecked.extend(kept);
+            }
         }
         if !profiles.is_empty()
             && let Err(error) = self.follow_profiles(profiles).await
@@ -151,7 +168,8 @@ impl Hubs<'_> {
                 held.remove(view);
             }
         }
-        let (profiles, mut unchecked) = self.look_up_at(reader, source, held.keys().copied().collect()).await;
+        let LookedUp { profiles, mut unchecked, .. } =
+            self.look_up_at(reader, source, held.keys().copied().collect()).await;
         for profile in &profiles {
             held.remove(&profile.body().view());
         }
@@ -159,17 +177,11 @@ impl Hubs<'_> {
         (profiles, held, unchecked)
     }
 
-    /// What one hub has of some views, and those of them that it has said nothing certain about.
-    async fn look_up_at(
-        &self,
-        reader: &Reader,
-        source: &Source,
-        views: Vec<PublicKey>,
-    ) -> (Vec<Signed<Summary>>, Vec<PublicKey>) {
-        let (mut profiles, mut unchecked, mut has_failed) = (Vec::new(), Vec::new(), false);
+    async fn look_up_at(&self, reader: &Reader, source: &Source, views: Vec<PublicKey>) -> LookedUp {
+        let (mut profiles, mut unchecked, mut failure) = (Vec::new(), Vec::new(), None);
         for some in views.chunks(HUB_SUMMARIES_MAX) {
             let mut is_certain = false;
-            if !has_failed {
+            if failure.is_none() {
                 let action = Action::Summaries(some.to_vec());
                 match self.ask_source(reader, source, action, source.patience(LOOK_UP_WAIT)).await {
                     Ok(Response::Found(found)) => {
@@ -178,21 +190,40 @@ impl Hubs<'_> {
                         profiles
                             .extend(delivered.into_iter().filter(|one| some.contains(&one.body().view())));
                     }
-                    _ => has_failed = true,
+                    Ok(_) => failure = Some(HubOutcome::Unreachable),
+                    Err(outcome) => failure = Some(outcome),
                 }
             }
             unchecked.extend(some.iter().copied().filter(|_| !is_certain));
         }
-        (profiles, unchecked)
+        LookedUp { profiles, unchecked, is_refused: failure == Some(HubOutcome::Refused) }
     }
 
-    /// Asks all hubs but their own for people who may have moved.
-    pub(super) async fn look_elsewhere(&self, reader: &Reader, held: &Held) -> Vec<Signed<Summary>> {
+    /// Asks all hubs but their own for people who may have moved. Returns their profiles, and those of whom a hub has not said.
+    pub(super) async fn look_elsewhere(
+        &self,
+        reader: &Reader,
+        held: &Held,
+    ) -> (Vec<Signed<Summary>>, BTreeSet<PublicKey>) {
         let mut asked = Vec::new();
         for source in &reader.sources {
             let others = held.iter().filter(|(_, one)| one.hub.as_ref() != Some(&source.hub.node));
-            asked.push(self.look_up_at(reader, source, others.map(|(view, _)| *view).collect()));
+            asked.push(timeout(
+                LOOK_UP_WAIT * 2,
+                self.look_up_at(reader, source, others.map(|(view, _)| *view).collect()),
+            ));
         }
-        join_all(asked).await.into_iter().flat_map(|(profiles, _)| profiles).collect()
+        let (mut profiles, mut unsure) = (Vec::new(), BTreeSet::new());
+        for answer in join_all(asked).await {
+            match answer {
+                // Whoever is at a hub that refuses this employer is out of its reach.
+                Ok(one) => {
+                    profiles.extend(one.profiles);
+                    unsure.extend(one.unchecked.into_iter().filter(|_| !one.is_refused));
+                }
+                Err(_) => unsure.extend(held.keys().copied()),
+            }
+        }
+        (profiles, unsure)
     }
 }

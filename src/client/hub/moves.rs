@@ -70,7 +70,7 @@ impl Hubs<'_> {
         if let Some(reader) = self.as_reader().await? {
             let held =
                 views.iter().map(|view| (*view, Holding { hub: Some(silent.clone()), tag: None })).collect();
-            let moved = self.look_elsewhere(&reader, &held).await;
+            let (moved, _) = self.look_elsewhere(&reader, &held).await;
             for some in moved.chunks(HUB_SUMMARIES_MAX) {
                 let summaries = some.iter().map(|one| Envelope(one.encode())).collect();
                 self.client

@@ -49,6 +49,8 @@ pub(super) struct Source {
 /// An employer, and the hubs that it asks.
 pub(super) struct Reader {
     pub sources: Vec<Source>,
+    /// Whether a hub that did not answer was taken out of them.
+    pub omits_silent: bool,
     root: SecretKey,
     connected: Vec<String>,
     turns: Semaphore,
@@ -95,6 +97,7 @@ impl Hubs<'_> {
         let (root, turns) = (self.client.home()?.keys()?.root, Semaphore::new(HUBS_ASKED_AT_ONCE));
         Ok(Reader {
             sources,
+            omits_silent: false,
             root,
             connected,
             turns,

@@ -79,6 +79,8 @@ impl Hubs<'_> {
             held.retain(|view, _| !delivered.contains(view));
             let mut readers =
                 Vec::from_iter(read.hubs.iter().map(|hub| hub.outcome.is_of_reader())).into_iter();
+            reader.omits_silent =
+                read.hubs.iter().any(|hub| !hub.outcome.is_of_reader() && hub.outcome != HubOutcome::Refused);
             add_reading(&mut answers, &reader, read);
             answers.skipped = skipped;
             // A saved job's matches that are not among the best this time may be gone, or only overtaken.

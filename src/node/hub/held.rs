@@ -85,10 +85,32 @@ impl OpenHome {
     }
 
     /// Takes people whom no hub delivers any more out of all lists. Whether they withdrew or hide, nobody here can tell.
-    #[operation(tuple, Computer, role = Recruiter)]
-    pub(crate) fn forget_unreadable(&mut self, views: &[PublicKey]) -> Result<(), Error> {
-        let gone = BTreeSet::from_iter(views.iter().copied());
-        for (_, listed) in self.store.shortlist.all(now())? {
+    ///
+    /// The `doubtful` may have moved to a hub that has not answered. A later search would find them again, but not what the
+    /// recruiter has recorded about them, so those with such a record stay. They are returned.
+    #[operation(Computer, role = Recruiter)]
+    pub(crate) fn forget_unreadable(
+        &mut self,
+        gone: Vec<PublicKey>,
+        doubtful: Vec<PublicKey>,
+    ) -> Result<Vec<PublicKey>, Error> {
+        let (mut gone, mut kept) = (BTreeSet::from_iter(gone), Vec::new());
+        let shortlist = self.store.shortlist.all(now())?;
+        for view in doubtful {
+            // A conversation keeps its notes in any case.
+            let is_marked = self
+                .store
+                .saved_jobs()
+                .applications_of(&view.to_string())?
+                .iter()
+                .any(|(_, one)| !one.is_asked);
+            if is_marked || shortlist.iter().any(|(_, listed)| listed.view == view) {
+                kept.push(view);
+            } else {
+                gone.insert(view);
+            }
+        }
+        for (_, listed) in shortlist {
             if listed.hub.is_some() && listed.published_until > now() && gone.contains(&listed.view) {
                 self.store.shortlist.put(&Listed { published_until: now(), ..listed })?;
             }
@@ -98,6 +120,7 @@ impl OpenHome {
                 self.store.inquiries.record(number, |journal| journal.is_unpublished = true)?;
             }
         }
-        Ok(self.forget_withdrawn(&Vec::from_iter(views.iter().map(|view| (*view, ANY_SEQUENCE))))?)
+        self.forget_withdrawn(&Vec::from_iter(gone.iter().map(|view| (*view, ANY_SEQUENCE))))?;
+        Ok(kept)
     }
 }

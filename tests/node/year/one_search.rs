@@ -314,7 +314,7 @@ fn a_workspace_reads_at_a_partner_and_a_joined_hub_and_keeps_a_silent_hubs_match
     let (mut union, chamber) = (hubs::plain(1, "Sample Union"), hubs::plain(2, "Sample Chamber"));
     become_partners((&guild.hub, 0), (&union, 1));
     let profile = [&LEEDS[..], &SENIOR].concat();
-    let [at_home, at_partner, _at_chamber] = [&guild.hub, &union, &chamber].map(|hub| member(hub, &profile));
+    let [at_home, at_partner, moving] = [&guild.hub, &union, &chamber].map(|hub| member(hub, &profile));
     let mut desk = guild.open_workspace(&mut console, "Sample Works", RECRUITER, false);
     settle();
     desk.go(&guild.work("/employer-hubs")).sees("Searches also ask their partners: Sample Union.");
@@ -325,15 +325,36 @@ fn a_workspace_reads_at_a_partner_and_a_joined_hub_and_keeps_a_silent_hubs_match
     desk.go(&guild.work("/hire/new")).fill("Job advert", ADVERT).press("Read the advert");
     desk.press("Save and find matches");
     desk.go(&job).sees("Matches 3");
+    at_partner.json(&["profile", "--word", "zorvex portal"]);
+    at_partner.json(&["publish"]);
+    let by_words =
+        |query: &str| column(&guild.run_at("Sample Works", &["query", query]).ok().json()["results"], "view");
+    assert_eq!(by_words("\"zorvex portal\""), [json!(at_partner.view())]);
+    assert_eq!(by_words("developer NOT zorvex").len(), 2);
 
     at_home.json(&["publish", "--hide-from", "Sample Works"]);
     settle();
     // She goes without a search.
     desk.go(&job).sees("Matches 2");
 
+    // Her old hub says that she is gone, and her new one is silent.
+    guild.run_at("Sample Works", &["job", "rate", "1", &moving.view(), "--note", "Call in March"]).ok();
+    let has_note = || {
+        guild
+            .run_at("Sample Works", &["job", "candidates", "1"])
+            .ok()
+            .json()
+            .to_string()
+            .contains("Call in March")
+    };
+    moving.json(&["hub", "use", &link(&union, &[])]);
+    moving.json(&["hub", "leave", &hubs::domain(2)]);
+    moving.json(&["publish"]);
     union.stop();
     desk.press("Search now").sees("Searched 2 of 3 hubs. Sample Union did not answer.");
-    desk.sees("Matches 2");
+    world::sleep(Duration::from_secs(300));
+    desk.go(&job).sees("Matches 2");
+    assert!(has_note());
 
     union.up_with(&[]);
     at_partner.json(&["withdraw", "--yes"]);
@@ -342,6 +363,7 @@ fn a_workspace_reads_at_a_partner_and_a_joined_hub_and_keeps_a_silent_hubs_match
     world::sleep(Duration::from_secs(2 * 3600));
     // Partners are searched hourly.
     assert!(!desk.go(&job).text().contains("did not answer"));
+    assert!(has_note());
 }
 
 #[test]
