@@ -111,7 +111,7 @@ impl Action {
                     screen,
                 );
                 screen.say(&format!(
-                    "{} stays hidden and keeps its conversations; whoever compares claims can still recognise you",
+                    "{} stays hidden, and keeps its conversations and the words of your CV, which would link the two; whoever compares claims can still recognise you",
                     home.profile_file().name
                 ));
             }

@@ -101,7 +101,8 @@ impl Profiles<'_> {
 
     /// Replaces this profile by one with the same claims and a fresh pseudonym. This one is hidden, and keeps its conversations.
     ///
-    /// No shortlist has the new pseudonym, but whoever compares claims recognises it. Single-use copies are not taken over.
+    /// No shortlist has the new pseudonym, but whoever compares claims recognises it. Single-use copies and the words of
+    /// the CV are not taken over.
     ///
     /// # Errors
     /// As [`Profiles::create`], or [`Code::PROFILE_REPLACED`].

@@ -22,12 +22,12 @@ const RULES: [&str; 7] = [
     records::WITNESS_POLICY.name(),
     records::DISCREET.name(),
 ];
-/// Those that a fresh pseudonym takes over too.
-const CLAIMS: [&str; 10] = [
+/// Those that a fresh pseudonym takes over too. The words of her CV are not among them: no two people have the same, so one
+/// search would lead from the old profile to the new.
+const CLAIMS: [&str; 9] = [
     records::PROFILE.name(),
     records::PLACE.name(),
     records::OWN_WORDS.name(),
-    records::WORD_LIST.name(),
     records::PROFILE_DECLINED.name(),
     records::INTRODUCTION.name(),
     records::OWN_LEVELS.name(),
@@ -46,9 +46,7 @@ impl OpenHome {
         for setting in RULES.iter().chain(CLAIMS.iter().filter(|_| with_claims)) {
             self.store.copy_setting(setting, &new)?;
         }
-        if !with_claims {
-            OpenHome::untick_words_in(&new)?;
-        }
+        OpenHome::untick_words_in(&new)?;
         // Neither home counts as unused from now on, so no restore replaces it.
         [&self.store, &new].iter().try_for_each(|store| store.put(records::HAS_PROFILES, &true))?;
         Ok(new.flush()?)

@@ -63,8 +63,18 @@ fn words_are_published_by_her_press_for_employers_and_by_her_tick_for_everybody(
         Client::open(ada.home()).and_then(|client| client.profiles().open("second")).expect("a profile");
     assert!(world::block_on(second.publication().visibility()).expect("a choice").public_fields.is_empty());
 
+    drop(second);
+
     ada.json(&["profile", "--discreet", "yes"]);
     assert_eq!(lacking(&ada.json(&["preview"])["content"]), WORDS);
+
+    // They would link a new candidate number to the old.
+    ada.json(&["profile", "renew", "third", "--discreet", "no"]);
+    let preview = ada.json(&["--profile", "third", "preview", "--audience", "employers"]);
+    assert_eq!(lacking(&preview["content"]), WORDS);
+    let third =
+        Client::open(ada.home()).and_then(|client| client.profiles().open("third")).expect("a profile");
+    assert!(world::block_on(third.publication().visibility()).expect("a choice").public_fields.is_empty());
 }
 
 #[test]
