@@ -2,14 +2,14 @@
 
 use knackmesh_node::{names, publication::words};
 use knackmesh_protocol::{
-    extraction::Merged,
+    extraction::{Merged, is_stray_acronym},
     keywords::{OwnWords, is_same},
     skill::{Level, Rating, SkillId},
     summary::{CareerStage, Introduction, Terms},
     terms::{Language, Region, WorkMode},
     time::Day,
     titles,
-    vocabulary::{Vocabulary, licence},
+    vocabulary::{Meaning, Vocabulary, licence},
 };
 
 use super::{Wallet, particulars::ParticularsEdit, word_list::ListEdit};
@@ -215,7 +215,9 @@ pub fn claim_without_level(name: &str) -> Option<(knackmesh_protocol::skill::Ski
 pub fn is_keyword(name: &str, vocabulary: &Vocabulary) -> bool {
     let is_code = name.split(' ').any(|word| !word.contains(char::is_lowercase));
     name.contains(char::is_uppercase)
-        && vocabulary.meaning(name).is_none()
+        && vocabulary.meaning(name).is_none_or(
+            |meant| matches!(meant, Meaning::Skill(skill) if is_stray_acronym(name, skill, vocabulary)),
+        )
         && names::everyday(name, vocabulary).is_none()
         && !licence::is_credential_name(name)
         && OwnWords::new(&[], &[name.to_owned()]).is_ok()
