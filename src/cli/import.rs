@@ -59,7 +59,7 @@ pub struct Args {
     #[arg(long)]
     claim_all: bool,
 
-    /// Also keep the words of the CV, by which confirmed employers can find you; names and personal details are left out
+    /// Also keep the CV's job title, keywords and words, as the web UI does; licences are left for you to claim
     #[arg(long, requires = "claim_all")]
     words: bool,
 

@@ -51,7 +51,7 @@ pub(super) fn print(claims: &Claims, Detail { all, has_words }: Detail, screen: 
         );
         drafted.into_iter().for_each(print_command);
     }
-    print_offers(&claims.offers, all, screen);
+    print_offers(&claims.offers, has_words, all, screen);
     print_words(&claims.offers, has_words, all);
     claims.notes.iter().chain(&claims.model_notes).for_each(|note| data!("  {WEAK}{note}{WEAK:#}"));
     print_circumstances(claims);
@@ -125,7 +125,7 @@ fn print_certificate(claims: &Claims, certificate: &PaperCertificate, skills: &[
 }
 
 /// The command that confirms the proposed words, and the further ones.
-fn print_offers(offers: &Offers, all: bool, screen: &Screen) {
+fn print_offers(offers: &Offers, is_kept: bool, all: bool, screen: &Screen) {
     let proposed = offers.proposed(1);
     if offers.is_empty() {
         return;
@@ -134,7 +134,11 @@ fn print_offers(offers: &Offers, all: bool, screen: &Screen) {
     let title = proposed.titles().iter().map(|title| format!(" --title \"{title}\"")).collect::<String>();
     let keywords = Some(proposed.keywords().join(",")).filter(|list| !list.is_empty());
     let keywords = keywords.map(|list| format!(" --keyword \"{list}\"")).unwrap_or_default();
-    if !proposed.is_empty() {
+    if !proposed.is_empty() && is_kept {
+        data!(
+            "  your profile has your job title and keywords. Its readers see them: `knack profile` lists them, and its --drop removes one"
+        );
+    } else if !proposed.is_empty() {
         data!(
             "  your own words help recruiters to find you. Your profile's readers see them, so remove what would identify you, and run:"
         );
@@ -212,6 +216,8 @@ fn print_circumstances(claims: &Claims) {
 }
 
 fn print_claimed(claims: &Claims, known: &[&Claim]) {
+    let (licences, known): (Vec<&Claim>, Vec<&Claim>) =
+        known.iter().partition(|claim| claim.outcome.is_none() && is_licence(claim));
     let (left, taken): (Vec<&Claim>, Vec<&Claim>) =
         known.iter().partition(|claim| claim.outcome == Some(ClaimOutcome::NoRoom));
     data!(
@@ -242,6 +248,10 @@ fn print_claimed(claims: &Claims, known: &[&Claim]) {
             names.join("; ")
         );
         data!("  {WEAK}`knack profile --drop NAME` makes room{WEAK:#}");
+    }
+    if !licences.is_empty() {
+        data!("  a licence decides whom employers list, so only you add one. Claim those that you hold:");
+        licences.into_iter().for_each(print_command);
     }
 }
 

@@ -25,7 +25,7 @@ use super::{
     title::{self, Filing},
     word_list::ListEdit,
 };
-use crate::api::{Code, Error, Exit, ProfileOrder, place::Place};
+use crate::api::{Code, Error, Exit, ProfileOrder, place::Place, wallet::words::Declined};
 
 /// Licences of an occupation that are offered.
 const LICENCES_OFFERED: usize = 4;
@@ -220,6 +220,26 @@ impl ProfileDraft {
         };
         offers.keywords.retain(|keyword| !is_left_out(keyword));
         offers.proposed(1)
+    }
+
+    /// Her own words with the proposed ones that fit beside them. A title of hers stays the only one.
+    pub(super) fn words_beside(
+        &self,
+        held: &OwnWords,
+        declined: &Declined,
+        vocabulary: &Vocabulary,
+    ) -> OwnWords {
+        let proposed = self.words(vocabulary);
+        let titles = if held.titles().is_empty() { proposed.titles() } else { held.titles() };
+        let mut words = OwnWords::new(titles, held.keywords()).unwrap_or_else(|_| held.clone());
+        for keyword in proposed.keywords().iter().filter(|keyword| !declined.has(keyword)) {
+            if let Ok(more) =
+                OwnWords::new(words.titles(), &[words.keywords(), std::slice::from_ref(keyword)].concat())
+            {
+                words = more;
+            }
+        }
+        words
     }
 
     /// The licences of the main occupation in the owner's country, those that the law requires first.

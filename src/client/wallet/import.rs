@@ -15,8 +15,9 @@ use knackmesh_protocol::{
     extraction::Merged,
     limits::STATUS_AGE_DEFAULT_MS,
     pickup::has_code,
+    skill::SkillId,
     titles,
-    vocabulary::Vocabulary,
+    vocabulary::{Vocabulary, licence},
 };
 
 use super::{
@@ -31,7 +32,7 @@ use crate::{
     api::{
         Code, Error, Exit, ImportOrder, ImportedRow, ProfileOrder,
         method::Call,
-        publication::GetDeclined,
+        publication::{GetDeclined, GetOwnWords},
         tlog::{KeepLogProof, NoteCheckpoint},
         wallet::{DeclarePapers, ImportCredential, words::ReviewCv},
     },
@@ -57,7 +58,8 @@ pub struct Import {
     pub email: Option<String>,
     /// Take the skills that a CV claims into the profile.
     pub claim_all: bool,
-    /// With `claim_all`, also keep the CV's words, by which confirmed employers can find the holder.
+    /// With `claim_all`, also keep the CV's job title, keywords and words, by which confirmed employers can find the holder.
+    /// Licences are then left for the holder to claim, as in the web UI.
     pub words: bool,
 }
 
@@ -247,20 +249,36 @@ impl<'a> Importer<'a> {
                 .map_err(|error| Error { message: format!("{}: {}", claims.file, error.message), ..error })?;
         }
         let profile = self.wallet.profile(ProfileOrder::default()).await?;
-        let draft = ProfileDraft::unfiled(claims);
+        // With words it does what the main button of the web UI does, which leaves each licence to her.
+        let has_words = self.options.words && claims.certificate.is_none();
+        let draft = if has_words {
+            ProfileDraft::of_cv(claims, self.reader.vocabulary())
+        } else {
+            ProfileDraft::unfiled(claims)
+        };
         let stated = draft.statements();
-        let (order, outcomes) = profile.import(&stated);
+        let (mut order, outcomes) = profile.import(&stated);
+        let is_left = |id: &SkillId| {
+            has_words && licence::is_exact(id) && profile.claims.iter().all(|row| row.skill != *id)
+        };
+        order.claim.retain(|(id, _)| !id.parse::<SkillId>().is_ok_and(|id| is_left(&id)));
         self.wallet.profile(order).await?;
         for claim in &mut claims.skills {
-            let at = stated.iter().position(|(id, _)| claim.skill.as_ref() == Some(id));
+            let at = stated.iter().position(|(id, _)| claim.skill.as_ref() == Some(id) && !is_left(id));
             claim.outcome = at.map(|at| match outcomes[at] {
                 Merged::Claimed(rating) => ClaimOutcome::Claimed(rating.level()),
                 Merged::Kept(rating) => ClaimOutcome::Kept(rating.level()),
                 _ => ClaimOutcome::NoRoom,
             });
         }
-        if self.options.words {
-            let proposed = draft.word_list_without(&self.wallet.client.call(GetDeclined {}).await?);
+        if has_words {
+            let (held, declined) = (
+                self.wallet.client.call(GetOwnWords {}).await?,
+                self.wallet.client.call(GetDeclined {}).await?,
+            );
+            let words = draft.words_beside(&held, &declined, self.reader.vocabulary());
+            self.wallet.store_words((words != held).then_some(words)).await?;
+            let proposed = draft.word_list_without(&declined);
             claims.offers.words.clone_from(&proposed);
             self.wallet.edit_word_list(&ListEdit { proposed, ..ListEdit::default() }).await?;
         }

@@ -81,6 +81,7 @@ fn the_web_ui_the_command_line_and_the_draft_make_one_profile() {
     for cv in [
         TWO_JOBS,
         "Experience\nApprentice Plumber, 2024 - present\nSkills\nExcel, Geberit\nLanguages\nPolish (fluent)\n",
+        "Experience\nAccountant, 2018 - present\n\nCertifications\nCertified Public Accountant (CPA)\n",
         "Experiencia profesional\nPanadera, 2017 - actualidad\n\nCompetencias\nmasa madre, hojaldre, horno de leña\n",
     ] {
         let draft = ProfileDraft::of_cv(
@@ -98,6 +99,7 @@ fn the_web_ui_the_command_line_and_the_draft_make_one_profile() {
         assert_eq!(levels(&person.home), drafted.collect(), "{cv}");
         assert_eq!(levels(&person.home), levels(&other), "{cv}");
         assert_eq!(person.words(), json!(draft.words(&vocabulary)), "{cv}");
+        assert_eq!(person.words(), other.json(&["profile"])["own_words"], "{cv}");
         person.go("/profile").press("Save changes");
         assert_eq!(levels(&person.home), levels(&other), "{cv}");
         assert_eq!(person.word_list(), Vec::from_iter(draft.word_list().terms()), "{cv}");

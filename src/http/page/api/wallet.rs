@@ -42,7 +42,7 @@ pub(super) struct ImportFiles {
     /// Add the skills found in a CV to the profile. Otherwise confirm some of them with `POST /profile`.
     #[serde(default)]
     claim_all: bool,
-    /// With `claim_all`, also keep the CV's words, by which confirmed employers can find the holder.
+    /// With `claim_all`, also keep the CV's job title, keywords and words, and leave its licences for the holder to claim.
     #[serde(default)]
     words: bool,
 }

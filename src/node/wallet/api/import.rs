@@ -110,7 +110,7 @@ pub struct Claims {
     pub claimed: bool,
     /// Lines of its skills section in which nothing was recognised.
     pub unread: Vec<String>,
-    /// Job titles and keywords that its owner may confirm. No import stores them, not even with `claim_all`.
+    /// Job titles and keywords that its owner may confirm. An import stores them only with `words`.
     #[serde(skip_serializing_if = "Offers::is_empty")]
     #[schemars(with = "schemas::Offers", default)]
     pub offers: Offers,
