@@ -81,6 +81,7 @@ const SEARCHES: &[(&str, &[&str], &str)] = &[
     (LONDON, &["Qt", "CI/CD", "Node.js", "C++"], "firmware"),
     (LONDON, &["triage", "A&E", "Wundversorgung"], "staff"),
     (LONDON, &["PRINCE2", "ISO 9001"], "manager"),
+    (LONDON, &["Kafka."], "kafka"),
     (LONDON, &["FP&A", "Sage 50", "month-end close", "Excel"], "accountant"),
     (LONDON, &["developer NOT java"], "django net firmware"),
     (
@@ -160,6 +161,24 @@ impl People {
     }
 }
 
+impl Association {
+    /// A member who has published this among the words of her CV, and nowhere else.
+    pub(super) fn with_word(&self, word: &str) -> Knack {
+        let home = self.computer(word, &[]);
+        home.json(&["profile", "--claim", "midwife", "--word", word]);
+        home.json(&["publish"]);
+        settle();
+        home
+    }
+
+    pub(super) fn found_by_word(&self, workspace: &str, word: &str) -> Vec<String> {
+        list_of(&self.run_at(workspace, &["query", word]).ok().json())
+            .into_iter()
+            .map(|(view, _)| view)
+            .collect()
+    }
+}
+
 fn list_of(report: &Value) -> List {
     let rows = report["results"].as_array().unwrap_or_else(|| panic!("no results: {report}"));
     rows.iter().map(|row| (text(&row["view"]), row["is_further"] == true)).collect()
@@ -206,6 +225,7 @@ fn a_search_finds_the_same_people_everywhere_and_says_how_it_was_read() {
     the_order_and_the_further_people(&mut desk, &people);
     the_reading_and_the_rows(&mut desk, &people);
     a_saved_search_keeps_its_matches(&mut desk);
+    her_tick_publishes_a_name_that_waited(&mut desk, &guild);
 
     let explained = office.json(&["query", "developer -java", "--near", LEEDS, "--explain"]);
     let report = office.json(&["query", "developer -java", "--near", LEEDS]);
@@ -274,6 +294,15 @@ fn the_reading_and_the_rows(desk: &mut Browser, people: &People) {
         desk.text()
     );
 
+    let address = Vocabulary::standard()
+        .skills()
+        .iter()
+        .find(|one| one.label == "machine learning")
+        .expect("a skill")
+        .id
+        .to_string();
+    assert_eq!(people.named(&search(desk, LONDON, &address).results())[0], BTreeSet::from(["django"]));
+
     search(desk, LEEDS, "Postgersql").sees("0 people").press("Did you mean PostgreSQL?").sees("1 person");
     search(desk, LEEDS, "qzxwvk").sees("no matching profile mentions it: qzxwvk");
     let number = knackmesh_node::api::search::number::person(&people.views[0]);
@@ -290,6 +319,20 @@ fn the_reading_and_the_rows(desk: &mut Browser, people: &People) {
 
     // A level is asked of claims, so a keyword does not meet it.
     search(desk, "", "Excel").sees("3 people").fill("#level", "advanced").press("Search").sees("1 person");
+}
+
+/// `Zellis` stands in a sentence with a capital, and is on no list.
+fn her_tick_publishes_a_name_that_waited(desk: &mut Browser, guild: &Association) {
+    let home = guild.computer("ticking", &[]);
+    let rows = home.json(&["import", &sample("finding/payroll.txt"), "--claim-all", "--words"]);
+    let mut waiting = rows[0]["claims"]["offers"]["waiting"].as_array().expect("names").iter().map(text);
+    let name = waiting.find(|name| name.contains("Zellis")).expect("it is offered");
+    home.json(&["profile", "--town", LEEDS, "--word", &name]);
+    home.json(&["publish"]);
+    settle();
+    assert_eq!(search(desk, LEEDS, "Zellis").results(), [(home.view(), false)]);
+    home.json(&["withdraw", "--yes"]);
+    settle();
 }
 
 fn a_saved_search_keeps_its_matches(desk: &mut Browser) {

@@ -91,6 +91,7 @@ fn a_job_a_portfolio_and_an_employers_address_are_renewed_for_400_days() {
     employer.json(&["hub", "join", &invitation, "--mail", TEACHER]);
     employer.json(&["hub", "confirm", guild.mail.read(TEACHER, "code").code()]);
     guest.json(&["join", HUB]);
+    let midwife = guild.with_word("zorvex");
 
     for day in 1..=400 {
         wait_for(day);
@@ -105,6 +106,10 @@ fn a_job_a_portfolio_and_an_employers_address_are_renewed_for_400_days() {
             assert!(mail.text.contains(&date(day + 6)), "{mail:?}");
             guild.sign_in(mail.link("/ending"), 3).proceed().sees(&date(day + 90));
         }
+        if day % 70 == 0 {
+            let client = knackmesh::Client::open(midwife.home()).expect("a home");
+            assert!(world::block_on(client.publication().renew()).expect("renewed"));
+        }
         if day % 100 == 0 {
             run_for(&mut employer, HOUR / 60);
         }
@@ -116,6 +121,8 @@ fn a_job_a_portfolio_and_an_employers_address_are_renewed_for_400_days() {
             Browser::open(&job).sees("use cooking techniques").sees("Confirmed by Sample Guild");
         }
     }
+
+    assert_eq!(guild.found_by_word("Sample Works", "zorvex"), [midwife.view()]);
 
     // The visits of the employer's node have kept its address.
     let advert = employer.file("advert.txt");

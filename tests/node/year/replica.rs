@@ -166,8 +166,11 @@ fn members_colleagues_jobs_and_conversations_outlive_two_restores() {
     colleague.fill("Your name", "Priya Sample").press("Continue");
     colleague.fill("Code", guild.mail.read(COLLEAGUE, "sign-in code").code()).press("Continue");
 
+    let first = guild.with_word("zorvex");
+
     let _first = restore(&mut guild);
-    assert_eq!(guild.findable(), 1);
+    assert_eq!(guild.findable(), 2);
+    assert_eq!(guild.found_by_word(HOSPITAL, "zorvex"), [first.view()]);
     Browser::open(BOARD).sees("Canteen Cook");
     assert!(guild.hub.json(&["job", "list"]).to_string().contains("Canteen Cook"));
     has_no_notice(colleague.go(&format!("{WORK}/inbox"))).follow(&name(MEMBERS)).sees("Download CV");
@@ -176,9 +179,14 @@ fn members_colleagues_jobs_and_conversations_outlive_two_restores() {
     desk.go(&format!("{WORK}/hire/1")).follow("Position filled").tick(&name(3)).proceed();
     post(&mut desk, "Night Nurse");
     drop(guild.join(4));
+    let second = guild.with_word("quenta");
 
     let _second = restore(&mut guild);
-    assert_eq!(guild.findable(), 2);
+    assert_eq!(guild.findable(), 4);
+    assert_eq!(
+        ["zorvex", "quenta"].map(|word| guild.found_by_word(HOSPITAL, word)),
+        [[first.view()], [second.view()]]
+    );
     assert!(!Browser::open(BOARD).sees("Night Nurse").text().contains("Canteen Cook"));
     has_no_notice(desk.go(&format!("{WORK}/inbox"))).follow(&name(3)).sees("Starts in March.");
     has_no_notice(phone.go(&format!("{APP}/inbox"))).follow("Canteen Cook").sees("We offer you the job.");
