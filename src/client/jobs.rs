@@ -25,7 +25,7 @@ pub use self::planning::PathRequest;
 pub use self::{
     inputs::Input,
     learning_path::{Chosen, LearningPath, OfferRow, PassedOver, PathReport, Step, Unfit},
-    matching::{Assumed, Matches},
+    matching::{Assumed, Matches, OwnTerms},
     planning::{Catalogue, Comparable},
     postings::{Application, Board, Fit, Job},
     report::{DemandReport, DemandRow, GapReport, GapRow, Voices},
@@ -203,6 +203,17 @@ impl Jobs<'_> {
     /// When the input is neither, or names no skill.
     pub fn role_in(&self, input: &Input, vocabulary: &Vocabulary) -> Result<Noted, Error> {
         job_file::role_in(input, vocabulary)
+    }
+
+    /// The same with the required lines of an advert that went into no need.
+    #[doc(hidden)]
+    pub fn role_and_rest_in(
+        &self,
+        input: &Input,
+        vocabulary: &Vocabulary,
+    ) -> Result<(Noted, Vec<String>), Error> {
+        let (noted, advert) = job_file::reviewed(input, vocabulary, &|_| Ok(()))?;
+        Ok((noted, advert.map(|advert| advert.uncompared()).unwrap_or_default()))
     }
 
     /// Drafts the usual role for a job title.

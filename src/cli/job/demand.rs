@@ -96,7 +96,13 @@ impl Args {
             let (region, assumed) = (self.region.as_ref(), self.having.assumed());
             client(home).jobs().demand(region, &assumed, &vocabulary, |note| screen.say(note)).await?
         } else {
-            DemandReport::new(&roles, &self.having.holdings(home, &vocabulary, screen).await?, &vocabulary)
+            let (asked, assumed) =
+                (Vec::from_iter(roles.iter().map(|(_, role)| role)), self.having.assumed());
+            let holdings = client(home)
+                .jobs()
+                .holdings_for(&asked, &assumed, &vocabulary, |note| screen.say(note))
+                .await?;
+            DemandReport::new(&roles, &holdings, &vocabulary)
         };
         let doors = report
             .skills

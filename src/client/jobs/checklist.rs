@@ -110,9 +110,8 @@ impl Jobs<'_> {
         if assumed.occupation.is_some() || self.client.is_home_missing() {
             return Ok(vec![Vec::new(); roles.len()]);
         }
-        let (mut holdings, answered) =
-            (self.holdings_with(assumed, vocabulary, |_| ()).await?, self.answered().await?);
-        self.add_words(&mut holdings, roles).await?;
+        let (holdings, answered) =
+            (self.holdings_for(roles, assumed, vocabulary, |_| ()).await?, self.answered().await?);
         let coverage = Coverage::new(&holdings, vocabulary);
         Ok(roles.iter().map(|role| answered.unanswered(role.must(), &coverage)).collect())
     }

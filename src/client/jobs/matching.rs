@@ -2,18 +2,20 @@
 
 use std::collections::BTreeSet;
 
+use knackmesh_node::hiring::fit::Criteria;
 use knackmesh_protocol::{
     growth::{Coverage, Holding, Need},
+    keywords::OwnWords,
     role::Role,
-    skill::{Level, Tier},
+    skill::{Level, SkillId},
     terms::Region,
     text::shown,
     vocabulary::{Vocabulary, worded},
-    wording::WordSet,
+    wording::WordList,
 };
 
 use super::{
-    Jobs,
+    Advert, Jobs,
     inputs::{holding, holdings_of},
     postings::{Application, Board, Fit, Job},
     report::{DemandReport, GapReport},
@@ -68,6 +70,27 @@ impl Matches {
     }
 }
 
+/// The holder's titles, keywords and word list.
+#[doc(hidden)]
+#[derive(Clone, Debug, Default)]
+pub struct OwnTerms(OwnWords, WordList);
+
+impl OwnTerms {
+    /// Adds the words that these jobs ask for and she has, by the rule that employers apply.
+    pub fn add_to(&self, holdings: &mut Vec<Holding>, roles: &[&Role], vocabulary: &Vocabulary) {
+        let asked = BTreeSet::from_iter(asked_words(roles).cloned());
+        let advert = Advert { required: asked.into_iter().map(Need::of).collect(), ..Advert::default() };
+        *holdings = Criteria::new(&advert, vocabulary)
+            .person(std::mem::take(holdings), &self.0, &self.1)
+            .into_holdings();
+    }
+}
+
+fn asked_words<'r>(roles: &'r [&'r Role]) -> impl Iterator<Item = &'r SkillId> {
+    let needs = roles.iter().flat_map(|role| role.must().iter().chain(role.nice()));
+    needs.flat_map(Need::any_of).filter(|id| worded::is_worded(id))
+}
+
 #[knackmesh_macros::boxed]
 impl Jobs<'_> {
     /// The holder's claims with what is assumed. `on_note` is told what was left out or guessed.
@@ -104,23 +127,35 @@ impl Jobs<'_> {
         Ok(found)
     }
 
-    /// Adds the words that these jobs ask for and the holder's titles, keywords or word list have.
+    #[doc(hidden)]
+    pub async fn own_terms(&self) -> Result<OwnTerms, Error> {
+        Ok(OwnTerms(self.client.call(GetOwnWords {}).await?, self.client.call(GetWordList {}).await?))
+    }
+
+    /// As [`OwnTerms::add_to`]. Nothing is read unless a job asks for words.
     #[doc(hidden)]
     pub async fn add_words(&self, holdings: &mut Vec<Holding>, roles: &[&Role]) -> Result<(), Error> {
-        let mut asked = BTreeSet::new();
-        for role in roles {
-            let skills = role.must().iter().chain(role.nice()).flat_map(Need::any_of);
-            asked.extend(skills.filter(|id| worded::is_worded(id)).cloned());
+        let is_asked = asked_words(roles).next().is_some();
+        if is_asked && !self.client.is_home_missing() {
+            self.own_terms().await?.add_to(holdings, roles, &taxonomies::vocabulary(self.client.home()?));
         }
-        asked.retain(|id| holdings.iter().all(|held| held.skill != *id));
-        if asked.is_empty() || self.client.is_home_missing() {
-            return Ok(());
-        }
-        let (own, list) = (self.client.call(GetOwnWords {}).await?, self.client.call(GetWordList {}).await?);
-        let hers = WordSet::from_iter(own.iter().chain(list.terms()));
-        asked.retain(|id| worded::words(id).is_some_and(|words| hers.has(&words)));
-        holdings.extend(asked.into_iter().map(|id| Holding::new(id, None, Tier::Claimed)));
         Ok(())
+    }
+
+    /// [`Jobs::holdings_with`] and [`Jobs::add_words`]. An assumed occupation stands for somebody without words.
+    #[doc(hidden)]
+    pub async fn holdings_for(
+        &self,
+        roles: &[&Role],
+        assumed: &Assumed,
+        vocabulary: &Vocabulary,
+        on_note: impl FnMut(&str),
+    ) -> Result<Vec<Holding>, Error> {
+        let mut holdings = self.holdings_with(assumed, vocabulary, on_note).await?;
+        if assumed.occupation.is_none() {
+            self.add_words(&mut holdings, roles).await?;
+        }
+        Ok(holdings)
     }
 
     /// What the holder has and lacks for a role.
@@ -134,11 +169,7 @@ impl Jobs<'_> {
         vocabulary: &Vocabulary,
         on_note: impl FnMut(&str),
     ) -> Result<GapReport, Error> {
-        let mut holdings = self.holdings_with(assumed, vocabulary, on_note).await?;
-        if assumed.occupation.is_none() {
-            self.add_words(&mut holdings, &[role]).await?;
-        }
-        Ok(GapReport::new(role, &holdings, vocabulary))
+        Ok(GapReport::new(role, &self.holdings_for(&[role], assumed, vocabulary, on_note).await?, vocabulary))
     }
 
     /// The first `most` jobs of [`Board::ranked`], without reading the others.
@@ -156,8 +187,10 @@ impl Jobs<'_> {
         let seeker = board.seeker(region, holdings, vocabulary);
         let total =
             self.select(&mut board, Selection::Readiest { seeker, least_percent: 0 }, 0, most).await?;
+        let mut holdings = holdings.to_vec();
+        self.add_words(&mut holdings, &board.roles()).await?;
         let (ranked, gap) =
-            (board.ranked(region, holdings, vocabulary), GapReport::for_holder(holdings, vocabulary));
+            (board.ranked(region, &holdings, vocabulary), GapReport::for_holder(&holdings, vocabulary));
         let compared = total.unwrap_or(ranked.len());
         let (notices, gaps) = ranked.iter().take(most).map(|job| (job.notice.clone(), gap(job.role))).unzip();
         board.notices = notices;

@@ -113,7 +113,7 @@ impl Jobs<'_> {
             }
         }
         let courses = catalogue.in_currency(currency, &mut on_note)?;
-        let holdings = self.holdings_with(&request.assumed, vocabulary, on_note).await?;
+        let holdings = self.holdings_for(&[role], &request.assumed, vocabulary, on_note).await?;
         Ok(courses.explained_path(role, &holdings, request.by, vocabulary))
     }
 }

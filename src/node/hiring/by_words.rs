@@ -40,6 +40,11 @@ struct Asked<'a> {
 }
 
 impl Person<'_> {
+    /// Her claims, then what her words meet besides.
+    pub fn into_holdings(self) -> Vec<Holding> {
+        self.holdings
+    }
+
     pub(super) fn claims(&self) -> &[Holding] {
         &self.holdings[..self.claimed]
     }

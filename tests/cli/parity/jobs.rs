@@ -93,6 +93,33 @@ fn a_path_compares_courses_in_the_same_currency() {
 }
 
 #[test]
+fn required_words_count_wherever_she_compares_herself_with_a_job() {
+    let mut ada = Knack::new("ada");
+    ada.json(&["profile", "--claim", "SQL", "--claim", "Microsoft Excel", "--word", "moorepay"]);
+    ada.up(&[]);
+    let job = r#"{"title": "Clerk", "must": [{"skill": "SQL"}, {"skill": "words:Moorepay"}, {"skill": "words:Excel"}, {"skill": "words:Zorbix"}]}"#;
+    let table = "title,gains,cost,days\nBerlin,Python,390 EUR,5\n";
+    let (role, courses) = (written(&ada, "role.json", job), written(&ada, "courses.csv", table));
+    let gap = ada.run(&["job", "gap", &role]).ok().stdout;
+    assert!(gap.contains("you meet 3 of 4"), "{gap}");
+    let path = ada.run(&["job", "path", &role, "--offers", &courses, "--json"]).json();
+    assert_eq!(path["unoffered"].as_array().map(Vec::len), Some(1), "{path}");
+    let demand = ada.json(&["job", "demand", &role]);
+    let opening = demand["skills"].as_array().expect("skills").iter().filter(|row| row["opens"] == 1);
+    assert_eq!(opening.count(), 1, "{demand}");
+
+    let browser = Visitor::of(&ada);
+    let grow = |text: &str| browser.upload("/grow", &[("text", text)], ("courses", table));
+    let page = grow(job);
+    assert!(page.contains("3 met"), "{page}");
+    let page = grow("Clerk\n\nRequirements:\n- SQL\n- Experience with Zorbix\n");
+    assert!(page.contains("<li>Experience with Zorbix</li>") && !page.contains("1 of 1"), "{page}");
+
+    let page = browser.in_german().get("/jobs?q=java+%28spring");
+    assert!(page.contains("Diese Klammer wird nicht geschlossen."), "{page}");
+}
+
+#[test]
 fn a_dash_is_standard_input_for_commands_and_a_file_name_for_the_client() {
     let mill = Knack::new("mill");
     let role = written(&mill, "role.json", ROLE);

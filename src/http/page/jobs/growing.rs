@@ -25,8 +25,8 @@ use super::{
 use crate::{
     api::{Error, jobs::ListHoldings, table::TableChoices},
     client::jobs::{
-        Catalogue, Chosen, Comparable, DemandReport, GapReport, GapRow, Input, LearningPath, Noted, Offered,
-        Unfit,
+        Catalogue, Chosen, Comparable, DemandReport, GapReport, GapRow, Input, LearningPath, Offered,
+        OwnTerms, Unfit,
         checklist::{Answered, Question},
     },
 };
@@ -42,6 +42,8 @@ pub(super) struct Requirements {
     wording: BTreeMap<Need, String>,
     unanswered: Vec<Need>,
     pub questions: Vec<Question>,
+    /// Required lines of a pasted advert that went into no need.
+    uncompared: Vec<String>,
 }
 
 impl Requirements {
@@ -58,6 +60,7 @@ impl Requirements {
             unanswered: answered.unanswered(role.must(), &coverage),
             questions: answered.questions(role.must(), &coverage, &wording),
             wording,
+            uncompared: Vec::new(),
         }
     }
 
@@ -136,13 +139,14 @@ pub(super) fn files(form: &Form, name: &str, label: &str, is_required: bool) -> 
 }
 
 pub(super) async fn find(site: &Site, language: Language, sent: Sent) -> Outcome {
-    let (holdings, _) = site.client().call(ListHoldings {}).await?;
+    let ((holdings, _), own) =
+        (site.client().call(ListHoldings {}).await?, site.client().jobs().own_terms().await?);
     let choices = site.client().table_choices(TableChoices::default()).await?;
     let (answered, can_publish) =
         (site.client().jobs().answered().await?, checklist::can_publish(site).await?);
     site.work(move |site| {
         let mut form = Form::of(language, sent);
-        let Some(found) = compute(site, &mut form, &holdings, &answered, &choices) else {
+        let Some(found) = compute(site, &mut form, (holdings, &own), &answered, &choices) else {
             return show(&form, &Markup::default());
         };
         let labels = Labels::new(site, language);
@@ -198,24 +202,33 @@ pub(super) fn checked<T>(form: &mut Form, field: &str, result: Result<T>) -> Opt
     result.inspect_err(|error| form.error(field, error)).ok()
 }
 
-/// The roles of a form, one at least, each after the name of its organisation.
-fn roles(site: &Site, form: &mut Form, notes: &mut Vec<String>) -> Option<Vec<(String, Role)>> {
+/// The roles of a form, one at least, each after the name of its organisation. `rests` gets the uncompared lines of each.
+fn roles(
+    site: &Site,
+    form: &mut Form,
+    notes: &mut Vec<String>,
+    rests: &mut Vec<Vec<String>>,
+) -> Option<Vec<(String, Role)>> {
     let (jobs, vocabulary) = (site.client().jobs(), site.vocabulary());
-    let mut read: Vec<(&str, String, Result<Noted>)> = Vec::new();
+    let mut read = Vec::new();
     if let Some(picked) = Labels::new(site, form.language).read(form, "role", Wanted::Occupation) {
-        read.push(("role", picked.label.clone(), jobs.role_for(&picked.label, vocabulary)));
+        let noted = jobs.role_for(&picked.label, vocabulary);
+        read.push(("role", picked.label.clone(), noted.map(|noted| (noted, Vec::<String>::new()))));
     }
     for (field, input) in adverts(&form.sent) {
         let input = checked(form, field, input)?;
-        read.push((field, input.name.display().to_string(), jobs.role_in(&input, vocabulary)));
+        read.push((field, input.name.display().to_string(), jobs.role_and_rest_in(&input, vocabulary)));
     }
     if read.is_empty() && !form.has_faults() {
         form.fault("role", form.language.say("grow-no-job"));
     }
     let mut roles = Vec::new();
     for (field, name, noted) in read {
-        let noted = checked(form, field, noted)?;
-        notes.extend(noted.notes);
+        let (noted, rest) = checked(form, field, noted)?;
+        notes.extend(
+            noted.notes.into_iter().filter(|note| !rest.iter().any(|line| note.ends_with(line.as_str()))),
+        );
+        rests.push(rest);
         let role = checked(form, field, noted.role.role(vocabulary))?;
         roles.push((noted.role.by.unwrap_or(name), role));
     }
@@ -226,12 +239,15 @@ fn roles(site: &Site, form: &mut Form, notes: &mut Vec<String>) -> Option<Vec<(S
 fn compute(
     site: &Site,
     form: &mut Form,
-    holdings: &[Holding],
+    (mut holdings, own): (Vec<Holding>, &OwnTerms),
     answered: &Answered,
     choices: &TableChoices,
 ) -> Option<Found> {
     let (vocabulary, mut notes) = (site.vocabulary(), Vec::new());
-    let roles = roles(site, form, &mut notes)?;
+    let mut rests = Vec::new();
+    let roles = roles(site, form, &mut notes, &mut rests)?;
+    own.add_to(&mut holdings, &Vec::from_iter(roles.iter().map(|(_, role)| role)), vocabulary);
+    let holdings = holdings.as_slice();
     let (_, first) = roles.first()?;
     let Ok(currency) = form.sent.parsed::<Currency>("currency") else {
         form.fault("currency", form.language.say("grow-currency-hint"));
@@ -255,7 +271,11 @@ fn compute(
     let demand = (roles.len() > 1).then(|| DemandReport::new(&roles, holdings, vocabulary));
     let gaps = roles
         .iter()
-        .map(|(_, role)| Requirements::new(site, role, holdings, answered, BTreeMap::new()))
+        .zip(rests)
+        .map(|((_, role), uncompared)| Requirements {
+            uncompared,
+            ..Requirements::new(site, role, holdings, answered, BTreeMap::new())
+        })
         .collect();
     Some(Found { gaps, demand, path, left_out, notes })
 }
@@ -272,7 +292,7 @@ pub(super) fn lacking(labels: Labels<'_>, heading: &str, job: &Requirements, act
     let RequirementCount { met, required: all, .. } = gap.requirements();
     html! {
         section.panel {
-            div.row-head { h2 { (heading) } @if all > 0 { (cards::requirements(language, met, all, job.unanswered.len())) } }
+            div.row-head { h2 { (heading) } @if all > 0 && (met < all || job.uncompared.is_empty()) { (cards::requirements(language, met, all, job.unanswered.len())) } }
             @for row in occupations {
                 p {
                     (language.with("grow-occupation", [("name", labels.of(&row.skill).into())])) " "
@@ -290,6 +310,11 @@ pub(super) fn lacking(labels: Labels<'_>, heading: &str, job: &Requirements, act
                     h3 { (language.say(name)) }
                     ul.ruled-list { @for row in rows { li { (need(labels, job, row, true)) } } }
                 }
+            }
+            @if !job.uncompared.is_empty() {
+                h3 { (language.say("settle-uncompared")) }
+                p.hint { (language.say("grow-uncompared")) }
+                ul.ruled-list { @for line in &job.uncompared { li { (shown(line)) } } }
             }
             (actions)
             @if !gap.nice.is_empty() {

@@ -136,6 +136,7 @@ grow-by = Kurse wählen nach
 grow-by-cost = niedrigstem Preis
 grow-by-days = kürzester Dauer
 grow-left-out = Ausgelassen
+grow-uncompared = Auch das verlangt die Anzeige. Prüfen Sie es selbst.
 grow-notes = Ausgelassen oder angenommen
 grow-licence = Zulassung oder Bescheinigung erforderlich
 grow-occupation = Beruf: { $name }

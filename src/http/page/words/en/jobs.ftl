@@ -136,6 +136,7 @@ grow-by = Choose courses by
 grow-by-cost = lowest price
 grow-by-days = shortest time
 grow-left-out = Left out
+grow-uncompared = The advert asks for this too. Check it yourself.
 grow-notes = Left out or assumed
 grow-licence = Licence or certificate required
 grow-occupation = Occupation: { $name }
