@@ -298,7 +298,9 @@ fn print_cv(row: &InquiryRow, tracking: &Tracking) {
     let Some(cv) = &tracking.details.cv else { return };
     let state = match (&cv.delivery, row.sent) {
         (Delivery::Delivered { .. }, true) => format!("save it: `knack inquiry cv {}`", row.number),
-        (Delivery::Queued | Delivery::AtHub { .. }, true) => "still arriving".to_owned(),
+        (Delivery::Queued | Delivery::AtHub { .. } | Delivery::Unconfirmed, true) => {
+            "still arriving".to_owned()
+        }
         (Delivery::Failed { reason }, _) => format!("it did not arrive: {reason}"),
         (delivery, false) => delivery.to_string(),
     };

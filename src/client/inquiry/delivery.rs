@@ -38,7 +38,9 @@ impl Inquiries<'_> {
         let dispatch = self.await_delivery(rows.iter().map(|row| row.number).collect()).await?;
         for row in rows {
             row.state = match dispatch.tracked.of(row.number).latest {
-                Some(Delivery::AtHub { .. } | Delivery::Delivered { .. }) => InquiryState::Waiting,
+                Some(Delivery::AtHub { .. } | Delivery::Delivered { .. } | Delivery::Unconfirmed) => {
+                    InquiryState::Waiting
+                }
                 Some(Delivery::Failed { .. }) => InquiryState::Undeliverable,
                 Some(Delivery::Queued) | None => row.state,
             };

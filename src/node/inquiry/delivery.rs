@@ -35,8 +35,6 @@ pub(crate) struct Outgoing {
 
 pub(crate) const TIMED_OUT: &str = "their node could not be reached in time";
 
-const EXPIRED: &str = "it expired at the hub, and nothing shows that it was fetched";
-
 /// Until when a member's hub keeps what an employer has `left` there. A request waits for as long as she can answer it.
 /// Once she has, her own copy of the conversation can outlast the employer's, so a message waits as long as a hub allows.
 pub(crate) fn waits_until(thread: &Thread, is_erased: bool, left: Timestamp) -> Timestamp {
@@ -112,7 +110,6 @@ impl OpenHome {
             };
             // A receipt expires like any message, so a member who stays away gets none.
             let lacks_receipt = journal.at_hub.get(&id).filter(|_| !thread.sent && has_timed_out);
-            let unconfirmed = || Delivery::Failed { reason: Delivery::UNCONFIRMED.to_owned() };
             match (deadlines.get(&id), journal.failed.get(&id).or(unattributed)) {
                 _ if at.is_some() || is_answered || journal.fetched.contains(&id) => {
                     Delivery::Delivered { at }
@@ -120,9 +117,8 @@ impl OpenHome {
                 _ if lacks_receipt.is_some_and(|left| has_employer_fetched(thread, id, *left)) => {
                     Delivery::Delivered { at }
                 }
-                _ if lacks_receipt.is_some() => unconfirmed(),
-                (_, None) if has_expired && id == thread.inquiry.id() => unconfirmed(),
-                (_, None) if has_expired => Delivery::Failed { reason: EXPIRED.to_owned() },
+                _ if lacks_receipt.is_some() => Delivery::Unconfirmed,
+                (_, None) if has_expired => Delivery::Unconfirmed,
                 (Some(until), _) if can_time_out && *until <= now() => {
                     Delivery::Failed { reason: TIMED_OUT.to_owned() }
                 }

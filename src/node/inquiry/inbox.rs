@@ -60,7 +60,7 @@ impl ConversationReader<'_> {
                 Delivery::Queued => DeliveryState::Queued,
                 Delivery::AtHub { .. } => DeliveryState::AtHub,
                 Delivery::Delivered { .. } => DeliveryState::Delivered,
-                _ if latest.is_unconfirmed() => DeliveryState::Unconfirmed,
+                Delivery::Unconfirmed => DeliveryState::Unconfirmed,
                 Delivery::Failed { .. } => DeliveryState::Failed,
             }),
             inquiry: home.inquiry_row(number, thread)?,

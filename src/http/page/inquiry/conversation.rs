@@ -284,12 +284,11 @@ impl Conversation<'_> {
                 (Delivery::Delivered { .. }, true) => {
                     a.button.slim href={ "/inbox/" (row.number) "/cv" } { (language.say("letter-cv-download")) }
                 }
-                (Delivery::Delivered { .. }, false) => {}
+                (Delivery::Delivered { .. }, false) | (Delivery::Unconfirmed, _) => {}
                 (Delivery::Queued | Delivery::AtHub { .. }, true) => { p.hint data-queued { (language.say("letter-cv-arriving")) } }
                 // The answer's own state is shown below it.
                 (Delivery::AtHub { .. }, false) if matches!(self.tracking.letter(0), Some(Delivery::AtHub { .. })) => {}
                 (Delivery::Queued | Delivery::AtHub { .. }, false) => { (inbox::delivery(language, Some(&cv.delivery))) }
-                (failed, _) if failed.is_unconfirmed() => {}
                 (Delivery::Failed { reason }, is_employer) => {
                     p { (tag("bad", &language.say("letter-cv-failed"))) }
                     @match (cv.delivery.is_lost(), is_employer) {

@@ -184,10 +184,7 @@ fn line(language: Language, one: &Conversation, tracking: &Tracking, names: &Nam
             p { (names::badge(language, party, &row.with)) }
         };
     }
-    let has_lost_cv = details
-        .cv
-        .as_ref()
-        .is_some_and(|cv| matches!(cv.delivery, Delivery::Failed { .. }) && !cv.delivery.is_unconfirmed());
+    let has_lost_cv = details.cv.as_ref().is_some_and(|cv| matches!(cv.delivery, Delivery::Failed { .. }));
     html! {
         div.row-head {
             h3 {
@@ -232,7 +229,7 @@ pub(crate) fn delivery(language: Language, delivery: Option<&Delivery>) -> Marku
                 p.hint { b { (language.say("delivery-at-hub")) } " " (language.say("delivery-at-hub-why")) }
             }
             Some(Delivery::Delivered { .. }) => { p.hint { (language.say("delivery-delivered")) } }
-            Some(failed) if failed.is_unconfirmed() => {
+            Some(Delivery::Unconfirmed) => {
                 p.hint { b { (language.say("delivery-unconfirmed")) } " " (language.say("delivery-unconfirmed-why")) }
             }
             Some(Delivery::Failed { reason }) => {

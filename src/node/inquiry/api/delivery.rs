@@ -32,28 +32,20 @@ pub enum Delivery {
         #[schemars(with = "Option<schemas::DateTime>")]
         at: Option<Timestamp>,
     },
+    /// A hub took it, and nothing shows what became of it. It may have arrived.
+    Unconfirmed,
     Failed {
         reason: String,
     },
 }
 
 impl Delivery {
-    /// The reason of an item that may have arrived. It is no variant, since programs match this enum exhaustively.
-    pub(crate) const UNCONFIRMED: &str =
-        "a hub took it, but no receipt came within 30 days; it may have arrived";
-
     /// The reason of a CV that had arrived.
     pub(crate) const LOST: &str = "it was lost in a fault at the employer, and no copy was found";
 
     #[doc(hidden)]
     pub fn is_lost(&self) -> bool {
         matches!(self, Delivery::Failed { reason } if reason == Delivery::LOST)
-    }
-
-    /// Whether a hub took it, and nothing shows what became of it.
-    #[doc(hidden)]
-    pub fn is_unconfirmed(&self) -> bool {
-        matches!(self, Delivery::Failed { reason } if reason == Delivery::UNCONFIRMED)
     }
 }
 
@@ -63,7 +55,7 @@ impl fmt::Display for Delivery {
             Delivery::Queued => f.write_str("queued, not delivered yet"),
             Delivery::AtHub { .. } => f.write_str("at the hub"),
             Delivery::Delivered { .. } => f.write_str("delivered"),
-            _ if self.is_unconfirmed() => f.write_str("sent, not confirmed"),
+            Delivery::Unconfirmed => f.write_str("sent, not confirmed"),
             Delivery::Failed { reason } => write!(f, "failed: {reason}"),
         }
     }

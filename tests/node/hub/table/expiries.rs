@@ -83,7 +83,15 @@ async fn expiries_arrive(column: Column) -> Result<(), Error> {
     until!("the message", has_letter(&person, received, "Tuesday?").await?.then_some(()));
     let tracking = person.call(Track(vec![received])).await?.of(received).clone();
     arrives!(story, ROWS[2], matches!(tracking.latest, Some(Delivery::Delivered { .. })));
-    arrives!(story, ROWS[3], tracking.details.cv.as_ref().is_some_and(|cv| cv.delivery.is_unconfirmed()));
+    arrives!(
+        story,
+        ROWS[3],
+        tracking
+            .details
+            .cv
+            .as_ref()
+            .is_some_and(|cv| serde_json::json!(cv.delivery)["state"] == "unconfirmed")
+    );
     story.end(PERSON, person).await;
 
     assert_eq!(story.seen, BTreeSet::from(ROWS));
