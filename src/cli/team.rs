@@ -75,6 +75,9 @@ Examples:
         /// The seat, by name or number
         #[arg(long, value_name = "NAME")]
         seat: Option<String>,
+        /// Apply although your profile is discreet and your hub hosts the sponsor
+        #[arg(long, requires = "seat")]
+        yes: bool,
     },
     /// Act as a team's delegate: store and forward its statements for offline members
     ///
@@ -206,7 +209,7 @@ impl Args {
                 );
                 return invite(&session, &report, screen).await;
             }
-            Action::Join { contract, seat } => {
+            Action::Join { contract, seat, yes } => {
                 let found = read_here(&session, &contract, screen).await?;
                 let Some(seat) = seat else {
                     let id = brief(&show(&session, found, screen).await?.report.row.id);
@@ -217,7 +220,7 @@ impl Args {
                 };
                 screen
                     .say("members, delegates and all invitees see your DID and the credentials that the seat requires");
-                team.join(&contract, &seat).await?
+                team.join_with(&contract, &seat, yes).await?
             }
             Action::Status { contract: None, .. } => return list(&session, screen).await,
             Action::Status { contract: Some(contract), fetch } => {

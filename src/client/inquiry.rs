@@ -30,7 +30,7 @@ use crate::{
         Error, InquiryReport, InquiryRow, RulesReport,
         inquiry::{
             ChangeRules, DeclineInquiry, EndInquiry, GetPresented, GetPublishedBeside, InviteToProject,
-            ListInquiries, SendReply, SendRequests, ShowInquiry, WriteMessage,
+            ListInquiries, SendReply, SendRequests, ShowInquiry, Track, WriteMessage,
         },
     },
     verify::{Asker, Question, recheck},
@@ -126,10 +126,15 @@ impl Inquiries<'_> {
     /// Accepts a received inquiry with a name and a CV. The CV follows the acceptance through the outbox.
     ///
     /// # Errors
-    /// When the inquiry is not open, a field is out of bounds, or no published credential proves the skills.
+    /// When the inquiry is not open, a field is out of bounds, or no published credential proves the skills;
+    /// [`Code::HOST_WOULD_KNOW`](crate::api::Code::HOST_WOULD_KNOW) without [`Acceptance::host_may_know`].
     pub async fn reply(&self, number: u64, reply: Acceptance) -> Result<InquiryReport, Error> {
         reply.check()?;
         self.check_default(number, reply.share.is_empty() && !reply.bare).await?;
+        if !reply.host_may_know {
+            let tracked = self.client.call(Track(vec![number])).await?;
+            self.client.privacy().require_unexposed(tracked.of(number).details.hosted_by.as_deref()).await?;
+        }
         let reply = Acceptance { text: normalised(&reply.text), ..reply };
         self.client.call(SendReply { number, reply }).await
     }
@@ -153,12 +158,10 @@ impl Inquiries<'_> {
     /// Accepts a received inquiry, and presents credentials to its sender.
     ///
     /// # Errors
-    /// When the inquiry is not open, or no published credential proves the skills.
+    /// As for [`Inquiries::reply`].
     pub async fn accept(&self, number: u64, accept: Accept) -> Result<InquiryReport, Error> {
         let Accept { share, bare, contact, text } = accept;
-        self.check_default(number, share.is_empty() && !bare).await?;
-        let reply = Acceptance { share, bare, contact, text: normalised(&text), ..Acceptance::default() };
-        self.client.call(SendReply { number, reply }).await
+        self.reply(number, Acceptance { share, bare, contact, text, ..Acceptance::default() }).await
     }
 
     /// A discreet profile, and one whose owner the sender knows from another, shows only credentials that were chosen.

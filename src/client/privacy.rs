@@ -150,6 +150,25 @@ impl Privacy<'_> {
         require_no_caution(self.caution(employer).await?)
     }
 
+    /// Whether the owner has to agree before she writes to a recipient at `host`: her profile is discreet, and that is her own hub.
+    #[doc(hidden)]
+    pub async fn is_exposed_to(&self, host: &str) -> Result<bool, Error> {
+        Ok(self.is_discreet().await? && self.client.hub().uses_domain(host).await?)
+    }
+
+    /// Refuses where she would have to agree.
+    pub(super) async fn require_unexposed(&self, host: Option<&str>) -> Result<(), Error> {
+        let Some(host) = host else { return Ok(()) };
+        if !self.is_exposed_to(host).await? {
+            return Ok(());
+        }
+        let message = format!(
+            "your profile is discreet, and your hub {host} hosts the recipient: its operators could tell who you are"
+        );
+        let hint = "nothing was sent: to send it anyway, add --yes, or `host_may_know` in a program";
+        Err(Error::new(Exit::Usage, message, hint).with_code(Code::HOST_WOULD_KNOW))
+    }
+
     /// What other profiles would lose by [`request_erasure`](super::publication::Publication::request_erasure) with this `from`.
     /// A recipient who knows the owner's DID from both deletes the conversations of both.
     ///

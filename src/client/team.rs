@@ -16,11 +16,12 @@ pub use crate::api::team::{
 };
 use crate::{
     api::{
-        Code, Error, Exit, NotAnInvitation, Position,
+        Code, Error, Exit, InquiryState, NotAnInvitation, Position,
         hub::ListBadgeIssuers,
         team::{
             AgreeToFinish, AssignSeats, FinishContract, FollowContract, ForgetContract, GetCompletion,
-            GetContract, JoinContract, ListContractCredentials, ListContracts, ProposeContract, StateResult,
+            GetContract, GetStaffing, JoinContract, ListContractCredentials, ListContracts, ProposeContract,
+            StateResult,
         },
     },
     clock::now,
@@ -145,8 +146,30 @@ impl Team<'_> {
     /// Applies for a seat, by name or number. This discloses the DID and the credentials that the seat needs to the team.
     ///
     /// # Errors
-    /// [`Code::SEAT_UNPROVEN`], or when the contract is over.
+    /// [`Code::SEAT_UNPROVEN`], [`Code::HOST_WOULD_KNOW`], or when the contract is over.
     pub async fn join(&self, contract: &str, seat: &str) -> Result<ContractReport, Error> {
+        self.join_with(contract, seat, false).await
+    }
+
+    /// The same; `host_may_know` lets a discreet profile apply although its own hub hosts the sponsor.
+    ///
+    /// # Errors
+    /// As for [`Team::join`].
+    pub async fn join_with(
+        &self,
+        contract: &str,
+        seat: &str,
+        host_may_know: bool,
+    ) -> Result<ContractReport, Error> {
+        if !host_may_know && self.client.privacy().is_discreet().await? {
+            let id = self.status(contract).await?.row.id;
+            // With a reply to the sponsor, she has agreed already.
+            if let Some((number, host)) = self.client.call(GetStaffing { contract: id }).await?.request
+                && self.client.inquiry().show(number, true).await?.row.state != InquiryState::Accepted
+            {
+                self.client.privacy().require_unexposed(host.as_deref()).await?;
+            }
+        }
         self.refresh_own().await?;
         self.client
             .call(JoinContract { contract: contract.to_owned(), seat: seat.to_owned() })

@@ -64,11 +64,15 @@ pub struct Args {
 
     #[command(flatten)]
     answers: super::screening::Answers,
+
+    /// Accept although your profile is discreet and your hub hosts the sender
+    #[arg(long)]
+    yes: bool,
 }
 
 impl Args {
     pub async fn run(self, home: &Home, screen: &Screen) -> Outcome {
-        let Args { number, share, bare, name, cv, contact, message, checked_name, answers, .. } = self;
+        let Args { number, share, bare, name, cv, contact, message, checked_name, answers, yes } = self;
         let stated = match answers.is_empty() {
             true => None,
             false => client(home)
@@ -89,6 +93,7 @@ impl Args {
             bare,
             checked_name,
             answers: answers.to(&stated.unwrap_or_default().questions)?,
+            host_may_know: yes,
         };
         let shows_name = reply.shows_checked_name(client(home).privacy().is_discreet().await?);
         let before = client(home).call(ListDisclosures { newest: RECENT }).await?;

@@ -81,7 +81,7 @@ pub struct Args {
     #[command(flatten)]
     answers: crate::inquiry::screening::Answers,
 
-    /// Send without a question, although you hide from the employer
+    /// Send although you hide from the employer, or your profile is discreet and your hub hosts it
     #[arg(long, requires = "send")]
     yes: bool,
 
@@ -198,6 +198,7 @@ impl Args {
             bare: self.bare,
             checked_name: self.checked_name,
             answers: self.answers.to(questions)?,
+            host_may_know: self.yes,
         };
         confirm_address(home, posting, !reply.contact.trim().is_empty(), screen).await?;
         let row = client(home).jobs().send_application(posting, reply, None).await?;

@@ -74,7 +74,7 @@ impl Jobs<'_> {
     /// [`Client::upkeep`](crate::Client::upkeep) fetches the answer or retries.
     ///
     /// # Errors
-    /// [`Code::ALREADY_APPLIED`], [`Code::APPLICATION_CHANGED`], and as for [`Jobs::preview_application`].
+    /// [`Code::ALREADY_APPLIED`], [`Code::APPLICATION_CHANGED`], [`Code::HOST_WOULD_KNOW`], and as for [`Jobs::preview_application`].
     /// [`Code::APPLICATION_NEEDS_ADDRESS`] only while no node of the home runs, which would fetch the answer.
     pub async fn send_application(
         &self,
@@ -83,6 +83,9 @@ impl Jobs<'_> {
         seen: Option<Id>,
     ) -> Result<ApplicationRow, Error> {
         let (vacancy, advertised) = self.vacancy(posting).await?;
+        if advertised.is_discreet && !reply.host_may_know {
+            self.client.privacy().require_unexposed(vacancy.terms.host.as_deref()).await?;
+        }
         if let Err(refusal) = require_address(&vacancy, &advertised, !reply.contact.trim().is_empty())
             && !self.fetches_answers().await?
         {

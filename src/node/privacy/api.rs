@@ -23,6 +23,8 @@ impl Code {
     pub const NOT_DISCREET: Code = Code::new("not_discreet");
     /// Credentials would identify a discreet profile or link two, so they have to be chosen, or declined.
     pub const CHOOSE_CREDENTIALS: Code = Code::new("choose_credentials");
+    /// A discreet profile's own hub hosts the recipient, and could tell whose profile it is, so its owner has to agree.
+    pub const HOST_WOULD_KNOW: Code = Code::new("host_would_know");
     /// Others depend on this home, which runs a hub or has issued credentials.
     pub const HOME_HAS_DEPENDANTS: Code = Code::new("home_has_dependants");
     /// The home holds nothing on this candidate.

@@ -66,6 +66,9 @@ pub(super) struct ContractInvitation {
 pub(super) struct SeatApplication {
     /// The seat's name or number.
     seat: String,
+    /// Send it although the profile is discreet and its hub hosts the sponsor.
+    #[serde(default)]
+    host_may_know: bool,
 }
 
 #[derive(Deserialize, JsonSchema)]
@@ -163,7 +166,7 @@ pub(super) async fn join(
     Path(at): Path<ContractId>,
     Body(application): Body<SeatApplication>,
 ) -> Result<ContractReport, Error> {
-    client.team().join(&at.id, &application.seat).await
+    client.team().join_with(&at.id, &application.seat, application.host_may_know).await
 }
 
 pub(super) async fn assign(

@@ -85,6 +85,9 @@ pub struct Yes {
     #[serde(default)]
     #[schemars(with = "Vec<crate::api::schemas::ScreeningAnswer>")]
     answers: Vec<knackmesh_protocol::screening::Answer>,
+    /// Send it although the profile is discreet and its hub hosts the employer.
+    #[serde(default)]
+    host_may_know: bool,
     #[serde(default)]
     contact: String,
     #[serde(default)]
@@ -192,8 +195,9 @@ pub(super) async fn inquire(client: Client, Body(question): Body<Question>) -> R
 }
 
 pub(super) async fn accept(client: Client, Body(yes): Body<Yes>) -> Result<Conversation, Error> {
-    let Yes { number, share, bare, contact, message, name, cv, checked_name, answers } = yes;
-    let reply = Acceptance { name, contact, text: message, cv, share, bare, checked_name, answers };
+    let Yes { number, share, bare, contact, message, name, cv, checked_name, answers, host_may_know } = yes;
+    let reply =
+        Acceptance { name, contact, text: message, cv, share, bare, checked_name, answers, host_may_know };
     answered(&client, client.inquiry().reply(number, reply).await?).await
 }
 

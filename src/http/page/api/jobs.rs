@@ -72,6 +72,9 @@ pub(super) struct NewApplication {
     #[serde(default)]
     #[schemars(with = "Vec<crate::api::schemas::ScreeningAnswer>")]
     answers: Vec<knackmesh_protocol::screening::Answer>,
+    /// Send it although the profile is discreet and its hub hosts the employer.
+    #[serde(default)]
+    host_may_know: bool,
 }
 
 #[derive(Debug, Deserialize, JsonSchema)]
@@ -149,8 +152,20 @@ pub(super) async fn applications(client: Client) -> Result<Vec<ApplicationRow>, 
 }
 
 pub(super) async fn apply(client: Client, Body(new): Body<NewApplication>) -> Result<ApplicationRow, Error> {
-    let NewApplication { posting, name, contact, message, cv, share, bare, checked_name, answers } = new;
-    let reply = Acceptance { name, contact, text: message, cv, share, bare, checked_name, answers };
+    let NewApplication {
+        posting,
+        name,
+        contact,
+        message,
+        cv,
+        share,
+        bare,
+        checked_name,
+        answers,
+        host_may_know,
+    } = new;
+    let reply =
+        Acceptance { name, contact, text: message, cv, share, bare, checked_name, answers, host_may_know };
     client.jobs().send_application(posting, reply, None).await
 }
 

@@ -161,7 +161,7 @@ async fn reply_screen(site: &Site, number: u64, form: &Form) -> Outcome {
     }
     let caution = site.client().privacy().caution(&report.row.with).await?;
     let checked = site.client().call(ListOwnNames {}).await?;
-    let hosted = reply::hosted(site, form, other, tracking.details.hosted_by.as_deref(), &caution).await?;
+    let hosted = reply::hosted(site, form, other, tracking.details.hosted_by.as_deref()).await?;
     // She was told that her own hub can read her data when she joined it.
     let is_said = match tracking.details.hosted_by.as_deref() {
         Some(host) if crate::system::is_browser() && !caution.applies() => {

@@ -174,20 +174,18 @@ pub(crate) async fn hosted(
     form: &Form,
     employer: &str,
     host: Option<&str>,
-    caution: &Caution,
 ) -> Result<Markup, Error> {
     let (language, Some(host)) = (form.language, host) else {
         return Ok(Markup::default());
     };
     let is_own = site.client().hub().uses_domain(host).await?;
+    let must_agree = site.client().privacy().is_exposed_to(host).await?;
     Ok(html! {
         p.note.care #hosted {
             (language.with("hosted-notice", [("who", employer.into()), ("host", host.into())]))
             @if is_own { " " (language.say("hosted-own-hub")) }
         }
-        @if is_own && caution.discreet {
-            input type="hidden" name="asks-hosted" value="yes";
-            (form.at("hosted"))
+        @if must_agree {
             label.pick { input type="checkbox" name="hosted" value="yes" required checked[!form.sent.get("hosted").is_empty()]; (language.say("hosted-agree")) }
         }
     })
@@ -220,10 +218,8 @@ pub(crate) async fn read(site: &Site, form: &mut Form) -> Result<Acceptance, Err
         checked_name: Some(!form.sent.get("checked-name").is_empty()),
         share,
         answers: super::screening::read(form),
+        host_may_know: !form.sent.get("hosted").is_empty(),
     };
-    if !form.sent.get("asks-hosted").is_empty() && form.sent.get("hosted").is_empty() {
-        form.fault("hosted", form.language.say("hosted-agree-needed"));
-    }
     for (field, most) in reply.faults() {
         let sentence = match field {
             "cv" => form.language.with("reply-cv-size", [("most", (ATTACHMENT_BYTES_MAX >> 20).into())]),

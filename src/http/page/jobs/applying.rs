@@ -208,7 +208,7 @@ async fn screen(site: &Site, language: Language, key: PublicKey, form: Option<Fo
     let (day, contact) = (deletion(language, &preview), shown(&preview.terms.contact));
     let name = names.stated(language, row.by.as_str(), row.organisation.as_deref());
     let checked = site.client().call(ListOwnNames {}).await?;
-    let hosted = reply::hosted(site, &form, &name, preview.terms.host.as_deref(), &caution).await?;
+    let hosted = reply::hosted(site, &form, &name, preview.terms.host.as_deref()).await?;
     let body = html! {
         (head)
         (form.summary())

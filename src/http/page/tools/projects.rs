@@ -307,7 +307,7 @@ pub(super) async fn change(site: &Site, mut form: Form) -> Outcome {
             published.map(|is_published| if is_published { here } else { "/others-see".to_owned() })
         }
         "forget" => team.forget(&contract).await.map(|_| PLACE.to_owned()),
-        "join" => team.join(&contract, seat).await.map(address),
+        "join" => team.join_with(&contract, seat, !sent.get("hosted").is_empty()).await.map(address),
         "assign" if seat.is_empty() => team.assign_with(&contract, Vec::new(), reopens).await.map(address),
         "assign" => {
             let Ok(who) = sent.get("who").parse() else { return Ok(Answer::Nothing) };

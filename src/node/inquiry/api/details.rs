@@ -186,6 +186,9 @@ pub struct Acceptance {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(with = "Vec<schemas::ScreeningAnswer>")]
     pub answers: Vec<Answer>,
+    /// Send it although the profile is discreet and its hub hosts the employer, so that the hub can tell whose it is.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub host_may_know: bool,
 }
 
 impl Acceptance {

@@ -84,9 +84,22 @@ pub(super) async fn hosted_work_arrives(column: Column) -> Result<(), Error> {
     );
     person.wallet().collect(&code).await?;
     arrives!(story, ROWS[2], person.wallet().collections().await?[0].state == CollectionState::Collected);
-    person.inquiry().reply(received, reply(b"Sample CV.")).await?;
     arrives!(story, ROWS[7], person.team().fetch(&invitation, || {}).await?.row.title == "Sample project");
+    // Her own hub hosts the workspace, so a discreet profile has to agree, once.
+    person.privacy().set_discreet(true).await?;
+    let mut answer = reply(b"Sample CV.");
+    let refusals = [
+        person.inquiry().reply(received, answer.clone()).await.err(),
+        person.team().join(&invitation, "lead").await.err(),
+    ];
+    assert!(
+        refusals.iter().all(|one| one.as_ref().is_some_and(|e| e.code == Code::HOST_WOULD_KNOW)),
+        "{refusals:?}"
+    );
+    answer.host_may_know = true;
+    person.inquiry().reply(received, answer).await?;
     person.team().join(&invitation, "lead").await?;
+    person.privacy().set_discreet(false).await?;
     story.end(PERSON, person).await;
 
     arrives!(story, ROWS[3], workspace.call(GetCv { number: sent }).await.map(|_| true)?);

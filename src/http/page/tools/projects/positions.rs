@@ -36,8 +36,7 @@ pub(super) async fn disclosure(
     let Some((number, host)) = staffing.request.as_ref().filter(|_| is_running(report.row.state)) else {
         return Ok(html! { p.soft { (language.say("project-ask-why")) } });
     };
-    let caution = site.client().privacy().caution(report.sponsor.as_str()).await?;
-    let hosted = reply::hosted(site, form, sponsor, host.as_deref(), &caution).await?;
+    let hosted = reply::hosted(site, form, sponsor, host.as_deref()).await?;
     let requests = site.client().inquiry().list(false).await?;
     let is_private = host.is_some();
     Ok(html! {

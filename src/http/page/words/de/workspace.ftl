@@ -325,7 +325,7 @@ hosted-sender = Dieser Absender
 hosted-notice = { $who } empfängt Antworten über { $host }. Die Betreiber von { $host } können lesen, was Sie senden: Name, Kontaktdaten, Lebenslauf, Zertifikate und Nachrichten.
 hosted-own-hub = Sie können dann erkennen, dass dieses Profil Ihres ist.
 hosted-agree = Mir ist klar, dass die Betreiber dieses Servers erkennen können, wer ich bin
-hosted-agree-needed = Ihr Profil ist diskret. Setzen Sie diesen Haken, um trotzdem zu senden.
+error-host-would-know = Ihr Profil ist diskret. Um trotzdem zu senden, bestätigen Sie, dass die Betreiber dieses Servers Sie erkennen können.
 hosted-processor = Betrieben bei { $host }; dort lässt sich lesen, was Sie gesendet haben.
 hosted-mail-through = Die E-Mails gehen in Ihrem Namen von { $from } hinaus.
 

@@ -325,7 +325,7 @@ hosted-sender = This sender
 hosted-notice = { $who } uses { $host } to receive replies. The people who run { $host } can read what you send: your name, contact details, CV, certificates and messages.
 hosted-own-hub = They can then tell that this profile is yours.
 hosted-agree = I understand that the people who run this host can tell who I am
-hosted-agree-needed = Your profile is discreet. Tick this to send anyway.
+error-host-would-know = Your profile is discreet. To send anyway, tick that the people who run this host can tell who you are.
 hosted-processor = Hosted by { $host }, which can read what you sent.
 hosted-mail-through = The e-mails go out in your name from { $from }.
 
