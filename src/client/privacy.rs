@@ -17,7 +17,7 @@ pub use crate::api::privacy::{
 use crate::api::{
     Code, Error, Exit,
     privacy::ListRecipients,
-    publication::{GetExposure, GetPublication, SetDiscreet},
+    publication::{GetExposure, GetPublication, ListHiddenIssuers, SetDiscreet},
 };
 
 /// From this many common claims on, two profiles are called alike if those are half of the smaller one.
@@ -92,19 +92,9 @@ impl Privacy<'_> {
         ];
         let mut facts: Vec<Fact> = present.into_iter().filter_map(|(fact, is)| is.then_some(fact)).collect();
         if !own.is_empty() {
-            let directory = self.client.inquiry().directory().await?;
-            for entry in self.client.publication().visibility().await?.hidden {
-                let is_covered = |issuer: &String| {
-                    // Any `did:web` below a domain points there, whoever controls it.
-                    let host = issuer.strip_prefix("did:web:").and_then(|rest| rest.split([':', '%']).next());
-                    let party = directory.party(issuer, None);
-                    let domains = Vec::from_iter(host.map(str::to_owned).into_iter().chain(party.domain));
-                    entry.covers(issuer.parse().ok().as_ref(), &party.name.unwrap_or_default(), &domains)
-                };
-                if own.iter().any(|(issuer, _)| is_covered(issuer)) {
-                    facts.push(Fact::HiddenIssuer { domain: entry.to_string() });
-                }
-            }
+            let issuers = content.claims().iter().filter_map(|claim| Some(claim.backing()?.issuer.clone()));
+            let entries = self.client.call(ListHiddenIssuers { issuers: issuers.collect() }).await?;
+            facts.extend(entries.into_iter().map(|domain| Fact::HiddenIssuer { domain }));
         }
         for (profile, state) in
             self.client.profiles().ask_others(async |other| other.call(GetPublication).await).await?

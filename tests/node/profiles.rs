@@ -104,6 +104,15 @@ async fn the_preview_names_an_issuer_that_she_hides_from() {
         let facts = client.privacy().exposure(Some(&content)).await.expect("read").facts;
         assert_eq!(facts.contains(&hidden), is_hidden, "{issuer}");
     }
+    // Only the credential states this name.
+    client.release().await;
+    let employer = Knack::new("employer");
+    employer.json(&["node", "config", "set", "issuer.name", "Sample Lakeside Care"]);
+    employer.award(&nurse, "wound care", 4);
+    let content = serde_json::from_value(nurse.json(&["preview"])["content"].clone()).expect("a content");
+    nurse.json(&["inquiry", "rules", "--hide-from", "Sample Lakeside Care"]);
+    let facts = client.privacy().exposure(Some(&content)).await.expect("read").facts;
+    assert!(facts.contains(&Fact::HiddenIssuer { domain: "Sample Lakeside Care".to_owned() }), "{facts:?}");
 }
 
 #[test]

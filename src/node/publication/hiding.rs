@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use knackmesh_protocol::{
     credential::Credential,
     hub::{
-        audience::{Hidden, Identity},
+        audience::{Hidden, HideList, Identity},
         directory::{Hires, Organisation},
         succession,
     },
@@ -93,6 +93,27 @@ impl OpenHome {
     fn is_named(&self, visibility: &Visibility, issuer: &Did, stated: &str) -> bool {
         !visibility.hidden.is_empty()
             && self.list_of(visibility, Timestamp::EPOCH).names(&self.identity_of(issuer, stated, Vec::new()))
+    }
+
+    /// The entries of the hide list that mean one of these issuers of the owner's credentials.
+    #[operation(name = ListHiddenIssuers)]
+    pub(crate) fn hidden_issuers(&self, issuers: Vec<Did>) -> Result<Vec<String>, Error> {
+        let list = self.list_of(&self.visibility()?, Timestamp::EPOCH);
+        if list.entries.is_empty() {
+            return Ok(Vec::new());
+        }
+        let (own, mut identities) = (self.own()?, Vec::new());
+        for issuer in BTreeSet::from_iter(issuers) {
+            let mut identity = self.identity_of(&issuer, "", Vec::new());
+            let issued = own.iter().filter(|(_, one)| one.issuer_did() == Some(&issuer));
+            identity.names.extend(issued.filter_map(|(_, one)| one.issuer_name()));
+            identities.push(identity);
+        }
+        let is_meant = |entry: &&Hidden| {
+            let alone = HideList { entries: vec![(*entry).clone()], ..list.clone() };
+            identities.iter().any(|whom| alone.names(whom))
+        };
+        Ok(list.entries.iter().filter(is_meant).map(Hidden::to_string).collect())
     }
 
     /// Whether the owner hides from an organisation, or from agencies and it is one. `website` is the one that it states.
