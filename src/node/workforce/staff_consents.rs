@@ -92,7 +92,7 @@ impl OpenHome {
             certificates: certificates.into_iter().map(|(_, certificate, _)| certificate).collect(),
             suggested: claimed
                 .into_iter()
-                .map(|(skill, rating)| Claim { skill, level: rating.counted() })
+                .map(|(skill, rating)| Claim { skill, level: rating.level().unwrap_or(Level::MIN) })
                 .collect(),
         })
     }

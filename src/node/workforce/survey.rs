@@ -9,7 +9,7 @@ use knackmesh_protocol::{
     limits::{LETTER_DELIVERY_MS, MAP_K_MAX, MAP_K_MIN, SURVEY_CLAIMS_MAX},
     request::Request as PeerRequest,
     signed::Signed,
-    skill::SkillId,
+    skill::{Level, SkillId},
     time::Timestamp,
     vocabulary::licence,
     workforce::{Claim, Map, NotAMap, Survey, pseudonym},
@@ -174,7 +174,8 @@ impl OpenHome {
         self.consent_to_survey(survey, claims, |issued| issued.plus_ms(lease_ms), dry)
     }
 
-    /// The owner's skills as a survey has them: sorted, each at its highest level.
+    /// The owner's skills as a survey has them: sorted, each at its highest stated level. Counts are of a level or above,
+    /// so one without a level is in that of the lowest alone.
     pub(super) async fn survey_claims(&mut self, leave_out: &[String]) -> Result<Vec<Claim>, Error> {
         let left_out =
             leave_out.iter().map(|name| self.skill(name)).collect::<Result<BTreeSet<SkillId>, _>>()?;
@@ -184,7 +185,10 @@ impl OpenHome {
             .filter(|holding| {
                 !left_out.contains(&holding.skill) && !licence::is_named_credential(&holding.skill)
             })
-            .map(|holding| Claim { skill: holding.skill, level: holding.level })
+            .map(|holding| Claim {
+                level: holding.stated_level().unwrap_or(Level::MIN),
+                skill: holding.skill,
+            })
             .collect();
         claims.sort_by(|a, b| (&a.skill, b.level).cmp(&(&b.skill, a.level)));
         claims.dedup_by(|later, first| later.skill == first.skill);

@@ -11,7 +11,7 @@ use crate::{
 #[test]
 fn a_script_maps_exports_runs_a_survey_and_costs_a_plan() {
     let mut hr = Knack::new("hr");
-    hr.json(&["profile", "--claim", "rust=3"]);
+    hr.json(&["profile", "--claim", "rust"]);
     hr.json(&["workforce", "survey", FIRM]);
     enrol(&hr, 0..5, &["Microsoft Excel"]);
     hr.up(&[]);
@@ -42,10 +42,8 @@ fn a_script_maps_exports_runs_a_survey_and_costs_a_plan() {
     assert_eq!(script.get("workforce/map"), signed);
     let signed = json!({"bytes": signed["bytes"]});
     assert_eq!(script.post("maps/show", json!({"file": signed})), hr.json(&["workforce", "show"]));
-    assert_eq!(
-        script.post("workforce/consent", json!({"invitation": survey["invitation"]}))["claims"][0]["label"],
-        "Rust"
-    );
+    let claim = &script.post("workforce/consent", json!({"invitation": survey["invitation"]}))["claims"][0];
+    assert_eq!((&claim["label"], &claim["level"]), (&json!("Rust"), &json!(1)), "no level is made up");
     assert_eq!(script.post("workforce/leave", json!({}))["counted"], false);
 
     let want = json!([{"name": "Excel", "people": 12}]);

@@ -143,7 +143,7 @@ fn question(language: Language, one: &Participation) -> Markup {
 /// Only in a first consent are certificates ticked that she has not been asked about.
 async fn ask(
     site: &Site,
-    mut form: Form,
+    form: Form,
     invitation: &Invitation,
     selection: &Selection,
     is_first: bool,
@@ -153,9 +153,6 @@ async fn ask(
     site.client().associations().look_up(vec![did.clone()]).await;
     let party = Names::read(site).await?.party(did.as_str(), Some(&invitation.name));
     let title = language.with("counted-ask", [("who", party.name.clone().unwrap_or_default().into())]);
-    if form.sent.get("level").is_empty() {
-        form.sent.set("level", Level::UNSTATED.get().to_string());
-    }
     let levels = (1..=5_u8).map(|number| (number.to_string(), language.say(&format!("level-{number}"))));
     let shown = shown(site, language, invitation).await?;
     let body = html! {
