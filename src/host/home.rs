@@ -95,7 +95,10 @@ pub const CVS: &str = "cvs";
 /// The file whose length counts the files that were ever in that folder.
 #[doc(hidden)]
 pub const CV_TALLY: &str = "cvs.tally";
-/// What a backup holds besides the keys, where a home has it.
+/// The folder of added taxonomies, each version in `NAME/VERSION.tsv`.
+#[doc(hidden)]
+pub const TAXONOMIES: &str = "taxonomies";
+/// What a backup holds besides the keys and the taxonomies, where a home has it.
 const OPTIONAL_FILES: [&str; 12] = [
     recovery::RECOVERY,
     STORAGE_KEY,
@@ -360,7 +363,7 @@ impl Home {
         if self.is_erased_here() { self.delete().map(drop) } else { Ok(()) }
     }
 
-    /// Keys and settings, as a backup has them: by their paths in the home.
+    /// Keys, settings and added taxonomies, as a backup has them: by their paths in the home.
     ///
     /// # Errors
     /// When a key cannot be read.
@@ -374,6 +377,16 @@ impl Home {
                 Ok(bytes) => drop(files.insert(name, bytes)),
                 Err(e) if e.kind() == io::ErrorKind::NotFound => {}
                 Err(e) => return Err(HomeError::Io(path, e)),
+            }
+        }
+        let entries = |dir: PathBuf| fs::read_dir(dir).into_iter().flatten().flatten();
+        for folder in entries(self.dir.join(TAXONOMIES)) {
+            for file in entries(folder.path()) {
+                let name =
+                    format!("{TAXONOMIES}/{}/{}", folder.file_name().display(), file.file_name().display());
+                if is_taxonomy(&name) {
+                    files.insert(name, fs::read(file.path()).map_err(|e| HomeError::Io(file.path(), e))?);
+                }
             }
         }
         Ok(files)
@@ -401,7 +414,8 @@ impl Home {
             fs::rename(&keys, &aside).map_err(|e| HomeError::Io(aside, e))?;
         }
         private_dir(&keys)?;
-        for name in names.iter().map(String::as_str).chain(OPTIONAL_FILES) {
+        let taxonomies = files.keys().filter(|name| is_taxonomy(name));
+        for name in names.iter().chain(taxonomies).map(String::as_str).chain(OPTIONAL_FILES) {
             if let Some(bytes) = files.get(name) {
                 let file = self.dir.join(name);
                 private_dir(file.parent().unwrap_or(&self.dir))?;
@@ -573,4 +587,14 @@ pub fn write_new(path: &Path, bytes: &[u8]) -> Result<(), HomeError> {
         fs::rename(&partial, path)
     };
     write().map_err(|e| HomeError::Io(path.to_owned(), e))
+}
+
+/// Whether a path in a home is that of a taxonomy's version. A backup's names must not lead out of the home.
+fn is_taxonomy(name: &str) -> bool {
+    let is_plain = |part: &str| {
+        part.starts_with(|c: char| c != '.')
+            && part.chars().all(|c| c.is_ascii_alphanumeric() || ".-".contains(c))
+    };
+    matches!(Vec::from_iter(name.split('/'))[..], [TAXONOMIES, folder, file]
+        if is_plain(folder) && is_plain(file) && Path::new(file).extension().is_some_and(|end| end == "tsv"))
 }

@@ -154,7 +154,7 @@ pub fn remove(home: &Home, name: &str) -> Result<usize, TaxonomyError> {
 }
 
 fn folder(home: &Home) -> PathBuf {
-    home.host().unwrap_or_else(|| home.main()).dir().join("taxonomies")
+    home.host().unwrap_or_else(|| home.main()).dir().join(home::TAXONOMIES)
 }
 
 /// The files of a home, the newest first, with what they hold.

@@ -33,7 +33,7 @@ pub(super) const WRITTEN: &[&str] = &[
     "network.old",
     "index",
     "cache",
-    "taxonomies",
+    super::TAXONOMIES,
     "received",
     "simulations",
     "acme",

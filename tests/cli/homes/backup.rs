@@ -39,6 +39,8 @@ fn a_backup_makes_the_same_home_on_another_computer() {
     school.award(&ada, "rust", 4);
     ada.json(&["profile", "--claim", "python=2", "--region", "DE"]);
     ada.json(&["trust", "add", &school.did(), "--name", "School"]);
+    fs::write(ada.file("plant.csv"), "skill\nCoil loading\n").expect("written");
+    ada.json(&["skill", "import", &ada.file("plant.csv"), "--release", "1.2"]);
     ada.json(&["publish"]);
     assert_eq!(ada.status()["backed_up"], Value::Null);
     let said = ada.run(&["status"]).ok().stdout;
@@ -58,6 +60,8 @@ fn a_backup_makes_the_same_home_on_another_computer() {
     ] {
         assert_eq!(new.json(command), ada.json(command), "{command:?}");
     }
+    let taxonomy = |home: &Knack| fs::read(home.home().join("taxonomies/plant/1.2.tsv")).expect("a taxonomy");
+    assert_eq!(taxonomy(&new), taxonomy(&ada));
     assert_eq!((new.did(), new.view()), (ada.did(), ada.view()));
     assert_eq!(new.status()["published_until"], Value::Null, "the old computer may have withdrawn it");
 
