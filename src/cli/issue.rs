@@ -129,7 +129,7 @@ struct One {
     #[arg(long, value_name = "ALG", default_value = "EdDSA", value_parser = algorithms())]
     alg: Algorithm,
 
-    /// Make it revocable at `issuer.status_url`; where your hub or site serves status lists, it always is
+    /// Fail unless it is revocable, and prefer `issuer.status_url` to the lists of your hub or site
     #[arg(long)]
     status: bool,
 
@@ -165,6 +165,11 @@ struct One {
 /// What an issuer has to do before others can see how a credential stands.
 pub(super) const PUBLISH: &str = "publish the status lists, or others cannot verify it: `knack issuer status-list export --out DIR` writes them for a \
      web server";
+
+/// Whether credentials name status lists that their issuer has to publish, although no status was asked for.
+pub(super) async fn publishes_lists(client: &crate::client::Client) -> Result<bool, Error> {
+    Ok(client.home()?.config()?.issuer.status_url.is_some() && client.shares().site().await?.is_none())
+}
 
 /// Says what is left to do for status lists.
 pub(super) async fn advise_publishing(client: &crate::client::Client, screen: &Screen) -> Result<(), Error> {
@@ -287,7 +292,7 @@ impl One {
         let file = self.out.as_deref().map(|path| Reserved::new(path, ROOM_BYTES)).transpose()?;
         let text = client(home).issuer().issue(badge).await?;
         let printed = printed(&text)?;
-        if self.status {
+        if self.status || publishes_lists(&client(home)).await? {
             advise_publishing(&client(home), screen).await?;
         }
         match self.out.zip(file) {

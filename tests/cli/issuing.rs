@@ -80,7 +80,7 @@ fn each_form_and_key_is_issued_and_read_back() {
     let standing = school.json(&["issuer", "list"]);
     assert_eq!(standing.as_array().map(Vec::len), Some(10));
     assert_eq!(standing[0]["standing"], "good");
-    assert_eq!(standing[9]["standing"], "no_status");
+    assert_eq!(standing[9]["standing"], "good", "it has a status although none was asked for");
 }
 
 #[test]
@@ -140,10 +140,12 @@ fn what_cannot_be_done_is_refused_with_what_to_do() {
         let json = finish(school.command(args).arg("--json")).json();
         assert!(json["error"]["hint"].is_string(), "{json:#}");
     };
+    school.json(&["node", "config", "unset", "issuer.status_url"]);
     let plain = issue(&school, "plain.json", &[]);
-    let revoked = issue(&school, "revoked.json", &["--status"]);
+    school.json(&["node", "config", "set", "issuer.status_url", URL]);
+    let revoked = issue(&school, "revoked.json", &[]);
     school.json(&["issuer", "revoke", &revoked]);
-    check(&["issuer", "revoke", &plain], 5, "--status");
+    check(&["issuer", "revoke", &plain], 5, "issuer.status_url");
     check(&["issuer", "revoke", "urn:uuid:unknown"], 1, "knack issuer list");
     check(&["issuer", "reinstate", &revoked], 5, "revocation is permanent");
     check(&["issuer", "suspend", &revoked], 5, "revocation is permanent");

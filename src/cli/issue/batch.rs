@@ -18,7 +18,7 @@ use super::{
         Outcome, Screen, client, columns,
         screen::{counted, short, table},
     },
-    Deadline, advise_publishing,
+    Deadline, advise_publishing, publishes_lists,
 };
 use crate::{
     api::{Code, Error, Exit, table::TableReading},
@@ -182,7 +182,7 @@ impl Args {
             let report = client.issuer().issue_into_folder(folder, |rows| bar.inc(rows)).await?;
             bar.finish_and_clear();
             screen.show(&report, || tell(&report, &out, screen));
-            if has_status || !report.replaced.is_empty() {
+            if has_status || !report.replaced.is_empty() || publishes_lists(&client).await? {
                 advise_publishing(&client, screen).await?;
             }
         }

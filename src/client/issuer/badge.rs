@@ -35,7 +35,7 @@ pub struct Badge {
     pub format: Format,
     /// Which of the home's keys signs. Default: Ed25519.
     pub algorithm: Algorithm,
-    /// Whether it must be revocable. It always is where the home's hub or site serves status lists.
+    /// Whether it must be revocable. It always is where the home's hub or site serves status lists, or `issuer.status_url` is set.
     pub status: bool,
     /// How long it is valid, from now. Default: without end.
     pub valid_for_ms: Option<u64>,

@@ -283,7 +283,7 @@ level = 3
 # Until when it holds: a duration (2y, 18months), a day (2030-12-31) or an instant. Without end when absent.
 # expires = "2y"
 
-# Whether it can be revoked at `status_url` under [issuer] in config.toml. At a hub, it can always be revoked.
+# Whether it must be revocable. It always is at a hub, or with `status_url` under [issuer] in config.toml.
 status = false
 
 # How it is signed: eddsa-jcs-2022, eddsa-rdfc-2022, vc-jwt or sd-jwt; with an EdDSA or ES256 key.

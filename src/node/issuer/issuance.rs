@@ -171,11 +171,11 @@ impl OpenHome {
     ) -> Result<Issued, Error> {
         let mut settings = self.home.config()?.issuer;
         let status_url = wallet.as_ref().map(|wallet| wallet.status_url.clone());
-        // Where a site serves the lists, a status costs the issuer nothing, so every credential for another gets one.
+        // A status cannot be added later, so every credential for another gets one where its lists have a place.
         let is_own = order.to == Some(self.identity.root.did());
         let served =
             if order.status || is_own { None } else { self.share_site()?.ok().map(|site| site.status_url) };
-        let has_status = order.status || served.is_some();
+        let has_status = order.status || served.is_some() || (!is_own && settings.status_url.is_some());
         settings.status_url = status_url.or(extras.status_url.clone()).or(served).or(settings.status_url);
         let algorithm = order.algorithm.unwrap_or(Algorithm::EdDsa);
         let terms = self.terms(&settings, algorithm, order.format, has_status)?;

@@ -108,7 +108,7 @@ impl OpenHome {
             return Err(Error::new(
                 Exit::Refused,
                 message,
-                "join a hub, or use --status, before you issue credentials that you may need to revoke",
+                "join a hub, or set `issuer.status_url`, before you issue credentials that you may need to revoke",
             )
             .with_code(Code::NO_STATUS));
         };

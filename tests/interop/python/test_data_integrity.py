@@ -6,7 +6,7 @@ import unittest
 import openvc_core as theirs
 from knack import NOT_VERIFIED, Home, cases, expand
 
-issuer, verifier = Home(status_url="https://issuer.example/status"), Home()
+issuer, revoker, verifier = Home(), Home(status_url="https://issuer.example/status"), Home()
 key, did = theirs.new_key("EdDSA")
 stranger, strangers_did = theirs.new_key("EdDSA")
 SUITES = [(suite,) for suite in theirs.SUITES]
@@ -120,10 +120,10 @@ class Presentations(unittest.TestCase):
 class StatusLists(unittest.TestCase):
     @cases([("good", None), ("revoked", "revoke"), ("suspended", "suspend")])
     def both_see_ours_as(self, standing, command):
-        credential = ours("eddsa-rdfc-2022", "--status")
+        credential = revoker.issue(did, "--format", "eddsa-rdfc-2022", "--skill", "rust", "--level", "3")
         if command:
-            issuer.succeed("issuer", command, issuer.file(credential))
-        lists = issuer.status_lists()
+            revoker.succeed("issuer", command, revoker.file(credential))
+        lists = revoker.status_lists()
         files = [option for text in lists.values() for option in ("--status-list", verifier.file(text))]
         status, output = verifier.verify(credential, *files)
         self.assertEqual(output["unrevoked"], "FAIL" if command else "PASS")
