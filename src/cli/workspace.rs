@@ -159,6 +159,7 @@ impl Hosted {
         let hosting = hub.hosting();
         let changed = match self.action {
             Action::New { name, owner, school, hires } => {
+                let hires = crate::hub::readers::hires_or_asked(hires, !school)?;
                 let (id, secret) = hosting
                     .create_hiring(
                         &Founding { organisation: name, owner, is_school: school, code: None },

@@ -126,10 +126,10 @@ pub const KINDS: [(&str, Kind, Hires); 4] = [
     ("hiring-school", Kind::School, Hires::Itself),
 ];
 
-/// The same with one of [`KINDS`]. With any other, an employer hires as it did.
+/// The same with one of [`KINDS`]. None is assumed: an agency that passes for an employer evades members' hide lists.
 pub fn named_as(name: &str, kind: &str) -> Result<Named, Error> {
-    let chosen = KINDS.into_iter().find(|(known, ..)| *known == kind);
-    Ok(named(name, chosen.is_some_and(|one| one.1 == Kind::School))?.hiring(chosen.map(|one| one.2)))
+    let (_, kind, hires) = KINDS.into_iter().find(|(known, ..)| *known == kind).ok_or(Objection::Illegal)?;
+    Ok(named(name, kind == Kind::School)?.hiring(Some(hires)))
 }
 
 #[knackmesh_macros::boxed]

@@ -136,9 +136,7 @@ impl Association {
         is_school: bool,
     ) -> Browser {
         console.follow("Invitations").fill("Organisation’s name", organisation);
-        if is_school {
-            console.fill("It is", "school");
-        }
+        console.fill("It is", if is_school { "school" } else { "employer" });
         let mut page = Browser::open(&console.press("Make its link").link_in("new-link"));
         page.fill("Organisation name", organisation)
             .fill("Work e-mail", owner)

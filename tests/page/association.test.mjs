@@ -141,7 +141,7 @@ after(async () => {
 
 test("the invited hospital and an impostor of the same name differ in inbox, jobs, board and command line", async () => {
   const { olga, maren } = pages;
-  await task("Invitations", () => olga.getByLabel("Organisation’s name").fill(NAME), () => press(olga, "Make its link"));
+  await task("Invitations", () => olga.getByLabel("Organisation’s name").fill(NAME), () => olga.getByLabel("It is").selectOption("employer"), () => press(olga, "Make its link"));
   await look(olga, "invitations");
   await homes.hospital.ask("join", await olga.locator("#new-link code").innerText());
   await recruit(await homes.hospital.up(), "Ward Nurse", "--board");

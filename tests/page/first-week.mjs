@@ -78,7 +78,7 @@ async function invite(organisation, name, purpose) {
   const [{ Olga }, email] = [pages, `${name.toLowerCase()}@example.org`];
   await menu(Olga, "Invitations");
   await Olga.getByLabel("Organisation’s name").fill(organisation);
-  if (purpose === "Issue certificates") await Olga.getByLabel("It is").selectOption("school");
+  await Olga.getByLabel("It is").selectOption(purpose === "Issue certificates" ? "school" : "employer");
   await press(Olga, "Make its link");
   const page = await open(name, await Olga.locator("#new-link code").innerText());
   assert.equal(await page.locator("#organisation[readonly]").inputValue(), organisation);

@@ -175,13 +175,15 @@ impl Organisation {
                 let hired =
                     known.as_ref().filter(|one| one.status == Status::Confirmed).map(|one| one.hires());
                 let was_school = known.as_ref().is_some_and(|one| word(&one.kind) == "school");
+                let is_employer = !(self.school || was_school || is_barred);
+                let hires = crate::hub::readers::hires_or_asked(self.hires.or(hired), is_employer)?;
                 Measure::Confirm(
                     did,
                     named(
                         &self.name.or(known.map(|one| one.name)).unwrap_or_default(),
                         self.school || was_school,
                     )?
-                    .hiring(self.hires.or(hired)),
+                    .hiring(hires),
                 )
             }
             (_, true, _) => Measure::Decline(did),

@@ -91,7 +91,8 @@ impl Invite {
             return list_invitations(&knack.call(GetDesk {}).await?.invitations, screen);
         }
         let named = self.name.as_ref().map(|name| named(name, self.school)).transpose()?;
-        let named = named.map(|named| named.hiring(self.hires));
+        let hires = crate::hub::readers::hires_or_asked(self.hires, named.is_some() && !self.school)?;
+        let named = named.map(|named| named.hiring(hires));
         let uses = self.uses.unwrap_or(if self.employer { 1 } else { 500 });
         let link = console.invite(uses, valid_for, self.employer, named).await?;
         screen.show(&link, || print_invitation(&link, self.qr, screen));

@@ -7,15 +7,34 @@ use knackmesh_protocol::{hub::directory::Hires, time::Timestamp};
 
 use super::moderation::BY;
 use crate::{
-    Outcome, Screen, client,
+    Outcome, Screen,
+    api::{Error, Exit},
+    client,
     client::console::readers::HubReaders,
     home::Home,
-    screen::{instant, table},
+    screen::{instant, table, typed},
 };
 
 /// The values of `--hires`.
 pub(crate) fn hires_parser() -> impl TypedValueParser<Value = Hires> {
     PossibleValuesParser::new(Hires::ALL.map(Hires::as_str)).try_map(|name| name.parse::<Hires>())
+}
+
+/// Asks a person at the terminal who has not said for whom an employer hires. A script is not asked.
+pub(crate) fn hires_or_asked(given: Option<Hires>, is_employer: bool) -> Result<Option<Hires>, Error> {
+    if given.is_some() || !is_employer {
+        return Ok(given);
+    }
+    let question = "Is it an agency, which recruits for clients? Members can hide from those. (yes or no): ";
+    match typed(question).map(|answer| answer.to_lowercase()).as_deref() {
+        None => Ok(None),
+        Some("y" | "yes") => Ok(Some(Hires::Agency)),
+        Some("n" | "no") => Ok(Some(Hires::Itself)),
+        Some(_) => {
+            let hint = "answer yes or no, or give --hires agency or --hires itself";
+            Err(Error::new(Exit::Usage, "not answered, so nothing was changed", hint))
+        }
+    }
 }
 
 /// List who reads your members' profiles, say who hires, stop a partner's employers, or raise a limit

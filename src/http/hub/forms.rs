@@ -168,7 +168,7 @@ async fn hire(
             fieldset {
                 legend { (language.say("site-hire-kind")) }
                 @for kind in ["employer", "agency", "school"] {
-                    label.option { input type="radio" name="kind" value=(kind) checked[sent.get("kind") == kind || (kind == "employer" && sent.get("kind").is_empty())]; (language.say(&format!("site-hire-{kind}"))) }
+                    label.option { input type="radio" name="kind" value=(kind) required checked[sent.get("kind") == kind]; (language.say(&format!("site-hire-{kind}"))) }
                 }
             }
             (field(language, &sent, ("website", "text"), "site-hire-site", true))

@@ -261,7 +261,7 @@ fn a_wallet_needs_the_code_as_its_pin_or_from_the_page() {
 fn granted(guild: &Association, case: &str, organisation: &str, address: &str) -> String {
     let mut form = Browser::open(&guild.url("/hire"));
     form.fill("Your organisation’s name", organisation).fill("Its website", "clinic.example");
-    form.fill("Your e-mail address", address).press("Ask to be confirmed");
+    form.tick("Hire").fill("Your e-mail address", address).press("Ask to be confirmed");
     guild.hub.json(&["hub", "organisation", case, "--confirm"]);
     guild.mail.read(address, &guild.name).link("#").to_owned()
 }

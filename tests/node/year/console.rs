@@ -92,7 +92,7 @@ fn an_approval_is_for_the_advert_that_was_read(
 }
 
 fn a_form_that_is_sent_twice_acts_once(guild: &Association, console: &mut Browser) {
-    console.follow("Invitations").fill("Organisation’s name", AGENCY);
+    console.follow("Invitations").fill("Organisation’s name", AGENCY).fill("It is", "employer");
     let links = [console.tab(), console.tab()].map(|mut tab| tab.press("Make its link").link_in("new-link"));
     assert_eq!(links[0], links[1]);
 

@@ -223,7 +223,7 @@ fn a_hub_without_mail_asks_for_her_link_before_it_creates_an_account() {
 #[virtual_time]
 fn only_a_valid_invitation_tells_its_organisations_name() {
     let (_guild, mut console) = Association::found();
-    console.follow("Invitations").fill("Organisation’s name", "Sample Works");
+    console.follow("Invitations").fill("Organisation’s name", "Sample Works").fill("It is", "employer");
     let link = console.press("Make its link").link_in("new-link");
     let told = |code: &str| {
         let form = form_urlencoded::Serializer::new(String::new()).append_pair("invitation", code).finish();

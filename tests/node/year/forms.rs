@@ -54,7 +54,7 @@ fn a_form_acts_once_and_a_refusal_keeps_its_text_and_its_file() {
     assert_eq!(codes.count(), 1);
 
     // A reload shows the same link, and later none.
-    console.follow("Invitations").fill("Organisation’s name", "Sample Works");
+    console.follow("Invitations").fill("Organisation’s name", "Sample Works").fill("It is", "employer");
     let making = console.submission("Make its link");
     let links = [(); 2].map(|()| {
         console.post(&making);

@@ -24,7 +24,9 @@ fn the_operator_is_told_of_an_employer_at_a_limit_and_raises_it() {
     let (guild, mut console) = Association::found();
     let (root, conversation) = (SecretKey::from_seed([1; 32]), SecretKey::from_seed([2; 32]));
     console.go(&guild.work(&format!("/console/organisation?did={}", root.did())));
-    console.tick("Confirm").fill("#name", AGENCY).fill("It is", "agency").press("Decide");
+    // Nobody passes for an employer because the question was overlooked.
+    console.tick("Confirm").fill("#name", AGENCY).expect_refusal().press("Decide");
+    console.fill("It is", "agency").press("Decide");
     console.sees("A recruitment agency");
 
     let client = Client::open(guild.hub.home()).expect("a home");

@@ -6,7 +6,7 @@ use super::{licensing::settle, *};
 #[virtual_time]
 fn a_school_with_an_employers_invitation_and_its_operator_are_told() {
     let (guild, mut console) = Association::found();
-    console.follow("Invitations").fill("Organisation’s name", "Sample College");
+    console.follow("Invitations").fill("Organisation’s name", "Sample College").fill("It is", "employer");
     let mut school = Browser::open(&console.press("Make its link").link_in("new-link"));
     school.fill("Organisation name", "Sample College").fill("Work e-mail", TEACHER);
     school.fill("Your name", "Sample Owner").press("Issue certificates");

@@ -202,8 +202,11 @@ fn a_new_name_of_the_hub_is_on_its_invitations_and_confirmations() {
     console.go(&format!("{WORK}/console/site")).fill_id("name", "Sample Guild").proceed();
     guild.name = "Sample Guild".to_owned();
     assert!(!overview(&mut console).sees("Sample Guild").text().contains("Draft"), "{}", console.text());
-    let link =
-        console.follow("Invitations").fill("Organisation’s name", "Sample Works").press("Make its link");
+    let link = console
+        .follow("Invitations")
+        .fill("Organisation’s name", "Sample Works")
+        .fill("It is", "employer")
+        .press("Make its link");
     assert!(
         !Browser::open(&link.link_in("new-link")).sees("Sample Guild has invited").text().contains("Draft")
     );
@@ -243,7 +246,7 @@ fn the_console_the_status_and_a_restore_count_alike_and_expired_profiles_are_not
     let (mut guild, mut console) = Association::found();
     guild.open_workspace(&mut console, "Sample College", TEACHER, true);
     // The operator has named it, so its owner does not.
-    console.follow("Invitations").fill("Organisation’s name", "Sample Hospital");
+    console.follow("Invitations").fill("Organisation’s name", "Sample Hospital").fill("It is", "employer");
     let mut desk = Browser::open(&console.press("Make its link").link_in("new-link"));
     desk.fill("Work e-mail", RECRUITER).fill("Your name", "Sample Owner").press("Hire people");
     desk.fill("Code", guild.mail.read(RECRUITER, "sign-in code").code()).press("Continue");

@@ -57,7 +57,7 @@ async fn draw(page: &Page, mut form: Form, made: Markup) -> Outcome {
                     h2 { (page.say("console-invite-organisation")) }
                     div.pad.flow {
                         (form.field("name", "console-name").hint("console-invite-organisation-hint").required())
-                        (organisations::kind_field(&form))
+                        (organisations::kind_field(&form).required())
                         button.main-action name="for" value="organisation" { (page.say("console-invite-organisation-now")) }
                     }
                 }
@@ -79,6 +79,7 @@ pub(super) async fn invite(page: Page, mut form: Form) -> Outcome {
     let made = if form.sent.get("for") == "organisation" {
         let barred = organisations::barred_namesake(&page.hub.call(GetDesk {}).await?, form.sent.get("name"));
         organisations::caution(&page, &mut form, "name", barred);
+        form.required("kind");
         if form.has_faults() {
             return list(page, form).await;
         }

@@ -20,7 +20,7 @@ use crate::{
         party::resembles,
     },
     client::console::{CaseKind, Desk, KINDS, named_as},
-    page::{dates, inquiry::names, parts},
+    page::{dates, form::Field, inquiry::names, parts},
 };
 
 pub(super) const PLACE: &str = "/console/organisations";
@@ -212,9 +212,11 @@ pub(super) async fn about(page: &Page, did: &Did, stated: Option<&str>) -> Resul
     })
 }
 
-pub(super) fn kind_field(form: &Form) -> Markup {
+pub(super) fn kind_field(form: &Form) -> Field<'_> {
+    let open =
+        form.sent.get("kind").is_empty().then(|| (String::new(), form.language.say("console-kind-choose")));
     let kinds = KINDS.map(|(kind, ..)| (kind.to_owned(), form.language.say(&format!("console-kind-{kind}"))));
-    html! { (form.field("kind", "console-kind").options(kinds)) }
+    form.field("kind", "console-kind").options(open.into_iter().chain(kinds))
 }
 
 fn name_fields(form: &Form) -> Markup {
@@ -239,13 +241,16 @@ pub(super) async fn show(page: Page, mut form: Form) -> Outcome {
     let known = page.console().organisation(did.as_str()).await?;
     let desk = page.hub.call(GetDesk {}).await?;
     // A confirmed name is given to a second party only by typing it.
-    known.iter().for_each(|one| {
+    if let Some(one) = &known {
+        // Until it is confirmed, an agency is listed as an employer.
+        let kind = choice(one.kind, one.hires());
+        let is_assumed = kind == "employer" && one.status != Status::Confirmed;
         fill(
             &mut form,
             if namesake(&desk, one).is_some() { "" } else { &one.name },
-            choice(one.kind, one.hires()),
-        )
-    });
+            if is_assumed { "" } else { kind },
+        );
+    }
     let actions: &[&str] = match known.as_ref().map(|one| (one.status, one.keys.is_empty())) {
         None => &["confirm", "bar"],
         Some((Status::Barred, _)) => &["lift"],
@@ -276,6 +281,9 @@ pub(super) async fn decide(page: Page, mut form: Form) -> Outcome {
     let known = console.organisation(did.as_str()).await?;
     let reason = reason_of_bar(&page, known.as_ref()).await?;
     form.check(&shown_organisation(&page, known.as_ref(), &reason));
+    if form.sent.get("do") == "confirm" {
+        form.required("kind");
+    }
     if form.has_faults() {
         return show(page, form).await;
     }

@@ -267,6 +267,7 @@ console-name = Name der Organisation
 console-name-hint = Mitglieder sehen diesen Namen, wie auch immer sie sich nennt.
 console-name-needed = Geben Sie einen Namen mit höchstens 200 Zeichen ein.
 console-kind = Sie ist
+console-kind-choose = Bitte wählen
 console-kind-employer = Ein Arbeitgeber
 console-kind-school = Eine Schule, deren Nachweise als bestätigt gelten
 console-kind-agency = Eine Personalvermittlung

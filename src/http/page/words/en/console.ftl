@@ -267,6 +267,7 @@ console-name = Organisation’s name
 console-name-hint = Members see this name, whatever it calls itself.
 console-name-needed = Enter a name of at most 200 characters.
 console-kind = It is
+console-kind-choose = Please choose
 console-kind-employer = An employer
 console-kind-school = A school, whose certificates count as verified
 console-kind-agency = A recruitment agency
