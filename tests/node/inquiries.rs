@@ -254,6 +254,8 @@ fn both_sides_reckon_the_same_score() {
     let own = employer.json(&["score", "verify", "1", "--out", &file]);
     let theirs = holder.json(&["score", "verify", &file]);
     assert_eq!((&own, &own["same"]), (&theirs, &json!(true)));
+    let said = holder.run(&["score", "verify", &file]).ok().stdout;
+    assert!(said.contains("Rust") && !said.contains("urn:"), "{said}");
     let row = &employer.json(&["shortlist", "add", "1"])[0];
     assert_eq!((&row["score"], &row["holder"]), (&own["points"], &json!(holder.did())), "{row:#}");
     let table = employer.file("people.csv");

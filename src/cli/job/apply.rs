@@ -10,7 +10,7 @@ use crate::{
     Outcome, Screen, announced,
     api::{
         Code, Error, Exit,
-        inquiry::details::{Acceptance, Attachment},
+        inquiry::details::{Acceptance, Attachment, JobDetails, job_of_posting},
     },
     client,
     client::jobs::ApplicationState,
@@ -178,7 +178,8 @@ impl Args {
             file: self.out.map(|out| out.display().to_string()),
         };
         let by = Names::read(&client(home)).await?.poster(job.notice, &board, screen);
-        screen.show(&report, || print(&report, &by));
+        let offered = JobDetails::from(&job_of_posting(job.role, &board.details(job.notice)));
+        screen.show(&report, || print(&report, &by, &offered));
         Ok(ExitCode::SUCCESS)
     }
 
@@ -248,8 +249,13 @@ impl Args {
     }
 }
 
-fn print(report: &Report, by: &str) {
+fn print(report: &Report, by: &str, offered: &JobDetails) {
     data!("{STRONG}{}{STRONG:#}, posted by {by}", report.title);
+    for (name, text) in [("place", &offered.place), ("hours", &offered.hours), ("pay", &offered.pay)] {
+        if !text.is_empty() {
+            data!("{name:<6} {}", shown(text));
+        }
+    }
     if report.shows.is_empty() {
         data!("an application would show your profile and no credential; nothing was sent");
         return;

@@ -2,7 +2,7 @@
 
 use std::{fs, path::PathBuf, process::ExitCode};
 
-use knackmesh_protocol::limits::SCORE_FILE_BYTES_MAX;
+use knackmesh_protocol::{limits::SCORE_FILE_BYTES_MAX, skill::SkillId, vocabulary::Vocabulary};
 
 use crate::{
     Outcome, Screen,
@@ -11,6 +11,7 @@ use crate::{
     client::search::ScoreReport,
     home::Home,
     screen::{BAD, GOOD, STRONG, instant},
+    taxonomies,
     writing::write_new,
 };
 
@@ -46,15 +47,31 @@ impl Args {
             screen.say(&format!("{} can be given to the candidate", out.display()));
         }
         let report = client(home).search().recompute(&file)?;
-        screen.show(&report, || print(&report));
+        screen.show(&report, || print(&report, &taxonomies::vocabulary(home)));
         Ok(if report.same { ExitCode::SUCCESS } else { ExitCode::from(Exit::NotVerified as u8) })
     }
 }
 
-fn print(report: &ScoreReport) {
+/// A canonical query, with names in place of the URIs that have one.
+fn with_names(query: &str, vocabulary: &Vocabulary) -> String {
+    const AROUND: [char; 5] = ['<', '>', '|', '"', ' '];
+    let is_known = |id: &SkillId| vocabulary.get(id).is_some() || vocabulary.occupation(id).is_some();
+    let named = |part: &str| {
+        // A URI may follow a field and a weight, as in `needs=500:URI`.
+        let word = part.trim_end_matches(AROUND);
+        let mut starts = [0].into_iter().chain(word.match_indices(['=', ':']).map(|(at, _)| at + 1));
+        match starts.find_map(|at| word[at..].parse::<SkillId>().ok().filter(is_known)) {
+            Some(id) => part.replacen(id.as_str(), &vocabulary.display_name(&id), 1),
+            None => part.to_owned(),
+        }
+    };
+    query.split_inclusive(AROUND).map(named).collect()
+}
+
+fn print(report: &ScoreReport, vocabulary: &Vocabulary) {
     data!("scored by  {}", report.seeker);
     data!("on         {}", instant(report.time));
-    data!("query      {}", report.query);
+    data!("query      {}", with_names(&report.query, vocabulary));
     for term in &report.terms {
         data!("  {:>10}  {}", grouped(term.points), term.term);
     }

@@ -46,4 +46,15 @@ fn a_no_shows_on_the_row_and_turns_nobody_down() {
     let text = desk.go(&format!("{applicants}&answers=yes")).sees(&name(2)).text();
     assert!(!text.contains(&name(1)) && !text.contains(&said), "{text}");
     desk.go(&applicants).sees(&name(1));
+
+    // At the command line she reads where the job is. Her hub hosts the employer, so a discreet profile has to agree.
+    let home = guild.member_at_home("");
+    home.json(&["profile", "--claim", "use cooking techniques=3", "--discreet", "yes"]);
+    home.json(&["job", "list"]);
+    let said = home.run(&["job", "apply", "Canteen Cook"]).ok().stdout;
+    assert!(said.contains("place  Leeds"), "{said}");
+    let apply = ["job", "apply", "Canteen Cook", "--send", "--bare", "--json"];
+    assert_eq!(home.run(&apply).json()["error"]["code"], "host_would_know");
+    assert_eq!(home.json(&["job", "applications"]), serde_json::json!([]));
+    home.run(&[&apply[..], &["--yes"]].concat()).ok();
 }
