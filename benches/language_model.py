@@ -1,7 +1,7 @@
 """Measures whether a language model that selects among the linker's candidates beats the linker alone.
 
 Needs `knack`, an OpenAI-compatible server, and CSV files with the columns `sentence` and `label`.
-The method and the figures are in docs/dev/decisions/language-model.md.
+The method and the figures are in benches/quality.md.
 """
 
 import argparse

@@ -8,7 +8,7 @@ Run it after make.py, whose tables it reads. It needs:
     pip install numpy==2.4.6 onnxruntime==1.32.0 tokenizers==0.22.2 huggingface_hub==1.33.0 snowballstemmer==3.2.1
 
 Embeddings are cached in CACHE_FOLDER, where pairs.tsv lists the result by label for inspection.
-The rules are explained in docs/dev/decisions/related-skills.md, the format in README.md.
+The rules are explained in docs/dev/decisions/search.md, the format in README.md.
 """
 
 import collections

@@ -1,6 +1,6 @@
 //! The text of a posted job. The posting states its digest, and the employer's node serves it on request.
 //!
-//! Specification: `spec/advert.md`.
+//! Specification: `spec/notice.md`, "Adverts".
 
 use serde::{Deserialize, Serialize};
 

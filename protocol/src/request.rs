@@ -2,7 +2,7 @@
 //!
 //! The kind is read without decoding the body, so that a rate limit applies before any signature is verified.
 //!
-//! Specification: `spec/message.md`, "Requests", and `spec/requests.md`.
+//! Specification: `spec/message.md`, "Requests" and "Typed requests".
 
 use std::borrow::Cow;
 

@@ -1,6 +1,6 @@
 //! Shards by skill beside shards by area, up to ten million people, with failed servers and with floods.
 //!
-//! `cargo bench --bench capacity [-- SEED]` prints the table of `docs/dev/decisions/capacity.md`.
+//! `cargo bench --bench capacity [-- SEED]` prints the table of capacity in `simulations/results.md`.
 
 use knackmesh_simulations::capacity::{Design, Sample, Settings, estimate};
 

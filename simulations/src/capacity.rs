@@ -3,7 +3,7 @@
 //! People are no nodes here, and no time passes. Loads are scaled up from a sample of people. Each advert's best ten are chosen by the
 //! product's scores, and one of them is found if a server that the search asks holds them.
 //!
-//! `docs/dev/decisions/capacity.md` has the assumptions and the results.
+//! `simulations/results.md` has the assumptions and the results.
 
 mod by_area;
 mod by_skill;

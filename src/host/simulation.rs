@@ -1,7 +1,7 @@
 //! The surroundings of whole nodes in virtual time: a clock, seeded randomness, and servers in memory.
 //!
 //! A thread is in a simulation only after [`Simulation::enter`], which tests call. No flag, variable or setting leads here.
-//! The runtime must have one thread and a paused clock. Reasons: `docs/dev/decisions/virtual-time.md`.
+//! The runtime must have one thread and a paused clock. Reasons: `docs/dev/decisions/code.md`.
 
 pub mod coroutine;
 

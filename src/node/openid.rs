@@ -1,6 +1,6 @@
 //! The messages of OpenID4VCI 1.0, OpenID4VP 1.0 and VCALM, for both ends of each. Nothing here reads a clock or asks a server.
 //!
-//! `docs/wallets.md` says what is supported, and `docs/dev/decisions/wallets.md` why.
+//! `docs/wallets.md` says what is supported, and `docs/dev/decisions/credentials.md` why.
 
 pub mod asking;
 pub mod issuing;

@@ -1,7 +1,7 @@
 //! The stored records: what erasure, export and a restore do with each setting and each table of `own.db`.
 //!
 //! `records/table.rs` declares them. Only that table can make a [`Key`] or a [`Prefix`], so an undeclared setting does not
-//! compile. The reasons are in `docs/dev/decisions/records.md`.
+//! compile. The reasons are in `docs/dev/decisions/storage.md`.
 
 mod key;
 mod restore;

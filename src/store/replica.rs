@@ -5,7 +5,7 @@
 //! log, in the spool or in the replica, and a kill loses none. A file that changed in any other way is journaled whole.
 //!
 //! Locks are taken in the order of the fields of [`Replica`]; a database's connection comes before `spool`.
-//! Reasons and the format: `docs/dev/decisions/replica.md`.
+//! Reasons and the format: `docs/dev/decisions/storage.md`.
 
 mod base;
 mod damage;

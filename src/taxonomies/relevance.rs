@@ -1,6 +1,6 @@
 //! Whether a course fits a goal: by its subject and its audience. Only fitting courses are compared by price.
 //!
-//! Cosines are in thousandths. Reasons and measurements: `docs/dev/decisions/learning-paths.md`.
+//! Cosines are in thousandths. Reasons: `docs/dev/decisions/reading.md`.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -3,7 +3,7 @@
 //! Days are counted, not texts believed: whoever writes into a document that he knows something has written on one day. No policy gives
 //! more than level 3.
 //!
-//! Specification: `spec/evidence.md`.
+//! Specification: `spec/credential.md`, "Evidence".
 
 use std::collections::BTreeSet;
 

@@ -1,7 +1,7 @@
 //! Notices of format 1. Their details were in the fragment of the page's URL, and placeholders stood for a missing page and for
 //! missing requirements.
 //!
-//! Specification: `spec/notice.md`, "Format 1".
+//! Specification: `spec/stored-forms.md`, "Notices".
 
 use std::ops::Range;
 

@@ -1,7 +1,7 @@
 //! A summary of format 1. Its last claims were the introduction, the area and the hours, and its headline ended with
 //! the own words. That of an application had a back-dated lease, and a false claim in place of a missing profile.
 //!
-//! Specification: `spec/summary.md`, "Format 1".
+//! Specification: `spec/stored-forms.md`, "Summaries".
 
 use std::collections::BTreeSet;
 

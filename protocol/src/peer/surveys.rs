@@ -2,8 +2,6 @@
 //!
 //! A k-bucket that is not full has room for every node of its range. One lookup there (a *survey*) finds them all, and answers for
 //! every key of that range. In a network of up to forty nodes, that is nearly every key.
-//!
-//! Specification: `spec/cell.md`, "Lookups".
 
 use std::collections::BTreeMap;
 

@@ -2,7 +2,7 @@
 //!
 //! The search index and the explained score both call [`JobScorer`], so they agree to the point.
 //!
-//! Specification: `spec/ranking.md`, "Version 4" to "Version 6".
+//! Specification: `spec/ranking.md`, "Jobs" and "Jobs with words".
 
 mod ceiling;
 mod closeness;

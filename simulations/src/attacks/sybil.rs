@@ -20,7 +20,8 @@ use crate::{
 pub(super) struct Sybil;
 
 /// How far from a key the first, the second and further ones stay, in hundredths of the mean distance between nodes, so that no peer
-/// suspects that they crowd (`protocol/spec/cell.md`, "Crowds", and a tenth more, since peers only estimate that distance).
+/// suspects that they crowd (`protocol/spec/cell.md`, "Sybil clusters", and a tenth more, since peers only
+/// estimate that distance).
 const APART: [u64; 8] = [0, 11, 38, 74, 119, 170, 226, 283];
 
 /// The key of the `n`th of them, which is node `number`: tried until its id is so near to a cell that hardly an honest one is nearer.

@@ -1,6 +1,6 @@
 //! "Which of these can you do?": what to ask the owner, and saving her answers.
 //!
-//! A requirement is met, missing or unanswered. Reasons: `docs/dev/decisions/checklist.md`.
+//! A requirement is met, missing or unanswered. Reasons: `docs/dev/decisions/hiring.md`.
 
 mod core_skills;
 

@@ -1,7 +1,7 @@
 //! The document reader: a CV, a job advert or any other document becomes plain text.
 //!
 //! The content decides the format, never the file name. A document that is damaged or exceeds a limit is refused, not cut.
-//! `docs/files.md` says what is read from each format, and `docs/dev/decisions/documents.md` why.
+//! `docs/files.md` says what is read from each format, and `docs/dev/decisions/reading.md` why.
 
 pub mod feed;
 mod html;

@@ -1,6 +1,6 @@
 //! The one table reader: CSV in any encoding and with any separator, or a sheet of a workbook as it is displayed.
 //!
-//! Whatever is left out or assumed is named in [`Grid::notes`]. Reasons: `docs/dev/decisions/tables.md`.
+//! Whatever is left out or assumed is named in [`Grid::notes`]. Reasons: `docs/dev/decisions/reading.md`.
 
 mod markup;
 mod number_format;

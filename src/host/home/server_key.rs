@@ -1,6 +1,6 @@
 //! A hub's server key, which seals the secrets in its home, and the places outside the home that hold it.
 //!
-//! Reasons: `docs/dev/decisions/server-key.md`.
+//! Reasons: `docs/dev/decisions/storage.md`.
 
 use std::{
     env, fs, io,

@@ -1,6 +1,6 @@
 //! What all senders of one relay share: its connections, the order in which they get them, and the counters.
 //!
-//! It is in memory, so it works on a full disk. Reasons: `docs/dev/decisions/mail.md`.
+//! It is in memory, so it works on a full disk. Reasons: `docs/dev/decisions/hubs.md`.
 
 use std::{
     collections::{BTreeMap, BTreeSet},

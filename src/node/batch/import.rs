@@ -1,6 +1,7 @@
 //! The import step of every table: a role for each column, a reason for each skipped row, and the owner's corrections.
 //!
-//! Each kind of table suggests roles, and reads cells by role alone. Reasons: `docs/dev/decisions/tables.md`.
+//! Each kind of table suggests roles, and reads cells by role alone. Reasons:
+//! `docs/dev/decisions/reading.md`.
 
 use std::{
     cmp::Reverse,

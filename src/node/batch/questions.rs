@@ -1,7 +1,7 @@
 //! The questions about a list of people: name, address, who counts, and until when.
 //!
 //! A guess fills in a question, and never answers it. Only the owner does, or a heading whose every word is known. Nothing is
-//! signed while a question is open. Reasons: `docs/dev/decisions/tables.md`.
+//! signed while a question is open. Reasons: `docs/dev/decisions/reading.md`.
 
 #[cfg(test)]
 mod tests;

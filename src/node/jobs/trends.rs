@@ -1,4 +1,4 @@
-//! Weekly counts of job postings, and the trends in them. `docs/dev/decisions/trends.md` has the reasons.
+//! Weekly counts of job postings, and the trends in them. `docs/dev/decisions/hiring.md` has the reasons.
 //!
 //! Employers and postings are known only by tags: 64 bits of a hash that is keyed with the home's secret. Nothing that a
 //! poster wrote is stored, apart from region codes and the ids of skills that the vocabulary has.

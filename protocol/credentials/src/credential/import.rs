@@ -3,8 +3,6 @@
 //! Files come from wallets, platforms and mailboxes, with names that say little. Here the bytes decide: an image is
 //! opened, a token and JSON are told apart, and each kind of document goes to its own reader. Whether any of it is true
 //! is not asked, and nothing is unpacked but what an image has baked into it.
-//!
-//! Specification: `spec/import.md`, "Telling forms apart".
 
 use serde_json::{Map, Value};
 

@@ -1,8 +1,6 @@
 //! Skills that a badge may be about, where it names none: what the extractor finds in its texts.
 //!
 //! These are suggestions for a person to accept, never claims.
-//!
-//! Specification: `spec/import.md`, "Suggestions".
 
 pub use knackmesh_text::suggestion::Suggestion;
 

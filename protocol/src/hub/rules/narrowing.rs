@@ -1,6 +1,6 @@
 //! Series that release 0.6.0 stored. The hub cannot sign them anew, so it narrows who gets them.
 //!
-//! Specification: `spec/series.md`, "Series without an audience".
+//! Specification: `spec/stored-forms.md`, "Series without an audience".
 
 use super::{
     Hub, MailEvent, Result,

@@ -2,7 +2,7 @@
 //!
 //! The score is a sum over the person's [`Phrase`]s, so an index stores those and computes each distinct one's [`Fit`] once.
 //!
-//! Specification: `spec/ranking.md`, "Version 5" and "Version 6".
+//! Specification: `spec/ranking.md`, "Jobs with words".
 
 use std::sync::{Arc, LazyLock};
 

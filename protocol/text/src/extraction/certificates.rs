@@ -1,6 +1,4 @@
 //! The reader of certificates' titles, for typed requirements, adverts and courses.
-//!
-//! Specification: `spec/extraction.md`, "Titles of certificates".
 
 use std::ops::Range;
 

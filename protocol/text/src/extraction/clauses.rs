@@ -1,6 +1,4 @@
 //! Clauses: the scope of a negation, of "preferred", and of a stated level.
-//!
-//! Specification: `spec/extraction.md`, "Clauses".
 
 use std::ops::Range;
 

@@ -1,6 +1,4 @@
 //! The highest completed education that a CV states.
-//!
-//! Specification: `spec/extraction.md`, "Career".
 
 use super::sections::{Outline, Part, Section};
 use crate::{career::Education, stems::normalised, text::shown, titles::Period};

@@ -1,6 +1,4 @@
 //! The employer's own name in an advert, which is no skill although a product may have it.
-//!
-//! Specification: `spec/extraction.md`, "Mentions".
 
 use std::ops::Range;
 

@@ -2,8 +2,6 @@
 //!
 //! A name of a person, a town or an employer must never be one. So a word needs one use in lower case, in the name of a
 //! skill, or in a list of skills.
-//!
-//! Specification: `spec/extraction.md`, "Keywords".
 
 use std::{cmp::Reverse, collections::BTreeMap, ops::Range};
 

@@ -1,6 +1,4 @@
 //! The skills that one clause mentions: licences, names, everyday phrases, then the linker for the remaining words.
-//!
-//! Specification: `spec/extraction.md`, "Mentions".
 
 use std::{cmp::Reverse, ops::Range};
 

@@ -1,6 +1,4 @@
 //! Names of the vocabulary that stand in a clause. A name that is also an ordinary word needs context.
-//!
-//! Specification: `spec/extraction.md`, "Mentions".
 
 use std::ops::Range;
 

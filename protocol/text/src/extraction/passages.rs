@@ -1,6 +1,4 @@
 //! The clauses of an advert with what each names and what it leaves over, for callers that quote its own words.
-//!
-//! Specification: `spec/extraction.md`, "Words that are left over".
 
 use std::ops::Range;
 

@@ -1,6 +1,4 @@
 //! The outline of a document: its title, and the sentences that describe the work, each with its section.
-//!
-//! Specification: `spec/extraction.md`, "Sections".
 
 use std::ops::Range;
 

@@ -1,6 +1,4 @@
 //! From the mentions of all clauses to one weighted proposal for each skill.
-//!
-//! Specification: `spec/extraction.md`, "Proposals".
 
 use std::{cmp::Reverse, collections::BTreeMap};
 

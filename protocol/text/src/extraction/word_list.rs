@@ -1,8 +1,6 @@
 //! The words of a CV by which its owner can be found.
 //!
 //! A word is published only for a reason, and never as part of a name. The likeliest of the others wait for her tick.
-//!
-//! Specification: `spec/extraction.md`, "Word list".
 
 mod knowledge;
 mod names;

@@ -2,8 +2,6 @@
 //!
 //! There is no end to the ways of asking about a person, so the rule is the other way round: every word must be accounted
 //! for. A word that these lists lack costs the recruiter some typing.
-//!
-//! Specification: `spec/extraction.md`, "Questions for applicants".
 
 use std::ops::Range;
 

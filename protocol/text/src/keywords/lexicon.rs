@@ -2,7 +2,7 @@
 //!
 //! Scores depend on all of this: a change needs a new version of the weights.
 //!
-//! Specification: `spec/ranking.md`, "Version 5".
+//! Specification: `spec/ranking.md`, "Jobs with words".
 
 use std::sync::{Arc, LazyLock};
 

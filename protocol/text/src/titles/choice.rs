@@ -1,6 +1,4 @@
 //! The occupations to offer somebody who types her own job title.
-//!
-//! Specification: `spec/titles.md`, "A typed title".
 
 use std::cmp::Reverse;
 

@@ -1,6 +1,4 @@
 //! The employers that a CV names, for its owner to hide from. Hiding from one too many is the safe error.
-//!
-//! Specification: `spec/extraction.md`, "Career".
 
 use serde::{Deserialize, Serialize};
 

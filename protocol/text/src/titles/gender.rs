@@ -1,7 +1,7 @@
 //! Gender forms of job titles. Both forms are read as the masculine one, which the classifications know best, and are
 //! offered in a neutral one.
 //!
-//! Specification: `spec/titles.md`, "Gender forms".
+//! Specification: `spec/extraction.md`, "Job titles".
 
 use std::sync::LazyLock;
 

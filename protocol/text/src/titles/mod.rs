@@ -3,7 +3,7 @@
 //! An occupation earns points for the overlap of the title with its best known title, for the cosine of their embeddings
 //! (English only), and for being common. Titles are read where they are typed; only URIs and weights leave the machine.
 //!
-//! Specification: `spec/titles.md`.
+//! Specification: `spec/extraction.md`, "Job titles".
 
 mod choice;
 mod employers;

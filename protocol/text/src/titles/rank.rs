@@ -1,6 +1,4 @@
 //! Words of rank in an English title. They say how senior somebody is, so a principal engineer is no school's principal.
-//!
-//! Specification: `spec/titles.md`, "Reading a title".
 
 use super::{BROAD, ENGLISH, Overlaps, Title, TitleIndex, is_among, is_head_word, language::words};
 

@@ -12,7 +12,7 @@ const COUNTS_WITHIN: f64 = 0.05;
 /// How far a time may be.
 const TIMES_WITHIN: f64 = 0.10;
 
-/// Differences that the model is known to have, and why. `simulations/model.md` says more.
+/// Differences that the model is known to have, and why. `docs/model.md` says more.
 const EXPLAINED: &[(&str, &str)] = &[
     ("publication to found, p50", ON_DISK),
     ("publication to found, p95", ON_DISK),
