@@ -122,8 +122,8 @@ Examples:
     /// As the sponsor, declare that the team has succeeded, and how it went
     ///
     /// The awards state the result and the levels once the members have agreed to them. Until then you can state
-    /// others. Members with an older knack cannot see a result, and so cannot agree to it: `--result ''` finishes
-    /// without one. `knack issuer revoke` revokes an award by the id that `knack team status ID` shows.
+    /// others, and `--result ''` finishes without one. `knack issuer revoke` revokes an award by the id that
+    /// `knack team status ID` shows.
     #[command(after_help = "\
 Examples:
   knack team finish ID

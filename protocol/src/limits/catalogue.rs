@@ -16,6 +16,7 @@ const TOPICS: &[&[(&str, u64)]] = &[
     titles::DECLARED,
     delivery::DECLARED,
     super::directories::DECLARED,
+    super::hiding::DECLARED,
     super::hiring::DECLARED,
     super::replies::DECLARED,
     super::pickups::DECLARED,

@@ -281,7 +281,7 @@ fn because(row: &ContractRow, progress: &Progress) -> String {
             "the sponsor has declared it finished; confirm with `knack team agree ID`"
         }
         (State::Active, Position::Sponsor, true) if progress.has_result => {
-            "not enough members have agreed to your result yet; members with an older knack see it only after upgrading"
+            "not enough members have agreed to your result yet"
         }
         (State::Active, _, true) => {
             "the sponsor has declared it finished; not enough members have agreed yet"
