@@ -304,11 +304,15 @@ fn a_care_assistant_comes_before_a_nurse_in_a_search_for_one() {
 
 #[test]
 fn a_town_is_named_as_unused_and_uk_is_gb() {
-    for query in ["nurse in Yorkshire", "electrician Cumbria", "nurse in Surrey"] {
-        assert!(
-            read(query).reading.notes().iter().any(|note| note.contains("is not searched for")),
-            "{query}"
-        );
+    for (query, place) in [
+        ("nurse in Yorkshire", "Yorkshire"),
+        ("nurse in West Yorkshire", "West Yorkshire"),
+        ("electrician Cumbria", "Cumbria"),
+        ("nurse in Surrey", "Surrey"),
+    ] {
+        let reading = read(query).reading;
+        assert!(reading.notes().iter().any(|note| note.contains("is not searched for")), "{query}");
+        assert_eq!(reading.terms()[0].0.unsearched_place.as_deref(), Some(place));
     }
     assert_eq!(read("Electrician Supervisor").reading.notes().len(), 1);
     assert_eq!("uk-eng".parse::<Region>().unwrap().as_str(), "GB-ENG");

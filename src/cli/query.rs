@@ -12,7 +12,7 @@ use super::{Outcome, Screen, announced::input, client, duration_ms, screen};
 use crate::{
     api::{
         Error, Exit, place,
-        search::reading::{retyped, sentences},
+        search::reading::{retyped, sentences, unsearched_places},
     },
     client::{
         hub::{HubOutcome, HubSearch},
@@ -164,6 +164,8 @@ impl Args {
         if screen.verbose || (is_poor && self.role.is_none()) {
             report.reading.iter().for_each(|reading| screen.say(&sentences(reading)));
             report.understood.iter().for_each(|note| screen.say(note));
+        } else if let Some(place) = report.reading.iter().flat_map(unsearched_places).next() {
+            screen.say(&format!("`{place}` is not searched for as a place: add --near TOWN"));
         } else if let Some(other) = report
             .reading
             .as_ref()

@@ -40,6 +40,8 @@ pub struct ReadTerm {
     pub correction: Option<String>,
     /// For a job title: what to put in its place to search for its exact words.
     pub exact: Option<String>,
+    /// For a job title: the name at its end that may be a county, which narrows nothing.
+    pub unsearched_place: Option<String>,
     /// The same in English sentences, with all details.
     pub notes: Vec<String>,
 }
@@ -71,7 +73,18 @@ impl ReadTerm {
     pub fn new(typed: impl Into<String>, at: usize, kind: TermKind) -> ReadTerm {
         let typed = typed.into();
         let (length, names, notes) = (typed.len(), Vec::new(), Vec::new());
-        ReadTerm { typed, at, length, kind, ids: Vec::new(), names, correction: None, exact: None, notes }
+        ReadTerm {
+            typed,
+            at,
+            length,
+            kind,
+            ids: Vec::new(),
+            names,
+            correction: None,
+            exact: None,
+            unsearched_place: None,
+            notes,
+        }
     }
 
     pub(super) fn take_for(&mut self, kind: TermKind, ids: Vec<SkillId>, vocabulary: &Vocabulary) {

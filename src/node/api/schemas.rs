@@ -502,6 +502,8 @@ pub struct ReadTerm {
     correction: Option<String>,
     /// For a job title: what to put in its place to search for its exact words.
     exact: Option<String>,
+    /// For a job title: the name at its end that may be a county, which narrows nothing.
+    unsearched_place: Option<String>,
     /// The same in English sentences.
     notes: Vec<String>,
 }

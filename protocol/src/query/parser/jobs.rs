@@ -225,13 +225,19 @@ fn before_skills(pieces: &[(String, Option<&Skill>)]) -> Option<String> {
     (skills > 0 && titles::is_known(&leading)).then_some(leading)
 }
 
-/// The last word of `nurse in Yorkshire`: a name that is in no job title and names no skill or town.
+/// The end of `nurse in West Yorkshire` or `nurse Cumbria`: a name that ends no job title and names no skill or town.
 fn place_in<'t>(title: &'t str, vocabulary: &Vocabulary) -> Option<&'t str> {
-    let (rest, last) = title.rsplit_once(' ')?;
-    let rest = rest.strip_suffix(" in").unwrap_or(rest).trim_end_matches([',', ' ', '-']);
-    let is_name = last.starts_with(char::is_uppercase) && last.chars().skip(1).all(char::is_lowercase);
-    (is_name && titles::is_known(rest) && !titles::is_title_word(last) && vocabulary.meaning(last).is_none())
-        .then_some(last)
+    let (before, last) = title.rsplit_once(' ')?;
+    let is_name =
+        |word: &str| word.starts_with(char::is_uppercase) && word.chars().skip(1).all(char::is_lowercase);
+    let ends = title.rsplit_once(" in ").into_iter().chain([(before, last)]);
+    let mut places = ends.filter(|(rest, end)| {
+        end.split(' ').all(is_name)
+            && titles::is_known(rest.trim_end_matches([',', ' ', '-']))
+            && !titles::is_title_word(last)
+            && vocabulary.meaning(end).is_none()
+    });
+    places.next().map(|(_, end)| end)
 }
 
 /// The occupations that a title means, the skills that it names besides, and its words.
@@ -320,6 +326,7 @@ impl Parser<'_> {
             any.extend(words.filter_map(|term| term.word.parse().ok().map(Expr::Text)));
         }
         if let Some(place) = place_in(title, self.vocabulary) {
+            self.read.unsearched_place = Some(place.to_owned());
             self.read.notes.push(format!(
                 "`{}` is not searched for as a place; to search by place, add within:TOWN or region:COUNTRY",
                 shown(place)

@@ -10,7 +10,7 @@ use super::{
     words::{Language, Translate},
 };
 use crate::{
-    api::search::reading::{Demand, demands, retyped, wording},
+    api::search::reading::{Demand, demands, retyped, unsearched_places, wording},
     client::hiring::{CandidateProfile, finding::Unreadable},
     job_reading,
 };
@@ -45,6 +45,9 @@ pub(super) fn row(labels: Labels<'_>, search: &Search) -> Markup {
                             Demand::Without(part) => { (demand("find-without", &words(part), caption(labels, part))) }
                             Demand::Filter(term) => { (demand("find-only", &term.typed, language.say("find-kind-filter"))) }
                         }
+                    }
+                    @for place in reading.into_iter().flat_map(unsearched_places) {
+                        " " (demand("find-unsearched", place, language.say("find-unsearched-hint")))
                     }
                 }
                 @if let Some(text) = reading.and_then(|reading| retyped(typed, reading, |term| term.exact.as_deref())) {

@@ -50,6 +50,11 @@ pub fn sentences(reading: &Reading) -> String {
     Vec::from_iter(demands(reading).into_iter().map(sentence)).join(" ")
 }
 
+/// The places that were typed and narrow nothing.
+pub fn unsearched_places(reading: &Reading) -> impl Iterator<Item = &str> {
+    reading.terms().into_iter().filter_map(|(term, _)| term.unsearched_place.as_deref())
+}
+
 /// The typed text with other words for the terms for which `other` has some. `None` if it has none.
 pub fn retyped(typed: &str, reading: &Reading, other: fn(&ReadTerm) -> Option<&str>) -> Option<String> {
     let (mut text, mut end) = (String::new(), 0);
