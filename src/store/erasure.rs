@@ -10,6 +10,9 @@ use serde::{Deserialize, Serialize};
 
 use super::{Inquiries, Parcel, Progress, Store, StoreError, Thread, events::EventKind, natural, records};
 
+/// How many of a candidate's erasure requests are recognised when they are repeated.
+const RECALLS_KEPT: usize = 16;
+
 /// An erasure that the webhook has yet to report. It holds no DID.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Erasure {
@@ -40,6 +43,31 @@ impl Inquiries {
     /// When the disk refuses.
     pub fn recall(&self, recall: &Recall, at: Timestamp) -> Result<(), StoreError> {
         self.erase_holder(recall.holder, &mut Erasure { at, ..Erasure::default() })
+    }
+
+    /// Whether the erasure request with this id was carried out before.
+    #[doc(hidden)]
+    pub fn is_carried_out(&self, recall: Id) -> Result<bool, StoreError> {
+        for (number, _) in self.all(true)? {
+            if self.journal(number)?.recalls.contains(&recall) {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+
+    /// Remembers an erasure request for as long as an inquiry to one of these pseudonyms is kept.
+    #[doc(hidden)]
+    pub fn note_carried_out(&self, recall: Id, views: &BTreeSet<PublicKey>) -> Result<(), StoreError> {
+        for (number, thread) in self.all(true)? {
+            if views.contains(&thread.other()) && !self.journal(number)?.recalls.contains(&recall) {
+                self.record(number, |journal| {
+                    journal.recalls.insert(0, recall);
+                    journal.recalls.truncate(RECALLS_KEPT);
+                })?;
+            }
+        }
+        Ok(())
     }
 
     /// Erases the inquiries of `holder`, a pseudonym or the key of a DID, and of the pseudonyms already in `erasure`.

@@ -46,6 +46,9 @@ pub struct Journal {
     /// Whether the candidate's hub has ceased to deliver the profile that the request was sent to.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_unpublished: bool,
+    /// The candidate's latest erasure requests that were carried out.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub recalls: Vec<Id>,
 }
 
 impl Inquiries {

@@ -384,6 +384,31 @@ fn queued_messages_arrive_in_order_and_one_that_is_not_stored_fails() {
 }
 
 #[test]
+#[virtual_time]
+fn an_erasure_request_that_a_restored_outbox_repeats_spares_a_later_answer() {
+    let [mut firm, mut candidate] = asked();
+    let is_confirmed =
+        |candidate: &Knack| sees(candidate, &["withdraw", "status"], "/confirmed/0/what", "presented");
+    candidate.json(&["inquiry", "accept", "1", "--contact", CONTACT]);
+    sees(&firm, &["inquiry", "show", "1"], "/letters/0/contact", CONTACT);
+    firm.stop();
+    candidate.json(&["withdraw", "--from", &firm.did()]);
+    back_up(&candidate, "queued.age");
+    join(&mut firm, &candidate);
+    is_confirmed(&candidate);
+    assert!(firm.json(&["inquiry", "show", "1"])["letters"][0].is_null());
+
+    until("the firm finds the candidate", || firm.finds("rust").pop());
+    firm.json(&INQUIRE);
+    until("she is asked again", || candidate.json(&["inquiry", "inbox"]).get(1).map(drop));
+    candidate.json(&["inquiry", "accept", "2", "--contact", CONTACT]);
+    sees(&firm, &["inquiry", "show", "2"], "/letters/0/contact", CONTACT);
+    restore(&mut candidate, "queued.age", &firm);
+    is_confirmed(&candidate);
+    assert_eq!(firm.json(&["inquiry", "show", "2"])["letters"][0]["contact"], CONTACT);
+}
+
+#[test]
 fn an_undelivered_acceptance_is_not_held_against_the_firm_and_fails_in_the_end() {
     let [_firm, mut candidate] = asked();
     candidate.stop();

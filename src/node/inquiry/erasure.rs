@@ -69,12 +69,18 @@ impl Erasures {
 #[knackmesh_macros::operations]
 impl OpenHome {
     /// Erases everything of the request's signer. No date is compared: the two clocks need not agree.
+    ///
+    /// A repeat, from another hub or a restored outbox, does not erase what she has sent since.
     pub(crate) fn erase_on_request(
         &mut self,
         recall: &Signed<Recall>,
         at: Timestamp,
     ) -> Result<(), StoreError> {
+        if self.store.inquiries.is_carried_out(recall.id())? {
+            return Ok(());
+        }
         let erasure = self.erase_candidate(recall.body().holder, at)?;
+        self.store.inquiries.note_carried_out(recall.id(), &erasure.views)?;
         // A request to our DID is reported even if nothing was left here: other systems may have copies.
         if erasure.views.is_empty()
             && erasure.exports.is_empty()

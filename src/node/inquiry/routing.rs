@@ -109,17 +109,8 @@ impl OpenHome {
         let known = inquiries.searcher_route(id)?;
         let first = || {
             let newest = location_of(thread.summary.as_ref()?.body());
-            let (view, hubs, erasures) = (thread.other(), Vec::new(), Vec::new());
-            Some(SearcherRoute {
-                inquiry: id,
-                view,
-                hubs,
-                newest,
-                open_until,
-                until,
-                withdrawn: None,
-                erasures,
-            })
+            let (view, hubs) = (thread.other(), Vec::new());
+            Some(SearcherRoute { inquiry: id, view, hubs, newest, open_until, until, withdrawn: None })
         };
         let Some(mut route) = known.clone().or_else(first) else { return Ok(false) };
         let later = newest.map(location_of).filter(|later| later.sequence > route.newest.sequence);

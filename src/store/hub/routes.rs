@@ -53,8 +53,6 @@ pub struct SearcherRoute {
     pub until: Timestamp,
     /// When the member last asked for erasure, by the member's clock.
     pub withdrawn: Option<Timestamp>,
-    /// The latest erasure requests that were carried out.
-    pub erasures: Vec<Id>,
 }
 
 impl SearcherRoute {

@@ -33,9 +33,6 @@ use crate::{
     },
 };
 
-/// How many of a member's erasure requests are recognised when they are repeated.
-const ERASURES_KEPT: usize = 16;
-
 #[knackmesh_macros::operations]
 impl Node {
     /// Takes in messages, and returns the actions that tell their sender.
@@ -207,24 +204,22 @@ impl Node {
                 }
                 self.handle_carried(request, 0).map(Some)
             }
-            Request::Recall(recall) => self.erase_once(route, recall).map(Some),
+            Request::Recall(recall) => self.take_recall(route, recall).map(Some),
             _ => refused(Refusal::Malformed),
         }
     }
 
-    /// Carries out an erasure request. Its repeat is confirmed again, and does not erase what the member has sent since.
-    fn erase_once(&mut self, route: &SearcherRoute, recall: &Signed<Recall>) -> Result<Vec<u8>, Error> {
-        let request = Request::Recall(recall.clone());
-        if route.erasures.contains(&recall.id()) {
-            return Ok(self.peer.answer_fetched(now(), 0, request).0.encode());
+    /// Carries out an erasure request, and notes its date for the letters that it has overtaken.
+    fn take_recall(&mut self, route: &SearcherRoute, recall: &Signed<Recall>) -> Result<Vec<u8>, Error> {
+        let response = self.handle_carried(Request::Recall(recall.clone()), 0)?;
+        // One that her DID has signed may have matched no conversation.
+        if matches!(Response::decode(&response), Ok(Response::Deleted(_))) {
+            self.own.store.inquiries.note_carried_out(recall.id(), &[route.view].into())?;
         }
-        let response = self.handle_carried(request, 0)?;
         // The member dates a request ahead by this much.
         let withdrawn = recall.body().at.minus_ms(INVITATION_CLOCK_SKEW_MAX_MS);
         for mut route in self.own.store.inquiries.routes_to_view(&route.view)? {
             route.withdrawn = route.withdrawn.max(Some(withdrawn));
-            route.erasures.insert(0, recall.id());
-            route.erasures.truncate(ERASURES_KEPT);
             self.own.store.inquiries.put_searcher_route(&route)?;
         }
         Ok(response)
