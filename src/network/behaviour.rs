@@ -5,13 +5,13 @@ use std::time::Duration;
 use knackmesh_protocol::{id::Id, limits};
 use libp2p::{
     PeerId, StreamProtocol, Swarm, SwarmBuilder, autonat, connection_limits,
-    core::{Transport, upgrade::Version},
+    core::{Transport, muxing::StreamMuxerBox, upgrade::Version},
     dcutr,
     gossipsub::{self, IdentTopic},
     identify,
     identity::{Keypair, PublicKey},
     kad::{self, store::MemoryStore, store::MemoryStoreConfig},
-    mdns, noise, ping, relay,
+    mdns, noise, ping, quic, relay,
     request_response::{self, ProtocolSupport},
     swarm::{NetworkBehaviour, behaviour::toggle::Toggle},
     upnp, yamux,
@@ -27,8 +27,9 @@ use crate::{
     groups,
     guarded::Guarded,
     moving::Tester,
-    near::Near,
+    near::{Near, Vicinity},
     relay_server::RelayServer,
+    resolving::Resolving,
     role::Role,
     swarm::random,
     tcp::Tcp,
@@ -85,8 +86,7 @@ pub(super) struct Behaviour {
     pub(super) mdns: Toggle<mdns::tokio::Behaviour>,
 }
 
-/// A swarm over TCP (noise, yamux) and QUIC, with names resolved by DNS where the system can.
-/// What it counts is entered in `counters`.
+/// A swarm over TCP (noise, yamux) and QUIC. What it counts is entered in `counters`.
 pub(super) fn swarm(
     config: &NetworkConfig,
     role: &Role,
@@ -98,40 +98,32 @@ pub(super) fn swarm(
     if let Some(lag) = config.trial.lag.clone() {
         return slow(key, lag, behaviour);
     }
-    let transports = || {
-        SwarmBuilder::with_existing_identity(key.clone()).with_tokio().with_quic().with_other_transport(
-            |key| {
-                let secure = Tcp::new().upgrade(Version::V1Lazy).authenticate(noise::Config::new(key)?);
-                Ok::<_, Box<dyn std::error::Error + Send + Sync>>(secure.multiplex(yamux::Config::default()))
-            },
-        )
+    let vicinity = Vicinity::new(config.lan);
+    let transport = |key: &Keypair| {
+        let quic = quic::tokio::Transport::new(quic::Config::new(key))
+            .map(|(peer, muxer), _| (peer, StreamMuxerBox::new(muxer)));
+        let secure = Tcp::new().upgrade(Version::V1Lazy).authenticate(noise::Config::new(key)?);
+        let tcp = secure
+            .multiplex(yamux::Config::default())
+            .map(|(peer, muxer), _| (peer, StreamMuxerBox::new(muxer)));
+        let both = quic.or_transport(tcp).map(|either, _| either.into_inner()).boxed();
+        Ok::<_, Box<dyn std::error::Error + Send + Sync>>(Resolving::new(both, vicinity.clone()))
     };
     let complete = |relay_client: relay::client::Behaviour| {
         // It dials relays, wherever they are met: guarded against its panics alone.
         behaviour.relay_client = Some(Guarded::new(relay_client, Scope::Machine)).into();
-        Near::new(behaviour, config.lan)
+        Near::new(behaviour, vicinity.clone())
     };
-    // A machine without resolver configuration (a container, an isolated network) still has IP addresses.
-    Ok(match transports().map_err(|e| setup(&e))?.with_dns() {
-        Ok(builder) => builder
-            .with_relay_client(noise::Config::new, yamux::Config::default)
-            .map_err(|e| setup(&e))?
-            .with_behaviour(|_, relay_client| complete(relay_client))
-            .map_err(|e| setup(&e))?
-            .with_swarm_config(connections)
-            .build(),
-        Err(error) => {
-            tracing::warn!(%error, "names of hosts cannot be resolved");
-            let builder = transports().map_err(|e| setup(&e))?;
-            builder
-                .with_relay_client(noise::Config::new, yamux::Config::default)
-                .map_err(|e| setup(&e))?
-                .with_behaviour(|_, relay_client| complete(relay_client))
-                .map_err(|e| setup(&e))?
-                .with_swarm_config(connections)
-                .build()
-        }
-    })
+    Ok(SwarmBuilder::with_existing_identity(key)
+        .with_tokio()
+        .with_other_transport(transport)
+        .map_err(|e| setup(&e))?
+        .with_relay_client(noise::Config::new, yamux::Config::default)
+        .map_err(|e| setup(&e))?
+        .with_behaviour(|_, relay_client| complete(relay_client))
+        .map_err(|e| setup(&e))?
+        .with_swarm_config(connections)
+        .build())
 }
 
 /// How connections behave.
@@ -153,7 +145,8 @@ fn slow(key: Keypair, lag: Lag, behaviour: Behaviour) -> Result<Swarm<Near<Behav
     };
     let builder = SwarmBuilder::with_existing_identity(key).with_tokio();
     let builder = builder.with_other_transport(transport).map_err(|e| setup(&e))?;
-    let builder = builder.with_behaviour(|_| Near::new(behaviour, false)).map_err(|e| setup(&e))?;
+    let builder =
+        builder.with_behaviour(|_| Near::new(behaviour, Vicinity::new(false))).map_err(|e| setup(&e))?;
     Ok(builder.with_swarm_config(connections).build())
 }
 

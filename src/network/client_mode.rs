@@ -109,7 +109,7 @@ impl Driver {
             RoleOrder::Located(found) => {
                 let Some(peer) = address::peer_of(&found.node) else { return };
                 let mut addresses = dialable(&found.addresses);
-                addresses.retain(|address| self.swarm.behaviour().admits_named(address));
+                addresses.retain(|address| self.swarm.behaviour().vicinity.admits(address));
                 self.dial_waiting(&peer, addresses);
                 self.search_done(&peer);
             }

@@ -21,6 +21,7 @@ use libp2p::{
 
 use crate::{
     address::{self, Scope},
+    names,
     wrapping::{Dials, TooClose, passes_connections},
 };
 
@@ -43,7 +44,9 @@ impl<B> Guarded<B> {
     }
 
     fn admits(&self, address: &Multiaddr) -> bool {
-        address::scope(address).is_some_and(|scope| scope >= self.closest)
+        // A host name may lead anywhere.
+        let nearest = |scope: Scope| if names::is_named(address) { Scope::Machine } else { scope };
+        address::scope(address).is_some_and(|scope| nearest(scope) >= self.closest)
     }
 }
 
@@ -212,6 +215,7 @@ mod tests {
         for text in ["/ip4/127.0.0.1/tcp/22", "/ip4/192.168.1.1/tcp/80", "/ip6/::1/tcp/22", "/memory/7"] {
             assert!(!admits(Scope::World, text), "{text}");
         }
+        assert!(!admits(Scope::Site, "/dns4/localhost/tcp/4001"));
         assert!(admits(Scope::Site, "/ip4/192.168.1.1/tcp/4001"), "within a local network");
         assert!(!admits(Scope::Site, "/ip4/127.0.0.1/tcp/22"));
     }

@@ -60,6 +60,8 @@ mod records;
 mod relay_server;
 #[cfg(not(target_os = "wasi"))]
 mod requests;
+#[cfg(not(target_os = "wasi"))]
+mod resolving;
 mod role;
 mod snapshot;
 #[cfg(not(target_os = "wasi"))]

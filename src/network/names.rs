@@ -1,4 +1,4 @@
-//! Names in the addresses that the operator gives: what they mean is asked anew for each dial.
+//! Names in addresses: what they mean is asked anew for each dial.
 //!
 //! libp2p reads the system's resolver settings once. A node that starts before the machine is online, or moves to another network,
 //! would never find its bootstrap nodes again by their names.

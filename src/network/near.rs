@@ -6,10 +6,12 @@
 //! mistake of a node that names its neighbours to the whole world, or an attempt to have others knock at doors. Many hosters also
 //! take a node that dials private networks for a scanner. Addresses that the operator names are always dialled.
 //!
-//! Names of hosts are not guarded: they lead where their owners let them.
+//! A host name is judged once it is resolved: see [`resolving`](super::resolving).
 
 use std::{
+    collections::VecDeque,
     ops::{Deref, DerefMut},
+    sync::{Arc, Mutex, MutexGuard, PoisonError},
     task::{Context, Poll},
 };
 
@@ -25,40 +27,82 @@ use libp2p::{
 
 use crate::{
     address::{self, Scope},
+    names,
     wrapping::{Dials, TooClose, passes_connections},
 };
+
+/// How many of the node's own named addresses are remembered.
+const CHOSEN_MAX: usize = 64;
 
 /// A behaviour whose dials lead no nearer than the nearest peer that was met.
 pub(super) struct Near<B> {
     inner: B,
-    /// How near the nearest peer was met; until one is, only the operator's addresses and those of earlier runs are known.
-    met: Option<Scope>,
+    pub(super) vicinity: Vicinity,
     dials: Dials,
 }
 
-impl<B> Near<B> {
+/// How near a dial may lead. The behaviour and the transport share it.
+#[derive(Clone)]
+pub(super) struct Vicinity(Arc<Mutex<Known>>);
+
+struct Known {
+    /// How near the nearest peer was met; until one is, only the operator's addresses and those of earlier runs are known.
+    met: Option<Scope>,
+    /// Named addresses that the node was told to dial, the latest first. They may lead anywhere.
+    chosen: VecDeque<Multiaddr>,
+}
+
+impl Vicinity {
     /// `lan` says that the local network is the operator's own.
-    pub(super) fn new(inner: B, lan: bool) -> Self {
-        Near { inner, met: lan.then_some(Scope::Site), dials: Dials::default() }
+    pub(super) fn new(lan: bool) -> Self {
+        Vicinity(Arc::new(Mutex::new(Known { met: lan.then_some(Scope::Site), chosen: VecDeque::new() })))
     }
 
-    fn meets(&mut self, address: &Multiaddr) {
+    /// Whether an address that a hub names, or that a stranger's host name resolves to, is dialled. Until a peer was met at an IP
+    /// address, only public ones are.
+    pub(super) fn admits(&self, address: &Multiaddr) -> bool {
+        let nearest = self.known().met.unwrap_or(Scope::World);
+        address::first_scope(address).is_some_and(|scope| scope >= nearest)
+    }
+
+    /// Lets the names among a request's own addresses lead anywhere, as IP addresses in their place do.
+    pub(super) fn choose(&self, addresses: &[Multiaddr]) {
+        let mut known = self.known();
+        for named in addresses.iter().filter(|one| names::is_named(one)).cloned().map(address::bare) {
+            known.chosen.retain(|other| *other != named);
+            known.chosen.push_front(named);
+        }
+        known.chosen.truncate(CHOSEN_MAX);
+    }
+
+    pub(super) fn is_chosen(&self, address: &Multiaddr) -> bool {
+        self.known().chosen.contains(&address::bare(address.clone()))
+    }
+
+    fn known(&self) -> MutexGuard<'_, Known> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl<B> Near<B> {
+    pub(super) fn new(inner: B, vicinity: Vicinity) -> Self {
+        Near { inner, vicinity, dials: Dials::default() }
+    }
+
+    fn meets(&self, address: &Multiaddr) {
         // A name says nothing about where the node behind it is.
         let is_ip = matches!(address.iter().next(), Some(Protocol::Ip4(_) | Protocol::Ip6(_)));
         if is_ip && let Some(scope) = address::first_scope(address) {
-            self.met = Some(self.met.map_or(scope, |met| met.min(scope)));
+            let mut known = self.vicinity.known();
+            known.met = Some(known.met.map_or(scope, |met| met.min(scope)));
         }
-    }
-
-    /// Whether an address that a hub names is dialled. Until a peer was met at an IP address, only public ones are.
-    pub(super) fn admits_named(&self, address: &Multiaddr) -> bool {
-        address::first_scope(address).is_some_and(|scope| scope >= self.met.unwrap_or(Scope::World))
     }
 
     fn admits(&self, address: &Multiaddr) -> bool {
         // A relay that is named by its id alone is one that is known already.
         let is_id = matches!(address.iter().next(), Some(Protocol::P2p(_)));
-        self.met.is_none_or(|met| is_id || address::first_scope(address).is_some_and(|scope| scope >= met))
+        let has_met = self.vicinity.known().met.is_some();
+        !has_met || is_id || self.vicinity.admits(address)
     }
 }
 
@@ -157,7 +201,7 @@ mod tests {
         let (own, peer) = (PeerId::random(), PeerId::random());
         let name = StreamProtocol::new("/knack/test");
         let table = kad::Behaviour::with_config(own, MemoryStore::new(own), kad::Config::new(name));
-        let mut near = Near::new(table, false);
+        let mut near = Near::new(table, Vicinity::new(false));
         for address in [PRIVATE, MACHINE, PUBLIC, HOST] {
             near.add_address(&peer, address.parse().unwrap());
         }
@@ -205,7 +249,7 @@ mod tests {
 
     #[test]
     fn a_relay_that_strangers_name_is_judged_by_its_own_address() {
-        let mut near = Near::new((), false);
+        let near = Near::new((), Vicinity::new(false));
         near.meets(&PUBLIC.parse().unwrap());
         let peer = PeerId::random();
         let admits = |relay: String| near.admits(&format!("{relay}/p2p-circuit/p2p/{peer}").parse().unwrap());
@@ -213,7 +257,7 @@ mod tests {
         assert!(admits(format!("/p2p/{peer}")), "known already");
         assert!(!admits(format!("{PRIVATE}/p2p/{peer}")));
         assert!(!admits(format!("{MACHINE}/p2p/{peer}")));
-        assert!(Near::new((), true).admits(&PRIVATE.parse().unwrap()));
-        assert!(!Near::new((), true).admits(&MACHINE.parse().unwrap()));
+        assert!(Near::new((), Vicinity::new(true)).admits(&PRIVATE.parse().unwrap()));
+        assert!(!Near::new((), Vicinity::new(true)).admits(&MACHINE.parse().unwrap()));
     }
 }

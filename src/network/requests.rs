@@ -129,6 +129,7 @@ impl Driver {
         if self.requests.waiting() >= limits::REQUESTS_WAITING_MAX {
             return self.fail(token, RequestFailure::Busy);
         }
+        self.swarm.behaviour().vicinity.choose(&addresses);
         let request = Queued { token, addresses: addresses.clone(), bytes, at: Instant::now() };
         self.requests.waiting.entry(peer).or_insert_with(Waiting::new).join(request);
         self.dial_waiting(&peer, addresses);

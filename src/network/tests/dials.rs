@@ -49,3 +49,32 @@ async fn a_clients_request_is_answered_although_its_hubs_addresses_change_meanwh
     assert_eq!(member.response().await, Ok(b"hello".to_vec()));
     assert_eq!(member.network.snapshot().await.unwrap().bootstrap.len(), 2);
 }
+
+#[tokio::test]
+async fn a_strangers_host_name_leads_only_as_near_as_a_peer_was_met() {
+    let mut peer = start(NetworkConfig { listen: vec![TCP.into()], ..config() }).await;
+    let (id, named) = (peer.id(), peer.address.replace("/ip4/127.0.0.1/", "/dns4/localhost/"));
+    assert_ne!(named, peer.address);
+    let neighbour = start(config()).await;
+
+    let mut swarm = crate::behaviour::swarm(&config(), &Default::default(), None).unwrap();
+    let mut reached = Vec::new();
+    for address in [&named, &neighbour.address, &named] {
+        swarm.dial(address.parse::<Multiaddr>().unwrap()).unwrap();
+        reached.push(loop {
+            match timeout(PATIENCE, swarm.select_next_some()).await.unwrap() {
+                SwarmEvent::ConnectionEstablished { .. } => break true,
+                SwarmEvent::OutgoingConnectionError { .. } => break false,
+                _ => {}
+            }
+        });
+    }
+    assert_eq!(reached, [false, true, true]);
+
+    // The name of a configured hub is the node's own choice.
+    let mut member = start(config()).await;
+    member.request(id, vec![named], b"hello".to_vec()).await;
+    let (_, to, bytes) = peer.asked().await;
+    peer.send(Command::Respond { to, bytes }).await;
+    assert_eq!(member.response().await, Ok(b"hello".to_vec()));
+}
