@@ -64,6 +64,11 @@ fn a_match_names_a_certificate_whose_title_begins_another() {
     settle();
     desk.go(&format!("{WORK}/hire/new")).fill("Job advert", WARD_NURSE).press("Read the advert");
     desk.press("Save and find matches").sees("Sample Lifting, Sample Lifting Refresher: Verified by");
+
+    // A profile for everybody has only the proofs that she ticks for it.
+    let proof = "Your certificates from Sample College show as verified";
+    assert!(phone.go(&guild.url("/app/others-see")).value_of(proof).is_some());
+    assert!(phone.tick("Everybody").expect_refusal().proceed().value_of(proof).is_none());
 }
 
 #[test]

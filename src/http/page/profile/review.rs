@@ -81,7 +81,10 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
     let hubs = publication.hubs().await?;
     let has_policy = hubs.is_empty() && !site.client().privacy().is_discreet().await?;
     let present = sent.parsed::<Present>("present")?.filter(|_| has_policy);
+    let audience = Audience::read(site, sent).await?;
     let proving = match sent.get("offered") {
+        // Any issuer can read a public profile, and her employer's own course looks like a school's.
+        "" if audience.is_public() => Issuers::Remembered,
         "" => Issuers::Proposed,
         _ => Issuers::Named(sent.all("proof").map(str::to_owned).collect()),
     };
@@ -153,7 +156,6 @@ async fn draw(site: &Site, form: &Form) -> Outcome {
     let renewing = site.client().call(GetRenewal {}).await?;
     let is_visitor = site.client().hub().is_visitor().await?;
     let asked = if is_step { notifying::fields(site, form, false).await? } else { Markup::default() };
-    let audience = Audience::read(site, sent).await?;
     let (is_public, offers) = (audience.is_public(), offers.unwrap_or_default());
     // Among confirmed employers, a school's proof tells nobody anything new.
     let shows_proofs = is_public || offers.iter().any(|offer| offer.chosen && !offer.proposed);
@@ -413,6 +415,8 @@ pub(super) async fn publish(site: &Site, language: Language, sent: Sent) -> Outc
     form.check(&audience.shown(language));
     if audience.widens_unseen(&form.sent) {
         form.fault("", language.say("audience-check-public"));
+        // These were ticked for confirmed employers.
+        form.sent.remove("proof");
     }
     let lease_ms = match form.sent.get("for") {
         "same" => site.status().await?.published_until.map(|until| until.since_ms(now())),
