@@ -17,7 +17,7 @@ use knackmesh_protocol::{
 use crate::{
     api::{
         Code, Error, Exit,
-        workspace::{Access, Account, Activity, Concerned, Roles, SessionRow, Team, Topic},
+        workspace::{Access, Account, AccountState, Activity, Concerned, Roles, SessionRow, Team, Topic},
     },
     clock::now,
     hub_settings::HubSettings,
@@ -68,7 +68,13 @@ fn is_own_change(before: &Team, after: &Team, number: u64) -> bool {
         *own = Account {
             email: own.email.clone(),
             roles: own.roles.clone(),
-            state: own.state.clone(),
+            // She ends her tokens by a later `since`.
+            state: match (&own.state, &new.state) {
+                (AccountState::Active { since: old }, AccountState::Active { since }) => {
+                    AccountState::Active { since: *since.max(old) }
+                }
+                _ => own.state.clone(),
+            },
             ..new.clone()
         };
     }

@@ -277,3 +277,42 @@ fn the_console_the_status_and_a_restore_count_alike_and_expired_profiles_are_not
     overview(&mut console).sees("Members: 1 · Visitors: 0 · Findable profiles: 0");
     assert_eq!(console.text_of("step-partners"), "Add a partner hub (skipped)");
 }
+
+#[test]
+#[virtual_time]
+fn a_new_password_ends_a_colleagues_tokens() {
+    const NEXT: &str = "five other sample words here";
+    let hub = hubs::plain(0, "Sample Guild");
+    hub.json(&["hub", "set-up", "localhost:8443", "--workspaces", "work.localhost"]);
+    let mut guild = Association::of(0, "Sample Guild", hub, Relay::start());
+    guild.restart();
+    let join = |link: &str| {
+        let mut desk = Browser::open(link);
+        desk.fill("Your name", "Paul Sample");
+        desk.fill("New password", PASSWORD).fill("The same password", PASSWORD).proceed();
+        desk
+    };
+    let created = guild.hub.json(&[
+        "hub",
+        "workspace",
+        "new",
+        "Sample Hospital",
+        "--owner",
+        RECRUITER,
+        "--hires",
+        "itself",
+    ]);
+    world::sleep(Duration::from_secs(5));
+    let mut owner = join(&text(&created["invitation"]));
+    owner.go(&format!("{WORK}/team")).fill("mail", "paul@example.org").proceed();
+    let mut desk = join(&owner.text_of("invitation"));
+    let systems = [&mut owner, &mut desk].map(|one| integrations::System::of(one, &[]));
+    let statuses = || systems.each_ref().map(|system| system.send("events", None).0);
+    assert_eq!(statuses(), [200, 200]);
+
+    world::sleep(Duration::from_secs(1));
+    desk.go(&format!("{WORK}/account")).fill("Current password", PASSWORD);
+    desk.fill("New password", NEXT).fill("The same password", NEXT).press("Change password");
+    assert_eq!(statuses(), [200, 401]);
+    assert_eq!(integrations::System::of(&mut desk, &[]).send("events", None).0, 200);
+}

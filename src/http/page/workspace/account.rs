@@ -15,7 +15,8 @@ use super::{
 };
 use crate::{
     api::Error,
-    client::workspace::Account,
+    client::workspace::{Account, AccountState},
+    clock::now,
     page::{
         access::Access,
         form::Form,
@@ -85,6 +86,7 @@ pub(super) async fn show(seat: &Seat, mut form: Form) -> Outcome {
             (section("signin-password", html! {
                 (form.field("current", "account-password").kind("password").complete("current-password").required())
                 (secrets::password_fields(&form))
+                p.hint { (language.say("account-password-ends")) }
                 (button("password", "account-password-change"))
             }))
         }
@@ -158,6 +160,10 @@ pub(super) async fn change(seat: &Seat, mut form: Form) -> Outcome {
             let Account { name, password, authenticator, epoch, .. } = changed.clone();
             (own.name, own.password, own.authenticator, own.epoch) = (name, password, authenticator, epoch);
             own.is_quiet = changed.is_quiet;
+            // Whoever knew the old password could have made a token.
+            if let ("password", AccountState::Active { since }) = (action.as_str(), &mut own.state) {
+                *since = now().max(*since);
+            }
         }
         is_current
     };

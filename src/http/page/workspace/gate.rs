@@ -311,7 +311,7 @@ pub(in crate::page) async fn caller(
     let Some(workspace) = text.split('_').nth(1).and_then(|id| server.workspace(id)) else { return Ok(None) };
     let Some(token) = tokens::find(workspace.site.home(), text) else { return Ok(None) };
     let team = workspace.team().await?;
-    // A colleague who was reset or removed and invited again does not get her tokens back.
+    // Her tokens end with a new password, a reset or a removal, also if she is invited again.
     let maker = token.maker().and_then(|maker| team.admitted(maker));
     let maker = maker
         .filter(|maker| matches!(maker.state, AccountState::Active { since } if since <= token.since))

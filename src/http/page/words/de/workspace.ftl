@@ -195,6 +195,7 @@ waiting-mail-cases = Meldungen oder Anfragen warten auf Ihre Entscheidung: { $li
 waiting-mail-stop = So bestellen Sie diese E-Mails ab: { $link }
 account-password = Aktuelles Passwort
 account-password-wrong = Dieses Passwort ist falsch.
+account-password-ends = Ein neues Passwort meldet Sie überall sonst ab und beendet Ihre API-Token.
 account-password-change = Passwort ändern
 account-authenticator = Authenticator-App
 account-authenticator-on = Wird genutzt

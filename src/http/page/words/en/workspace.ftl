@@ -195,6 +195,7 @@ waiting-mail-cases = Reports or requests wait for your decision: { $link }
 waiting-mail-stop = To get no more of these e-mails: { $link }
 account-password = Current password
 account-password-wrong = This password is wrong.
+account-password-ends = A new password signs you out everywhere else, and ends your API tokens.
 account-password-change = Change password
 account-authenticator = Authenticator app
 account-authenticator-on = In use
