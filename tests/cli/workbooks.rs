@@ -72,7 +72,14 @@ fn wide(text: &str) -> Vec<u8> {
 }
 
 fn xlsb(sheet: &[u8]) -> Vec<u8> {
-    let styles = [record(44, &[&[164, 0], &wide("0.0%")]), record(617, &[]), record(47, &[&[0, 0, 164, 0]])];
+    let styles = [
+        record(44, &[&[164, 0], &wide("0.0%")]),
+        record(43, &[&[220, 0, 0, 0]]),
+        record(43, &[&[220, 0, 8, 0]]),
+        record(617, &[]),
+        record(47, &[&[0, 0, 164, 0, 0, 0]]),
+        record(47, &[&[0, 0, 164, 0, 1, 0]]),
+    ];
     zipped(&[
         ("xl/workbook.bin", &record(156, &[&[0; 8], &wide("1"), &wide("People")])),
         ("xl/_rels/workbook.bin.rels", LINKS),
@@ -170,11 +177,11 @@ fn a_format_that_blanks_a_number_is_ignored() {
 }
 
 #[test]
-fn conditional_formats_are_not_applied_and_struck_text_is_read() {
+fn conditional_formats_are_not_applied() {
     let styles = "<s><numFmts><numFmt numFmtId='164' formatCode='0.0'/></numFmts>
         <cellXfs><xf numFmtId='164'/></cellXfs><dxfs><dxf><numFmt numFmtId='164' formatCode='0%'/></dxf></dxfs></s>";
     let sheet = "<w><row><c t='inlineStr'><is><t>name</t></is></c></row><row><c><v>0.5</v></c></row>
-        <row><c t='inlineStr'><is><r><rPr><strike/></rPr><t>Ada</t></r><r><t> Lind</t></r></is></c></row>
+        <row><c t='inlineStr'><is><r><rPr><strike val='0'/></rPr><t>Ada</t></r><r><t> Lind</t></r></is></c></row>
         <conditionalFormatting sqref='A2'><cfRule type='expression' dxfId='0'><formula>TRUE</formula></cfRule>
         </conditionalFormatting></w>";
     let table = read(&zipped(&[
@@ -185,6 +192,42 @@ fn conditional_formats_are_not_applied_and_struck_text_is_read() {
         ("xl/sheet", sheet.as_bytes()),
     ]));
     assert_eq!(table.texts("name"), Some(vec!["0.5", "Ada Lind"]));
+}
+
+#[test]
+fn a_struck_row_is_left_out_and_a_struck_cell_leaves_open_who_counts() {
+    let styles = "<s><fonts><font><strike val='false'/></font><font><strike/></font></fonts>
+        <cellXfs><xf fontId='0'/><xf fontId='1'/></cellXfs></s>";
+    let cell = |style: u8, text: &str| format!("<c s='{style}' t='inlineStr'><is><t>{text}</t></is></c>");
+    let rows = [
+        cell(0, "did") + &cell(0, "name"),
+        cell(0, "did:web:a.example") + &cell(0, "Ada"),
+        cell(1, "did:web:b.example") + &cell(1, "Ben"),
+        cell(0, "did:web:c.example") + &cell(1, "Cleo"),
+        cell(0, "did:web:d.example") + "<c t='s'><v>0</v></c>",
+    ];
+    let book = zipped(&[
+        ("xl/workbook.xml", b"<workbook><sheet name='People' r:id='1'/></workbook>"),
+        ("xl/_rels/workbook.xml.rels", LINKS),
+        ("xl/styles", styles.as_bytes()),
+        ("xl/strings", b"<sst><si><r><rPr><strike/></rPr><t>Dev</t></r></si></sst>"),
+        ("xl/sheet", format!("<w><row>{}</row></w>", rows.join("</row><row>")).as_bytes()),
+    ]);
+    let school = Knack::new("school");
+    let report = batch(&school, &book, "achievement = 'Passed'", &["--dry-run", "--only", "Struck="]);
+    assert_eq!(report["would_issue"], 1, "{report}");
+    assert!(report["notes"].to_string().contains("left out as struck through: row 3"), "{report}");
+    let [file, toml] = ["people", "course.toml"].map(|name| school.file(name));
+    let asked = school.run(&["issue", "batch", &file, "--template", &toml]);
+    assert!(asked.code == Some(1) && asked.stderr.contains("`crossed out` (2)"), "{asked:?}");
+
+    let struck = [record(0, &[&[3], &[0; 11]]), record(6, &[&[0, 0, 0, 0, 1, 0, 0, 0], &wide("Ben")])];
+    assert_eq!(read(&xlsb(&[xlsb_sheet(), struck.concat()].concat())).texts("name"), Some(vec!["87.5%"]));
+    let ods = "<d><style name='x'><text-properties text-line-through-style='solid'/></style><table>
+        <table-row><table-cell><p>name</p></table-cell></table-row><table-row><table-cell><p>Ada</p></table-cell></table-row>
+        <table-row><table-cell style-name='x'><p>Ben</p></table-cell></table-row>
+        <table-row><table-cell><p><span style-name='x'>Cleo</span></p></table-cell></table-row></table></d>";
+    assert_eq!(read(&zipped(&[("content.xml", ods.as_bytes())])).texts("name"), Some(vec!["Ada"]));
 }
 
 #[test]

@@ -1,11 +1,13 @@
 //! Tables in HTML and in Excel 2003's XML, which web applications export under the name `.xls`.
 
+use std::collections::BTreeSet;
+
 use html5gum::{DefaultEmitter, StartTag, Token, Tokenizer};
 
 use super::{
     TableError,
     package::append,
-    workbook::{Cell, Workbook},
+    workbook::{Cell, Workbook, check_entry},
 };
 
 /// Elements whose text is no cell's.
@@ -29,6 +31,9 @@ struct Cursor {
     open_row: Option<bool>,
     /// The open cell's text and width.
     cell: Option<(String, usize)>,
+    /// Whether they are struck through.
+    is_row_struck: bool,
+    is_cell_struck: bool,
     /// For each column, the row up to which a cell from above covers it.
     covered: Vec<usize>,
 }
@@ -36,11 +41,20 @@ struct Cursor {
 /// Each table is a sheet. One tokenizer reads both formats, since neither needs a tree.
 pub(super) fn read(text: &str, book: &mut Workbook<'_>) -> Result<(), TableError> {
     let mut emitter = DefaultEmitter::default();
-    emitter.naively_switch_states(true);
+    // In Excel's XML, a `Style` has elements.
+    emitter.naively_switch_states(!text.contains("<Workbook"));
     let (mut cursor, mut tables, mut sheet, mut is_shown) = (Cursor::default(), 0, None, true);
+    let (mut style, mut struck_styles) = (String::new(), BTreeSet::<String>::new());
     for Ok(token) in Tokenizer::new_with_emitter(text, emitter) {
         match token {
             Token::StartTag(tag) => match local(&tag.name) {
+                b"style" if attribute(&tag, "ss:id").is_some() => {
+                    style = attribute(&tag, "ss:id").unwrap_or_default()
+                }
+                b"font" if number(&tag, "ss:strikethrough") == Some(1) => {
+                    check_entry(struck_styles.len(), &[&style])?;
+                    struck_styles.insert(style.clone());
+                }
                 b"worksheet" => sheet = attribute(&tag, "ss:name"),
                 b"table" => {
                     cursor.end_row(book)?;
@@ -52,8 +66,13 @@ pub(super) fn read(text: &str, book: &mut Workbook<'_>) -> Result<(), TableError
                     cursor.row = number(&tag, "ss:index")
                         .map_or(cursor.row, |index| cursor.row.max(index.saturating_sub(1)));
                     cursor.open_row = Some(number(&tag, "ss:hidden") == Some(1));
+                    cursor.is_row_struck = strikes(&tag, &struck_styles);
                 }
-                b"td" | b"th" | b"cell" => cursor.begin_cell(&tag, book)?,
+                b"td" | b"th" | b"cell" => {
+                    cursor.begin_cell(&tag, book)?;
+                    cursor.is_cell_struck = cursor.is_row_struck || strikes(&tag, &struck_styles);
+                }
+                _ if strikes(&tag, &struck_styles) => cursor.is_cell_struck = true,
                 b"br" | b"p" | b"li" | b"div" => cursor.write("\n")?,
                 name => is_shown &= tag.self_closing || !UNSHOWN.contains(&name),
             },
@@ -104,7 +123,7 @@ impl Cursor {
         let Some((text, width)) = self.cell.take() else { return Ok(()) };
         let lines: Vec<String> =
             text.lines().map(|line| line.split_whitespace().collect::<Vec<_>>().join(" ")).collect();
-        book.put(self.column, 1, &Cell::text(lines.join("\n")))?;
+        book.put(self.column, 1, &Cell::text(lines.join("\n")), self.is_cell_struck)?;
         self.column += width;
         Ok(())
     }
@@ -113,10 +132,17 @@ impl Cursor {
         self.end_cell(book)?;
         if let Some(is_hidden) = self.open_row.take() {
             book.end_row(self.row, 1, is_hidden)?;
-            (self.row, self.column) = (self.row + 1, 0);
+            (self.row, self.column, self.is_row_struck) = (self.row + 1, 0, false);
         }
         Ok(())
     }
+}
+
+/// Whether an element strikes its text through: by its name, its own style, or one of the workbook's `styles`.
+fn strikes(tag: &StartTag<()>, styles: &BTreeSet<String>) -> bool {
+    matches!(local(&tag.name), b"s" | b"del" | b"strike")
+        || attribute(tag, "style").is_some_and(|style| style.contains("line-through"))
+        || attribute(tag, "ss:styleid").is_some_and(|id| styles.contains(&id))
 }
 
 fn local(name: &[u8]) -> &[u8] {

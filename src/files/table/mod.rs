@@ -81,6 +81,8 @@ pub struct Grid {
     values: Strings,
     valued: Vec<usize>,
     rows: Vec<Place>,
+    /// The rows in which some cells are struck through, ascending. Those with no other cell are left out.
+    partly_struck: Vec<usize>,
     /// What must be said of how it was read.
     pub notes: Vec<String>,
     /// The visible sheets of a workbook; first the one that was read.
@@ -222,7 +224,7 @@ impl Grid {
     }
 
     fn bytes(&self) -> usize {
-        let indices = self.texts.ends.len() + 2 * self.valued.len();
+        let indices = self.texts.ends.len() + 2 * self.valued.len() + self.partly_struck.len();
         self.texts.text.len()
             + self.values.text.len()
             + indices * size_of::<usize>()
@@ -270,6 +272,11 @@ impl Grid {
     pub fn row_at(&self, line: u64) -> Option<u64> {
         let at = self.rows.binary_search_by_key(&line, |place| place.line).ok()?;
         Some(self.rows[at].row).filter(|row| *row != line)
+    }
+
+    /// Whether some cells of a row are struck through.
+    pub fn is_partly_struck(&self, at: usize) -> bool {
+        self.partly_struck.binary_search(&at).is_ok()
     }
 
     /// The cells of a row.
@@ -473,6 +480,12 @@ mod tests {
             <Row ss:Hidden="1"><Cell><Data>b</Data></Cell></Row><Row><Cell/><Cell/><Cell><Data>Cleo</Data></Cell></Row></Table></Worksheet></Workbook>"#;
         for text in [page, xml] {
             assert_eq!(rows(text.as_bytes()), expected, "{text}");
+        }
+        let page = "<table><tr><td>name<tr><td><s>Ada</s><tr style='text-decoration: line-through'><td>Ben<tr><td>Cleo";
+        let xml = r#"<Workbook><Style ss:ID="x"><Font ss:StrikeThrough="1"/></Style><Table><Row><Cell><Data>name</Data></Cell></Row>
+            <Row><Cell ss:StyleID="x"><Data>Ada</Data></Cell></Row><Row><Cell><Data>Cleo</Data></Cell></Row></Table></Workbook>"#;
+        for text in [page, xml] {
+            assert_eq!(rows(text.as_bytes()), [["name"], ["Cleo"]], "{text}");
         }
         let refused = |text: &str| Grid::read(text.as_bytes(), None, &fits, CSV_ROWS_MAX).unwrap_err();
         assert_eq!(["<html><frameset>", "%PDF-1.7"].map(refused), [TableError::WebPage, TableError::Pdf]);

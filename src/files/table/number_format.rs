@@ -16,11 +16,13 @@ use super::{
 /// Serial numbers that Excel displays as dates: up to the year 9999.
 const SERIALS: std::ops::Range<f64> = 0.0..2_958_466.0;
 
-/// The number format of each cell style.
+/// The number format of each cell style, and whether its font is struck through.
 #[derive(Default)]
 pub(super) struct Styles {
     codes: BTreeMap<usize, String>,
     format_ids: Vec<usize>,
+    struck_fonts: Vec<bool>,
+    struck_styles: Vec<bool>,
     parsed: BTreeMap<usize, Option<NumberFormat>>,
     options: FormatOptions,
     unsupported: BTreeSet<String>,
@@ -37,7 +39,18 @@ impl Styles {
         Ok(())
     }
 
-    pub fn add_style(&mut self, format_id: usize) -> Result<(), TableError> {
+    pub fn add_font(&mut self, is_struck: bool) -> Result<(), TableError> {
+        self.struck_fonts.push(is_struck);
+        if self.struck_fonts.len() > TABLE_RECORD_BYTES_MAX { Err(TableError::TooLarge) } else { Ok(()) }
+    }
+
+    pub fn is_struck(&self, style: usize) -> bool {
+        self.struck_styles.get(style) == Some(&true)
+    }
+
+    /// Its font was added before.
+    pub fn add_style(&mut self, format_id: usize, font: usize) -> Result<(), TableError> {
+        self.struck_styles.push(self.struck_fonts.get(font) == Some(&true));
         self.format_ids.push(format_id);
         if size_of_val(self.format_ids.as_slice()) > TABLE_RECORD_BYTES_MAX {
             Err(TableError::TooLarge)

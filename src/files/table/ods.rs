@@ -1,6 +1,6 @@
 //! OpenDocument spreadsheets (ODF 1.3 part 3, chapter 9). A cell's paragraphs hold its text as displayed.
 
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, ops::Range};
 
 use knackmesh_protocol::limits::TABLE_RECORD_BYTES_MAX;
 
@@ -20,6 +20,11 @@ struct Reader {
     is_in_body: bool,
     style: String,
     hidden_styles: BTreeSet<String>,
+    struck_styles: BTreeSet<String>,
+    /// The columns whose default style strikes through, ascending, and what the row's own default says.
+    struck_columns: Vec<Range<usize>>,
+    is_row_struck: Option<bool>,
+    is_cell_struck: bool,
     /// Depth inside an element whose content is not read: a hidden sheet, a comment, a drawing.
     skipped_depth: usize,
     /// For each open row group, whether it is collapsed.
@@ -53,6 +58,7 @@ impl Reader {
                     self.column,
                     self.columns,
                     &Cell { text: self.paragraphs.take().unwrap_or(text), value },
+                    self.is_cell_struck,
                 )?;
                 self.column += self.columns;
             }
@@ -79,7 +85,14 @@ impl Reader {
                 check_entry(self.hidden_styles.len(), &[&self.style])?;
                 self.hidden_styles.insert(self.style.clone());
             }
+            "text-properties"
+                if !matches!(element.text("text-line-through-style")?.as_str(), "" | "none") =>
+            {
+                check_entry(self.struck_styles.len(), &[&self.style])?;
+                self.struck_styles.insert(self.style.clone());
+            }
             "table" => {
+                self.struck_columns.clear();
                 let is_hidden = self.hidden_styles.contains(&element.text("style-name")?);
                 book.begin_sheet(&element.text("name")?, is_hidden)?;
                 (self.row, self.column, self.skipped_depth) = (0, 0, usize::from(is_hidden));
@@ -87,6 +100,10 @@ impl Reader {
             "table-column" => {
                 let first = self.column;
                 self.column += count("number-columns-repeated")?;
+                if self.strikes(element, "default-cell-style-name")? == Some(true) {
+                    check_entry(self.struck_columns.len(), &[])?;
+                    self.struck_columns.push(first..self.column);
+                }
                 if is_hidden()? {
                     book.hide_columns(first, self.column - 1)?;
                 }
@@ -95,11 +112,17 @@ impl Reader {
             "table-row" => {
                 (self.rows, self.column) = (count("number-rows-repeated")?, 0);
                 self.is_hidden = is_hidden()? || self.groups.contains(&true);
+                self.is_row_struck = self.strikes(element, "default-cell-style-name")?;
             }
             "table-cell" => {
                 self.columns = count("number-columns-repeated")?;
                 book.merge(self.row, self.row + count("number-rows-spanned")? - 1);
                 self.cell = Some(stored(element)?);
+                let at = self.struck_columns.partition_point(|columns| columns.end <= self.column);
+                let by_column =
+                    self.struck_columns.get(at).is_some_and(|columns| columns.contains(&self.column));
+                self.is_cell_struck =
+                    self.strikes(element, "style-name")?.or(self.is_row_struck).unwrap_or(by_column);
             }
             "covered-table-cell" => {
                 self.column += count("number-columns-repeated")?;
@@ -118,11 +141,18 @@ impl Reader {
             ("s", _) => {
                 self.write(&" ".repeat(element.number("c")?.unwrap_or(1).min(TABLE_RECORD_BYTES_MAX + 1)))?
             }
+            ("span", _) => self.is_cell_struck |= self.strikes(element, "style-name")? == Some(true),
             ("tab", _) => self.write("\t")?,
             ("line-break", _) => self.write("\n")?,
             _ => {}
         }
         Ok(())
+    }
+
+    /// Whether the style that an attribute names strikes through; `None` if it names none.
+    fn strikes(&self, element: &Element<'_>, attribute: &str) -> Result<Option<bool>, TableError> {
+        let name = element.text(attribute)?;
+        Ok((!name.is_empty()).then(|| self.struck_styles.contains(&name)))
     }
 
     fn write(&mut self, text: &str) -> Result<(), TableError> {

@@ -25,6 +25,11 @@ impl<'b> Record<'b> {
         self.bytes(8)?.try_into().map(f64::from_le_bytes).map_err(|_| TableError::Damaged)
     }
 
+    /// Whether a font's record strikes through. Its flags follow its height.
+    pub fn is_struck_font(&mut self) -> Result<bool, TableError> {
+        Ok(self.skip(2)?.uint(2)? & 8 != 0)
+    }
+
     /// An `RkNumber`: 30 bits of an integer or a double, optionally in hundredths.
     pub fn rk(&mut self) -> Result<f64, TableError> {
         let bits = self.uint(4)? as u32;

@@ -46,6 +46,8 @@ struct Sheet {
     fit: usize,
     is_too_long: bool,
     hidden_rows: RowSet,
+    struck_rows: RowSet,
+    partly_struck_rows: RowSet,
     wide_rows: RowSet,
     merged_rows: RowSet,
     hidden_columns: BTreeSet<usize>,
@@ -68,6 +70,9 @@ pub(super) struct Workbook<'f> {
     row: Vec<Cell>,
     row_bytes: usize,
     is_row_wide: bool,
+    /// Whether the row has a cell with struck-through text, and one without.
+    has_struck: bool,
+    has_plain: bool,
 }
 
 /// Reads the visible sheet that is `wanted`, or else the one whose headings fit best; of equals, the first.
@@ -92,6 +97,8 @@ pub(super) fn read(
         row: Vec::new(),
         row_bytes: 0,
         is_row_wide: false,
+        has_struck: false,
+        has_plain: false,
     };
     fill(&mut book)?;
     book.finish()
@@ -184,11 +191,19 @@ impl Workbook<'_> {
     }
 
     /// Puts a cell into the current row, in `count` adjacent columns.
-    pub fn put(&mut self, column: usize, count: usize, cell: &Cell) -> Result<(), TableError> {
+    pub fn put(
+        &mut self,
+        column: usize,
+        count: usize,
+        cell: &Cell,
+        is_struck: bool,
+    ) -> Result<(), TableError> {
         if cell.text.trim().is_empty() || column >= WORKBOOK_COLUMNS_MAX {
             self.is_row_wide |= !cell.text.trim().is_empty();
             return self.expand(cell.text.len());
         }
+        self.has_struck |= is_struck;
+        self.has_plain |= !is_struck;
         self.is_row_wide |= column + count > WORKBOOK_COLUMNS_MAX;
         for column in column..(column + count).min(WORKBOOK_COLUMNS_MAX) {
             self.row_bytes += cell.text.len() + cell.value.as_ref().map_or(0, String::len);
@@ -207,6 +222,8 @@ impl Workbook<'_> {
         let (line, count) = (first as u64 + 1, count as u64);
         let cells = std::mem::take(&mut self.row);
         self.row_bytes = 0;
+        let (has_struck, has_plain) =
+            (std::mem::take(&mut self.has_struck), std::mem::take(&mut self.has_plain));
         if std::mem::take(&mut self.is_row_wide) {
             self.sheet.wide_rows.add(line, count);
         }
@@ -216,6 +233,13 @@ impl Workbook<'_> {
         if is_hidden {
             self.sheet.hidden_rows.add(line, count);
             return Ok(());
+        }
+        if !has_plain {
+            self.sheet.struck_rows.add(line, count);
+            return Ok(());
+        }
+        if has_struck {
+            self.sheet.partly_struck_rows.add(line, count);
         }
         for line in line..line + count {
             let (at, before) = (self.sheet.grid.len(), self.sheet.grid.bytes());
@@ -228,6 +252,7 @@ impl Workbook<'_> {
                 line,
                 cells.iter().map(|cell| (cell.text.as_str(), cell.value.as_deref())),
             );
+            self.sheet.grid.partly_struck.extend(has_struck.then_some(at));
             self.charge(self.sheet.grid.bytes() - before)?;
             if at < ABOVE_MAX {
                 self.sheet.fit = self.sheet.fit.max((self.fits)(&self.sheet.grid.cells(at)));
@@ -269,6 +294,12 @@ impl Sheet {
             0 => {}
             1 => notes.push(format!("1 hidden row was left out: {}", self.hidden_rows)),
             count => notes.push(format!("{count} hidden rows were left out: {}", self.hidden_rows)),
+        }
+        if self.struck_rows.count() > 0 {
+            notes.push(format!("left out as struck through: {}", self.struck_rows));
+        }
+        if self.partly_struck_rows.count() > 0 {
+            notes.push(format!("some cells are struck through in {}", self.partly_struck_rows));
         }
         if self.wide_rows.count() > 0 {
             notes.push(format!(

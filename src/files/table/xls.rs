@@ -17,6 +17,7 @@ const FORMULA: usize = 0x06;
 const EOF: usize = 0x0a;
 const DATE_1904: usize = 0x22;
 const FILE_PASS: usize = 0x2f;
+const FONT: usize = 0x31;
 const CONTINUE: usize = 0x3c;
 const CODE_PAGE: usize = 0x42;
 const COLUMNS: usize = 0x7d;
@@ -53,7 +54,12 @@ pub(super) fn read(bytes: &[u8], book: &mut Workbook<'_>) -> Result<(), TableErr
                 let len_bytes = if stream.code_page.is_some() { 1 } else { 2 };
                 book.styles.add_format(stream.record.uint(2)?, stream.string(len_bytes)?)?;
             }
-            XF => book.styles.add_style(stream.record.skip(2)?.uint(2)?)?,
+            FONT => book.styles.add_font(stream.record.is_struck_font()?)?,
+            XF => {
+                // No font has the number 4.
+                let font = stream.record.uint(2)?;
+                book.styles.add_style(stream.record.uint(2)?, font - usize::from(font > 4))?;
+            }
             STRINGS => {
                 let count = stream.record.skip(4)?.uint(4)?;
                 for _ in 0..count {
@@ -95,7 +101,7 @@ fn workbook_stream(bytes: &[u8]) -> Option<Vec<u8>> {
 
 fn sheet(stream: &mut Stream<'_>, book: &mut Workbook<'_>) -> Result<(), TableError> {
     // Cells may come in any order, and an embedded chart nests its own records.
-    let mut rows: BTreeMap<usize, Vec<(usize, Cell)>> = BTreeMap::new();
+    let mut rows: BTreeMap<usize, Vec<(usize, Cell, bool)>> = BTreeMap::new();
     let (mut hidden, mut depth) = (BTreeSet::new(), 0_usize);
     loop {
         match stream.advance()? {
@@ -124,23 +130,28 @@ fn sheet(stream: &mut Stream<'_>, book: &mut Workbook<'_>) -> Result<(), TableEr
                 let (row, first) = (stream.record.uint(2)?, stream.record.uint(2)?);
                 let count = if kind == MUL_RK { stream.record.0.len() / 6 } else { 1 };
                 for column in first..first + count {
-                    let cell = cell(kind, stream, book)?;
+                    let style = stream.record.uint(2)?;
+                    let cell = cell(kind, style, stream, book)?;
                     book.charge(size_of::<Cell>() + cell.text.len())?;
-                    rows.entry(row).or_default().push((column, cell));
+                    rows.entry(row).or_default().push((column, cell, book.styles.is_struck(style)));
                 }
             }
             _ => {}
         }
     }
     for (row, cells) in rows {
-        cells.iter().try_for_each(|(column, cell)| book.put(*column, 1, cell))?;
+        cells.iter().try_for_each(|(column, cell, is_struck)| book.put(*column, 1, cell, *is_struck))?;
         book.end_row(row, 1, hidden.contains(&row))?;
     }
     Ok(())
 }
 
-fn cell(kind: usize, stream: &mut Stream<'_>, book: &mut Workbook<'_>) -> Result<Cell, TableError> {
-    let style = stream.record.uint(2)?;
+fn cell(
+    kind: usize,
+    style: usize,
+    stream: &mut Stream<'_>,
+    book: &mut Workbook<'_>,
+) -> Result<Cell, TableError> {
     Ok(match (kind, stream.record.0) {
         (RK | MUL_RK, _) => book.styles.cell(style, stream.record.rk()?),
         (SHARED, _) => book.string(style, stream.record.uint(4)?)?,

@@ -26,6 +26,7 @@ const SHORT_BLANK: usize = 12;
 const SHORT_SHARED: usize = 18;
 const BLANK: usize = 1;
 const STRING_ITEM: usize = 19;
+const FONT: usize = 43;
 const FORMAT: usize = 44;
 const XF: usize = 47;
 const COLUMNS: usize = 60;
@@ -46,7 +47,8 @@ pub(super) fn read(package: &mut Package<'_>, main: &str, book: &mut Workbook<'_
                 STRING_ITEM => book.add_string(&string(record.skip(1)?)?)?,
                 FORMAT => book.styles.add_format(record.uint(2)?, string(&mut record)?)?,
                 BEGIN_CELL_XFS | END_CELL_XFS => is_cell_style = kind == BEGIN_CELL_XFS,
-                XF if is_cell_style => book.styles.add_style(record.skip(2)?.uint(2)?)?,
+                FONT => book.styles.add_font(record.is_struck_font()?)?,
+                XF if is_cell_style => book.styles.add_style(record.skip(2)?.uint(2)?, record.uint(2)?)?,
                 PROPERTIES if record.uint(1)? & 1 == 1 => book.styles.use_1904_dates(),
                 SHEET => {
                     let is_hidden = record.uint(4)? != 0;
@@ -101,7 +103,7 @@ fn sheet(part: (impl BufRead, &mut Tokens), book: &mut Workbook<'_>) -> Result<(
                     RICH_STRING => book.styles.text(style, &string(record.skip(1)?)?),
                     _ => book.styles.text(style, &string(&mut record)?),
                 };
-                book.put(column, 1, &cell)?;
+                book.put(column, 1, &cell, book.styles.is_struck(style))?;
                 next_column = column + 1;
             }
             _ => {}

@@ -1,8 +1,10 @@
 //! Office Open XML workbooks (ECMA-376 part 1, chapter 18).
 
+use std::collections::BTreeSet;
+
 use super::{
     TableError::{self, Damaged},
-    package::{Package, Xml, append},
+    package::{Element, Package, Xml, append},
     workbook::{Cell, Workbook, check_entry},
 };
 
@@ -24,13 +26,18 @@ pub(super) fn read(package: &mut Package<'_>, main: &str, book: &mut Workbook<'_
         return Err(Damaged);
     }
     let links = package.relationships(main)?;
+    let (mut strings, mut struck_strings) = (0, BTreeSet::new());
     for link in &links {
         match link.kind.as_str() {
             "styles" => styles(package, &link.path, book)?,
             "sharedStrings" => {
                 let mut text = RichText::default();
                 package.xml(&link.path, &mut |event| match event {
-                    Xml::Close("si") => book.add_string(&text.take()),
+                    Xml::Close("si") => {
+                        struck_strings.extend(std::mem::take(&mut text.is_struck).then_some(strings));
+                        strings += 1;
+                        book.add_string(&text.take())
+                    }
                     other => text.feed(other),
                 })?;
             }
@@ -42,7 +49,7 @@ pub(super) fn read(package: &mut Package<'_>, main: &str, book: &mut Workbook<'_
         if !is_hidden {
             let link = links.iter().find(|link| link.id == id).ok_or(Damaged)?;
             if link.kind != "chartsheet" {
-                sheet(package, &link.path, book)?;
+                sheet(package, &link.path, &struck_strings, book)?;
             }
         }
     }
@@ -51,25 +58,38 @@ pub(super) fn read(package: &mut Package<'_>, main: &str, book: &mut Workbook<'_
 
 fn styles(package: &mut Package<'_>, path: &str, book: &mut Workbook<'_>) -> Result<(), TableError> {
     // Named styles and conditional formats use the same elements in other lists.
-    let mut is_in_list = false;
+    let (mut is_in_list, mut is_struck) = (false, false);
     package.xml(path, &mut |event| {
         match event {
-            Xml::Open("numFmts" | "cellXfs", _) => is_in_list = true,
-            Xml::Close("numFmts" | "cellXfs") => is_in_list = false,
+            Xml::Open("numFmts" | "fonts" | "cellXfs", _) => is_in_list = true,
+            Xml::Close("numFmts" | "fonts" | "cellXfs") => is_in_list = false,
+            Xml::Open("strike", element) if is_in_list => is_struck = is_on(element)?,
+            Xml::Close("font") if is_in_list => book.styles.add_font(std::mem::take(&mut is_struck))?,
             Xml::Open("numFmt", element) if is_in_list => {
                 book.styles
                     .add_format(element.number("numFmtId")?.ok_or(Damaged)?, element.text("formatCode")?)?;
             }
-            Xml::Open("xf", element) if is_in_list => {
-                book.styles.add_style(element.number("numFmtId")?.unwrap_or(0))?
-            }
+            Xml::Open("xf", element) if is_in_list => book.styles.add_style(
+                element.number("numFmtId")?.unwrap_or(0),
+                element.number("fontId")?.unwrap_or(0),
+            )?,
             _ => {}
         }
         Ok(())
     })
 }
 
-fn sheet(package: &mut Package<'_>, path: &str, book: &mut Workbook<'_>) -> Result<(), TableError> {
+/// A property of a font holds unless its value denies it.
+fn is_on(property: &Element<'_>) -> Result<bool, TableError> {
+    Ok(!matches!(property.text("val")?.as_str(), "0" | "false"))
+}
+
+fn sheet(
+    package: &mut Package<'_>,
+    path: &str,
+    struck_strings: &BTreeSet<usize>,
+    book: &mut Workbook<'_>,
+) -> Result<(), TableError> {
     let (mut row, mut column, mut is_hidden) = (0, 0, false);
     let (mut kind, mut style, mut is_formula) = (String::new(), 0, false);
     let mut text = RichText::default();
@@ -96,10 +116,15 @@ fn sheet(package: &mut Package<'_>, path: &str, book: &mut Workbook<'_>) -> Resu
             }
             Xml::Open("f", _) => is_formula = true,
             Xml::Close("c") => {
+                let mut is_struck = std::mem::take(&mut text.is_struck) || book.styles.is_struck(style);
                 let cell = match (kind.as_str(), text.take().trim()) {
                     ("" | "n", "") if is_formula => Cell::uncalculated(),
                     (_, "") => Cell::default(),
-                    ("s", index) => book.string(style, index.parse().map_err(|_| Damaged)?)?,
+                    ("s", index) => {
+                        let index: usize = index.parse().map_err(|_| Damaged)?;
+                        is_struck |= struck_strings.contains(&index);
+                        book.string(style, index)?
+                    }
                     ("b", value) => Cell::boolean(matches!(value, "1" | "true")),
                     ("d", date) => Cell::text(date.trim_end_matches("T00:00:00")),
                     ("" | "n", value) => {
@@ -108,7 +133,7 @@ fn sheet(package: &mut Package<'_>, path: &str, book: &mut Workbook<'_>) -> Resu
                     ("e", error) => Cell::text(error),
                     (_, text) => book.styles.text(style, text),
                 };
-                book.put(column, 1, &cell)?;
+                book.put(column, 1, &cell, is_struck)?;
                 column += 1;
             }
             Xml::Open("mergeCell", element) => {
@@ -138,6 +163,8 @@ struct RichText {
     text: String,
     is_inside: bool,
     is_phonetic: bool,
+    /// Whether a run is struck through.
+    is_struck: bool,
 }
 
 impl RichText {
@@ -147,6 +174,7 @@ impl RichText {
             Xml::Open("t", _) => self.is_inside = true,
             Xml::Open("v", _) => self.is_inside = self.text.is_empty(),
             Xml::Close("t" | "v") => self.is_inside = false,
+            Xml::Open("strike", element) => self.is_struck |= is_on(element)?,
             Xml::Open("rPh", _) => self.is_phonetic = true,
             Xml::Close("rPh") => self.is_phonetic = false,
             Xml::Text(text) if self.is_inside && !self.is_phonetic => append(&mut self.text, text)?,

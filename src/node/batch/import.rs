@@ -136,6 +136,9 @@ impl Import {
     /// A table without choices.
     pub(super) fn of(mut table: Table, kind: TableKind, fits: Fits<'_>) -> Self {
         structure::skip_foreign_rows(&mut table, kind, fits);
+        if matches!(kind, TableKind::ClassList | TableKind::MemberList) {
+            table.mark_struck_rows();
+        }
         let mut uses = BTreeMap::<String, usize>::new();
         table
             .columns()

@@ -51,6 +51,10 @@ const USUAL: [(&str, &[&str]); 2] = [
     ),
 ];
 
+/// The heading of the column that marks rows with struck-through cells, and its mark.
+const MARKS: &str = "Struck";
+const MARK: &str = "crossed out";
+
 /// A table and the names of its columns.
 #[derive(Clone, Debug, Default)]
 pub struct Table {
@@ -58,6 +62,8 @@ pub struct Table {
     /// The row that names the columns.
     head: usize,
     columns: Vec<String>,
+    /// The column that [`Table::mark_struck_rows`] added.
+    marks: Option<usize>,
     /// The rows below it that are data, and the others.
     data: Vec<usize>,
     skipped: BTreeMap<usize, RowKind>,
@@ -124,7 +130,23 @@ impl Table {
             return Err(refuse(TableError::TooManyRows));
         }
         let columns = grid.cells(head).into_iter().map(str::to_owned).collect();
-        Ok(Table { data: (head + 1..grid.len()).collect(), grid, head, columns, skipped: BTreeMap::new() })
+        Ok(Table {
+            data: (head + 1..grid.len()).collect(),
+            grid,
+            head,
+            columns,
+            marks: None,
+            skipped: BTreeMap::new(),
+        })
+    }
+
+    /// Adds a column that marks the rows with struck-through cells, if there are any. Like every column that is not
+    /// understood, it leaves open who counts.
+    pub(super) fn mark_struck_rows(&mut self) {
+        if self.rows().any(|row| self.grid.is_partly_struck(row)) {
+            self.marks = Some(self.columns.len());
+            self.columns.push(MARKS.to_owned());
+        }
     }
 
     /// The columns' names.
@@ -282,14 +304,18 @@ impl Table {
     /// A cell of a row; empty where there is none.
     #[doc(hidden)]
     pub fn cell(&self, row: usize, column: usize) -> &str {
-        self.grid.cell(row, column)
+        match self.marks {
+            Some(marks) if marks == column && self.grid.is_partly_struck(row) => MARK,
+            Some(marks) if marks == column => "",
+            _ => self.grid.cell(row, column),
+        }
     }
 
     /// Cells of a row that are in no column.
     #[doc(hidden)]
     pub fn beyond(&self, row: usize) -> Option<&str> {
         let cells = self.grid.cells(row);
-        cells.get(self.columns.len()..)?.iter().find(|cell| !cell.is_empty()).copied()
+        cells.get(self.marks.unwrap_or(self.columns.len())..)?.iter().find(|cell| !cell.is_empty()).copied()
     }
 
     /// The order in which the dates of a column are written, where it shows.
