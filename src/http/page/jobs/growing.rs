@@ -114,6 +114,10 @@ pub(super) fn show(form: &Form, found: &Markup) -> Outcome {
                     (form.field("text", "grow-text").lines(5))
                     (files(form, "jobs", "grow-jobs", false))
                     (files(form, "courses", "grow-courses", false))
+                    label.pick {
+                        input type="checkbox" name="confirm" value="yes" checked[!form.sent.get("confirm").is_empty()];
+                        (language.say("grow-confirm"))
+                    }
                     (form.field("by", "grow-by").options(by))
                     (form.field("currency", "job-currency").hint("grow-currency-hint"))
                 }
@@ -255,9 +259,10 @@ fn compute(
     };
     let mut catalogue = Catalogue::default();
     let files: Vec<_> = form.sent.files.iter().filter(|file| file.field == "courses").map(input).collect();
+    let add = if form.sent.get("confirm").is_empty() { Catalogue::add } else { Catalogue::add_with_guesses };
     for file in files {
         let added = file.and_then(|file| {
-            catalogue.add_with_guesses(&file.with_choices(choices.clone()), currency.as_ref(), vocabulary)
+            add(&mut catalogue, &file.with_choices(choices.clone()), currency.as_ref(), vocabulary)
         });
         notes.extend(checked(form, "courses", added)?);
     }

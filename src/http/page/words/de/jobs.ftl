@@ -129,6 +129,7 @@ grow-text = Stellenanzeige einfügen
 grow-jobs = Oder Stellenanzeigen hochladen
 grow-jobs-hint = Bei mehreren sehen Sie, welche Kenntnisse gefragt sind.
 grow-courses = Kursliste
+grow-confirm = Auch Kenntnisse zählen, die aus Titel oder Beschreibung eines Kurses abgeleitet sind
 grow-courses-hint = Eine Tabelle mit den Spalten Course, Skills, Price und Days, oder eine gespeicherte Webseite mit Kursen.
 grow-currency-hint = Drei Großbuchstaben, zum Beispiel EUR. Nötig bei Preisen in $ oder kr.
 grow-no-job = Geben Sie einen Beruf ein, oder fügen Sie eine Stellenanzeige ein.

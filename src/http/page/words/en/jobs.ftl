@@ -129,6 +129,7 @@ grow-text = Paste a job advert
 grow-jobs = Or upload job adverts
 grow-jobs-hint = With several, you see which skills are in demand.
 grow-courses = Course list
+grow-confirm = Count skills that are guessed from a course's title or description
 grow-courses-hint = A spreadsheet with the columns Course, Skills, Price and Days, or a saved web page with courses.
 grow-currency-hint = Three capital letters, such as EUR. Needed for prices in $ or kr.
 grow-no-job = Enter a job title, or paste or upload a job advert.
