@@ -116,7 +116,7 @@ fn a_folder_takes_another_table_and_loses_nothing() {
     let head = "did,email,course,skill,level\n";
 
     // Somebody else with an address that is there, and one who is there with another address.
-    let other = format!("{head}{},person1@example.org,Course 1,rust,2\n", did(77));
+    let other = format!("{head}{},person1@example.org,Course 7,rust,2\n", did(77));
     let again = format!("{},new@example.org,Course 2,rust,3\n", did(2));
     let table = write(&school, &(other + &again));
     let dry = school.json(&args(&table, &template, &out, &["--dry-run"]));

@@ -59,16 +59,24 @@ fn a_batch_skips_and_names_revoked_and_suspended_people() {
 }
 
 #[test]
-fn a_badge_that_a_corrected_did_leaves_valid_is_named() {
+fn a_corrected_did_or_skill_leaves_no_wrong_badge_valid() {
     let school = school();
-    let first = batch(&school, &format!("{},ada@example.org,Ada", did(1)), &[]);
-    assert_eq!(first["notes"], serde_json::json!([]));
-    let again = batch(&school, &format!("{},ada@example.org,Ada", did(2)), &["--reissue"]);
-    let advice = format!(
-        "stays valid; `knack issuer revoke {}`",
-        first["credentials"][0]["id"].as_str().expect("an id")
-    );
-    assert!(again["notes"][0].as_str().is_some_and(|note| note.contains(&advice)), "{again:#}");
+    let [table, template] = ["people.csv", "course.toml"].map(|name| school.file(name));
+    let mut earlier = batch(&school, &format!("{},ada@example.org,Ada", did(1)), &[]);
+    assert_eq!(earlier["notes"], serde_json::json!([]));
+    let (row, rust) =
+        (format!("{},ada@example.org,Ada", did(2)), fs::read_to_string(&template).expect("read"));
+    for skill in ["rust", "SQL"] {
+        fs::write(&template, rust.replace("rust", skill)).expect("written");
+        fs::write(&table, format!("did,email,name\n{row}\n")).expect("written");
+        let out = school.file(skill);
+        let command = ["issue", "batch", &table, "--template", &template, "--out", &out, "--json"];
+        assert_eq!(school.run(&command).json()["faults"][0]["code"], "table_row_changed");
+        let again = school.run(&[&command[..], &["--reissue"]].concat()).ok().json();
+        assert_eq!(again["replaced"], serde_json::json!([earlier["credentials"][0]["id"]]), "{again:#}");
+        assert_eq!(good(&school), 1);
+        earlier = again;
+    }
 }
 
 #[test]

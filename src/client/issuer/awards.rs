@@ -44,8 +44,8 @@ pub(crate) struct Awards {
     /// Rows that get or keep a badge, in their order.
     pub granted: Vec<(Row, Award)>,
     pub skipped: Vec<Skipped>,
-    /// Lines whose person has another valid badge for the achievement, with its id: the skill or the DID has changed.
-    superseded: Vec<(u64, String)>,
+    /// Notes on people's valid badges for the same achievement with another skill or DID.
+    superseded: Vec<String>,
     register: Register,
 }
 
@@ -155,19 +155,65 @@ impl Awards {
             }
             open.retain(|at| !awards[*at].is_settled);
         }
-        if awards.iter().any(|award| !award.replaced.is_empty()) {
-            issuer.require_current_status().await?;
-        }
         let register = Register::read(issuer).await?;
         let mut plan = Awards { granted: Vec::new(), skipped: Vec::new(), superseded: Vec::new(), register };
         for (row, award) in rows.iter().zip(awards) {
             plan.add(batch, row, award, repeat);
         }
+        let mut faults = faults(batch, rows, &refusals);
+        if faults.is_empty() {
+            faults = plan.correct(batch, repeat.reissue);
+        }
+        if plan.granted.iter().any(|(_, award)| !award.replaced.is_empty()) {
+            issuer.require_current_status().await?;
+        }
+        Ok((plan, faults))
+    }
+
+    /// Finds people's valid badges that the table does not list, since a skill or a DID was changed. With `reissue`, each new
+    /// badge replaces one. One that is left beside a new badge is a fault: only the issuer knows whether it is wrong.
+    fn correct(&mut self, batch: &Batch, reissue: bool) -> Vec<TableFault> {
         // A table may award one person several skills.
-        let own: BTreeSet<&String> =
-            plan.granted.iter().flat_map(|(_, award)| award.replaced.iter().chain([&award.id])).collect();
-        plan.superseded.retain(|(_, id)| !own.contains(id));
-        Ok((plan, faults(batch, rows, &refusals)))
+        let listed = self.granted.iter().flat_map(|(_, award)| award.replaced.iter().chain([&award.id]));
+        let listed: BTreeSet<&String> = listed.chain(self.skipped.iter().map(|one| &one.id)).collect();
+        self.register.narrow(|badge| badge.standing != Standing::Revoked && !listed.contains(&badge.id));
+        let (mut replaced, mut unlisted) = (BTreeSet::<String>::new(), Vec::new());
+        for (row, award) in &mut self.granted {
+            let order = award.order(batch, row);
+            let Some(name) = &order.achievement else { continue };
+            let others = self.register.latest_first(order.to.as_ref(), &order.registered, name, REISSUED_MAX);
+            let is_new = !award.is_held && award.replaced.is_empty();
+            if reissue
+                && is_new
+                && let Some(other) = others.iter().find(|other| !replaced.contains(&other.id))
+            {
+                replaced.insert(other.id.clone());
+                award.replaced.push(other.id.clone());
+                self.superseded.push(format!("line {}: it replaces the badge {}", row.line, other.id));
+            }
+            for other in others {
+                // A badge for an address stays true when its holder gains a DID.
+                let has_gained_did = other.subject.is_none() && order.to.is_some();
+                let is_open = is_new && other.standing != Standing::NoStatus && !has_gained_did;
+                unlisted.push((row.line, &other.id, is_open));
+            }
+        }
+        let mut faults = Vec::new();
+        for (line, id, is_open) in unlisted.into_iter().filter(|(_, id, _)| !replaced.contains(*id)) {
+            let found = "an earlier badge of this batch has another skill or DID";
+            if is_open {
+                let advice =
+                    "to replace it, run this person's rows with --reissue; to keep it, list its row too";
+                faults.push(TableFault::of_line(
+                    Code::TABLE_ROW_CHANGED,
+                    line,
+                    format!("{found} ({id}): {advice}"),
+                ));
+            } else {
+                self.superseded.push(format!("line {line}: {found}, and stays valid: {id}"));
+            }
+        }
+        faults
     }
 
     fn add(&mut self, batch: &Batch, row: &Row, award: Award, repeat: Repeat) {
@@ -182,20 +228,13 @@ impl Awards {
         };
         match earlier.and_then(|earlier| Some((earlier, SkipReason::of(earlier, repeat.award_revoked)?))) {
             Some((earlier, reason)) => self.skipped.push(skipped_row(row, &order, &earlier.id, reason)),
-            None => {
-                let other =
-                    earlier.filter(|earlier| award.latest.is_none() && earlier.standing != Standing::Revoked);
-                self.superseded.extend(other.map(|other| (row.line, other.id.clone())));
-                self.granted.push((row.clone(), award));
-            }
+            None => self.granted.push((row.clone(), award)),
         }
     }
 
     /// A note for each row whose level, skill or DID was changed after its badge was issued.
     pub fn outdated(&self) -> impl Iterator<Item = String> {
-        let others = self.superseded.iter().map(|(line, id)| {
-            format!("line {line}: an earlier badge of this batch has another skill or DID, and stays valid; `knack issuer revoke {id}` ends it")
-        });
+        let others = self.superseded.iter().cloned();
         self.granted.iter().filter_map(|(row, award)| {
             Some(format!("line {}: the badge issued before has level {}, unlike the table, and stays until it is reissued", row.line, award.held_level?))
         }).chain(others)

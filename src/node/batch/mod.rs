@@ -59,6 +59,8 @@ impl Code {
     pub const TABLE_TEMPLATE_INVALID: Code = Code::new("table_template_invalid");
     /// A cell is empty, invalid, or in no column.
     pub const TABLE_CELL_INVALID: Code = Code::new("table_cell_invalid");
+    /// A row has another skill or DID than its person's valid badge of the same batch and achievement.
+    pub const TABLE_ROW_CHANGED: Code = Code::new("table_row_changed");
     /// An earlier row asks for the same credential.
     pub const TABLE_ROW_REPEATED: Code = Code::new("table_row_repeated");
     /// A row names a skill that is unknown or ambiguous.

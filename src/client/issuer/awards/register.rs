@@ -1,6 +1,6 @@
 //! An issuer's register, indexed by credential and by person.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use knackmesh_protocol::key::Did;
 
@@ -38,6 +38,17 @@ impl Register {
 
     /// A person's latest badge for an achievement of a batch, found by DID or by e-mail address.
     pub fn latest(&self, did: Option<&Did>, person: &Registered, achievement: &str) -> Option<&IssuedRow> {
+        self.latest_first(did, person, achievement, 1).into_iter().next()
+    }
+
+    /// The same for up to `most` badges.
+    pub fn latest_first(
+        &self,
+        did: Option<&Did>,
+        person: &Registered,
+        achievement: &str,
+        most: usize,
+    ) -> Vec<&IssuedRow> {
         let did = did.map(Did::as_str);
         let differ = |a: Option<&str>, b: Option<&str>| a.zip(b).is_some_and(|(a, b)| a != b);
         let is_meant = |at: &&usize| {
@@ -47,8 +58,18 @@ impl Register {
                 && differ(person.name.as_deref(), row.registered.name.as_deref());
             !is_somebody_else && row.name.as_ref().is_some_and(|name| is_same_achievement(name, achievement))
         };
-        let found = keys(did, person).filter_map(|key| self.by_person.get(&key)?.iter().rfind(is_meant));
-        found.max().map(|at| &self.rows[*at])
+        let mut found = BTreeSet::<usize>::new();
+        for all in keys(did, person).filter_map(|key| self.by_person.get(&key)) {
+            found.extend(all.iter().rev().filter(is_meant).take(most));
+        }
+        found.into_iter().rev().take(most).map(|at| &self.rows[at]).collect()
+    }
+
+    /// From now on, only such badges are found by person.
+    pub fn narrow(&mut self, is_such: impl Fn(&IssuedRow) -> bool) {
+        for all in self.by_person.values_mut() {
+            all.retain(|at| is_such(&self.rows[*at]));
+        }
     }
 }
 

@@ -216,6 +216,7 @@ async fn draw(site: &Site, form: &Form, faults: &[TableFault], read: &Read) -> O
 
 fn row_fault(language: Language, fault: &TableFault) -> Markup {
     let said = match fault.column.as_deref() {
+        _ if fault.code == Code::TABLE_ROW_CHANGED => "award-fault-changed",
         _ if fault.code == Code::TABLE_ROW_REPEATED => "award-fault-twice",
         Some("did") => "award-fault-id",
         Some("level") => "award-fault-level",

@@ -129,6 +129,7 @@ error-table-column-missing = Eine benötigte Spalte fehlt oder kommt doppelt vor
 error-table-empty = Die Tabelle hat keine Zeilen unter den Überschriften.
 error-table-template-invalid = Die Vorlage für den Nachweis enthält einen ungültigen Wert.
 error-table-cell-invalid = Eine Zelle der Tabelle ist leer oder ungültig.
+error-table-row-changed = Jemand hat diesen Nachweis bereits, mit einer anderen Kenntnis oder ID.
 error-table-row-repeated = Zwei Zeilen verlangen denselben Nachweis.
 error-table-skill-unknown = Die Tabelle nennt eine unbekannte oder mehrdeutige Kenntnis.
 error-table-choice-invalid = Eine Auswahl passt nicht zu dieser Tabelle.

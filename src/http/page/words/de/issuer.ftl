@@ -295,6 +295,7 @@ certs-email-optional = Lassen Sie das Feld leer, wenn Sie den Code gedruckt übe
 certs-resent-print = Der neue Code ist erstellt. Drucken Sie das Zertifikat und übergeben Sie es.
 award-fault-id = Die Knack-ID fehlt oder ist ungültig.
 award-fault-level = Das Niveau muss eine Zahl von 1 bis 5 sein.
+award-fault-changed = Diese Person hat diesen Nachweis bereits, mit einer anderen Kenntnis oder ID. Ist er falsch, widerrufen Sie ihn zuerst, und schließen Sie dann Personen mit widerrufenem Nachweis ein.
 award-fault-twice = Diese Person steht schon in einer früheren Zeile.
 award-fault-other = Diese Angabe ist nicht verwendbar.
 award-fault-no-ids = Die Liste braucht genau eine Spalte „did“ mit den Knack-IDs.

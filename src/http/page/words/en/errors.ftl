@@ -129,6 +129,7 @@ error-table-column-missing = A required column is missing or appears twice.
 error-table-empty = The table has no rows below its headings.
 error-table-template-invalid = The certificate template has an invalid value.
 error-table-cell-invalid = A cell of the table is empty or invalid.
+error-table-row-changed = Somebody already has this certificate, with another skill or ID.
 error-table-row-repeated = Two rows ask for the same certificate.
 error-table-skill-unknown = The table names a skill that is unknown or ambiguous.
 error-table-choice-invalid = A choice does not fit this table.

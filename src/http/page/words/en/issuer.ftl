@@ -298,6 +298,7 @@ certs-email-optional = Leave it empty to hand over the code in print.
 certs-resent-print = The new code is ready. Print the certificate and hand it over.
 award-fault-id = The Knack ID is missing or not valid.
 award-fault-level = The level must be a number from 1 to 5.
+award-fault-changed = This person already has this certificate, with another skill or ID. If that one is wrong, revoke it first, and then include people whose certificate was revoked.
 award-fault-twice = This person is already in an earlier row.
 award-fault-other = This could not be used.
 award-fault-no-ids = The list needs exactly one column called “did”, with the Knack IDs.
