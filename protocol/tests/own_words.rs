@@ -370,6 +370,63 @@ fn a_cv_s_words_are_its_work_and_name_nobody() {
     assert_finds(&review(cv).offers.words, "stock, Xero", "citizen, Quillon, Zorvex, SampleHealth");
 }
 
+/// The words of a nurse's CV with one more line of duties.
+fn words_with(duty: &str) -> WordList {
+    let cv = "Experience\nNurse, 2019 - present\nCared for the patients on all wards.\n";
+    cv_words(&format!("{cv}{duty}\n"), &Default::default(), &VOCABULARY).list
+}
+
+#[test]
+fn a_name_is_none_of_her_words_in_lower_case_or_as_initials() {
+    for (duty, found, missed) in [
+        ("Taught first aid at quillon institute of technology.", "first aid", "quillon"),
+        ("Kept the accounts of zorvex trading company.", "accounts", "zorvex"),
+        ("Kept the accounts of a zorvex company.", "zorvex", "quillon"),
+        ("Ran a survey in quillon zorvex leeds.", "survey", "quillon, zorvex, leeds"),
+        ("Learned book keeping and typing from NIIT.", "typing", "NIIT"),
+        ("Passed the course in welding of the L.N.M.U board.", "welding", "L, N, U"),
+        ("Planned the shifts for Turner Construction Ltd.", "shifts", "Turner"),
+    ] {
+        assert_finds(&words_with(duty), found, missed);
+    }
+    let cv = "Berufserfahrung\nBuchhalter, 2018 - heute\nErstellung der Monatsabschlüsse für die Nordsternschule und \
+        für hartech Systemhaus GmbH.\nVerantwortlich für das Mahnwesen und die Pflege der Datenbank.\n";
+    assert_finds(&review(cv).offers.words, "Mahnwesen, Datenbank", "Nordsternschule, hartech");
+}
+
+#[test]
+fn a_letter_finds_her_only_if_it_is_a_language() {
+    for duty in [
+        "Led the night shift on Ward C and in Block R.",
+        "Kept the rota of Ward C in Excel.",
+        "Repaired the A/C units for R. Quillon.",
+        "Screened people for hepatitis C.",
+    ] {
+        assert_finds(&words_with(duty), "patients", "C, R");
+    }
+    for duty in [
+        "Wrote drivers in C and analysed the results in R.",
+        "Used C, R and Python for the reports.",
+        "Taught embedded C and R programming.",
+        "Skills\nC\nR",
+    ] {
+        assert_finds(&words_with(duty), "C, R", "Java");
+    }
+}
+
+#[test]
+fn no_proposed_keyword_is_a_name_or_a_personal_detail() {
+    let offers = review(
+        "Tarek Quillon\nExperience\nAccountant, Zorvex, 2019 - present\nKept the ledger of the firm in order.\n\
+        Skills\nExcel, Sage, Moorepay, Zorvex\nC/o Md.Quillon\nFather's Name : Md. Vandrel Ostrava\n\
+        Category : OBC\nNationality : Indian\n",
+    )
+    .offers;
+    let all = format!("{} {}", offers.proposed(1), offers.words.as_str()).to_lowercase();
+    assert!(offers.keywords.iter().any(|keyword| keyword == "Moorepay"), "{all}");
+    assert!(!["quillon", "zorvex", "vandrel", "obc"].iter().any(|name| all.contains(name)), "{all}");
+}
+
 #[test]
 fn a_german_cv_is_found_by_parts_of_its_compounds() {
     let cv = "Lebenslauf\nErika Mustermann\nBahnhofstraße 3, 27749 Delmenhorst\n\nBerufserfahrung\n\

@@ -511,6 +511,8 @@ impl<'v> Reading<'v> {
             [prose.text.as_str(), if entries.is_empty() { "" } else { "\n# Skills\n" }, entries.as_str()]
                 .concat();
         let words = extraction::cv_words(&text, &employment.employers, vocabulary);
+        let named = Vec::from_iter(offers.keywords.extract_if(.., |keyword| words.has_name(keyword)));
+        offers.further.extend(named);
         (offers.words, offers.waiting) = (words.list, words.waiting);
         // Entries of a structured list that the vocabulary lacks come first: nothing else keeps them.
         let unknown = found

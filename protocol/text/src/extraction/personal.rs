@@ -114,8 +114,17 @@ impl Screened {
             let is_break =
                 cues.has("break") || cues.has("leave") || cues.has("mine") && cues.has("household");
             let sentences = layout::whole_sentences(&line.text, EXTRACTION_SENTENCE_BYTES_MAX);
-            let kept: Vec<String> =
-                sentences.iter().filter_map(|sentence| screened(sentence, &mut ignored)).collect();
+            let (mut kept, mut follows_name) = (Vec::new(), false);
+            for sentence in sentences {
+                if follows_name && is_rest_of_name(sentence) {
+                    ignored.push(shown(sentence));
+                    continue;
+                }
+                let rest = screened(sentence, &mut ignored);
+                let label = sentence.split_once(':').map(|(label, _)| label.trim().to_lowercase());
+                follows_name = rest.is_none() && label.is_some_and(|label| label.ends_with("name"));
+                kept.extend(rest);
+            }
             if !kept.is_empty() {
                 line.text = kept.join(" ");
                 lines.push(line);
@@ -218,6 +227,14 @@ pub(super) fn without_years(text: &str) -> String {
 pub(super) fn is_name_label(label: &str) -> bool {
     let words = words::split(label);
     Cues::in_table(&CUES, &words).spans("name").any(|span| span == (0..words.len()))
+}
+
+/// Whether a name may go on with these words after a dot: `Father's name: Md. Atik Sample`.
+fn is_rest_of_name(sentence: &str) -> bool {
+    let words = words::split(sentence);
+    words.len() <= LIST_PARTS
+        && words.iter().all(|word| word.is_capitalised() && !word.follows_break)
+        && !words.iter().all(|word| titles::is_title_word(word.text))
 }
 
 fn is_date(text: &str) -> bool {

@@ -3,6 +3,7 @@
 //! A word is published only for a reason, and never as part of a name. The likeliest of the others wait for her tick.
 
 mod knowledge;
+mod letters;
 mod names;
 mod runs;
 
@@ -56,6 +57,15 @@ pub struct CvWords {
     pub list: WordList,
     /// Names that no list has and that may be tools, as they are written, the likeliest first.
     pub waiting: Vec<String>,
+    /// The keys of the words that are only names of people, places or organisations.
+    names: BTreeSet<String>,
+}
+
+impl CvWords {
+    /// Whether a keyword has a word that the CV uses as a name.
+    pub fn has_name(&self, keyword: &str) -> bool {
+        wording::words(keyword).any(|word| self.names.contains(&word.key()))
+    }
 }
 
 /// Reads the words of a CV, without its personal details and the names of people, places and `employers`.
@@ -64,7 +74,8 @@ pub fn cv_words(text: &str, employers: &Employers, vocabulary: &Vocabulary) -> C
     let mut knowledge = Knowledge::new(outline.language, vocabulary);
     let mut runs = runs::of(&outline, &mut knowledge);
     knowledge.learn_usage(&runs);
-    names::hide(&mut runs, &outline, employers, &knowledge);
+    letters::hide(&mut runs);
+    let names = names::hide(&mut runs, &outline, employers, &knowledge);
     let (mut terms, mut waiting) = (BTreeMap::new(), Vec::new());
     for (at, run) in runs.iter().enumerate() {
         let is_tool = is_in_tools(&runs, at);
@@ -94,6 +105,7 @@ pub fn cv_words(text: &str, employers: &Employers, vocabulary: &Vocabulary) -> C
     CvWords {
         list: fitting(terms.into_values().collect()),
         waiting: waiting.into_iter().take(WORD_LIST_OFFERS_MAX).map(|(name, _)| name).collect(),
+        names,
     }
 }
 

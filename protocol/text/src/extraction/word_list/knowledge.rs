@@ -63,6 +63,8 @@ pub(super) struct Known {
     pub is_person: bool,
     /// Whether it is a vendor, or a product's whole name, as the ordinary `Excel` is.
     pub is_product: bool,
+    /// Whether only products that few use have it. Schools and firms have such names as often.
+    pub is_obscure: bool,
 }
 
 pub(super) struct Knowledge<'v> {
@@ -93,7 +95,8 @@ impl<'v> Knowledge<'v> {
         let is_ordinary = self.is_ordinary(&plain) && !(is_capitalised && self.is_only_place(word));
         let product = self.product(word);
         // Of the products that are named like a large place, only the likes of `Java` are better known.
-        let is_popular = product.is_some_and(|skill| skill.framework != Framework::Onet || skill.is_first);
+        let is_well_known = |skill: &Skill| skill.framework != Framework::Onet || skill.is_first;
+        let is_popular = product.is_some_and(is_well_known);
         let is_product = product.is_some() || !is_ordinary && self.is_vendor(word) && !is_place(word);
         // `P&L`, `R&D`
         let is_pair = word.len() < 6 && word.contains('&');
@@ -105,7 +108,10 @@ impl<'v> Knowledge<'v> {
             Sense::Unknown
         };
         let is_person = sense == Sense::Ordinary && is_capitalised && titles::ends_in_person(word);
-        *self.known.entry(word.to_owned()).or_insert(Known { sense, is_person, is_product })
+        let is_obscure = sense == Sense::Product
+            && !is_popular
+            && (is_pair || !self.vocabulary.about(word).into_iter().any(is_well_known));
+        *self.known.entry(word.to_owned()).or_insert(Known { sense, is_person, is_product, is_obscure })
     }
 
     /// Notes how the CV writes its words.
@@ -174,6 +180,23 @@ impl<'v> Knowledge<'v> {
             || word.is_person
             || word.sense == Sense::Ordinary
                 && (self.language != "de" || is_english(&plain) || is_german_word(&plain))
+    }
+
+    /// Whether a word may be part of a name. A stem or a part of a compound that the lists know does not rule that out:
+    /// `Sameer` has the stem of `same`.
+    pub fn may_be_name(&self, word: &Token<'_>) -> bool {
+        let is_whole_word = || {
+            let plain = plain(&word.form);
+            titles::is_title_word(&plain) || self.language == "de" && is_german_word(&plain)
+        };
+        let is_free = word.is_stop || word.is_licence || word.is_person || word.is_particle();
+        !is_free
+            && match word.sense {
+                Sense::Unknown => true,
+                Sense::Product => word.is_obscure,
+                Sense::Ordinary if word.is_lower() => !self.is_more_than_name(word),
+                Sense::Ordinary => !word.is_product && !self.is_written_small(word) && !is_whole_word(),
+            }
     }
 
     fn is_ordinary(&self, plain: &str) -> bool {

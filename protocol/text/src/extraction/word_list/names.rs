@@ -4,22 +4,24 @@ use std::{collections::BTreeSet, ops::Range};
 
 use super::{
     ITEM_WORDS,
-    knowledge::{Knowledge, Sense, is_place},
-    runs::{Run, Token},
+    knowledge::{Knowledge, Sense, is_place, plain},
+    runs::{Run, Token, is_among},
 };
 use crate::{
-    extraction::sections::Outline,
+    extraction::{personal, sections::Outline},
+    place,
     titles::{Employers, LEGAL_FORMS},
     wording,
 };
 
 /// Words of organisations' names and of addresses, beside the legal forms. Model-labelled.
-const MARKERS: &str = "pvt jsc company group holding partner associate bank university college school academy institute \
-    polytechnic hospital clinic hotel resort restaurant club foundation association society council county district agency \
+const MARKERS: &str = "group holding partner associate club foundation association society council county district agency \
     authority ministry airline industry enterprise technology solution center centre trust church street road avenue lane \
-    ecole universite universidad universitat \
-    hochschule fachhochschule schule gymnasium realschule berufskolleg akademie institut klinik klinikum \
-    krankenhaus sparkasse gruppe verein stiftung kanzlei strasse str";
+    gruppe str";
+/// Those that end a name in lower case too.
+const INSTITUTIONS: &str = "pvt jsc company bank university college school academy institute polytechnic hospital clinic \
+    hotel resort restaurant ecole universite universidad universitat hochschule fachhochschule schule gymnasium realschule \
+    berufskolleg akademie institut klinik klinikum krankenhaus sparkasse verein stiftung kanzlei strasse";
 /// Legal forms that are also other words.
 const NO_MARKERS: &str = "ab sa sas se cic ev eg";
 /// Those that are nothing else.
@@ -34,23 +36,29 @@ const LABELS: &str = "company client customer employer organisation organization
 const PARTICLES: &str = "of de van von";
 /// Words before a person at work that belong to the job title.
 const TITLE_WORDS: usize = 4;
+/// Letters from which an institution is known at the end of a compound, and from which a village is named like no word.
+const ENDING_LETTERS: usize = 6;
+const VILLAGE_LETTERS: usize = 9;
 
-/// Hides each name where it stands, and its words everywhere unless they are ordinary.
+/// Hides each name where it stands, and its words everywhere unless they are ordinary. Returns the keys of the words
+/// that are nothing but names.
 pub(super) fn hide(
     runs: &mut [Run<'_>],
     outline: &Outline,
     employers: &Employers,
     knowledge: &Knowledge<'_>,
-) {
+) -> BTreeSet<String> {
     let keys = |name: &str| wording::words(name).map(|word| word.key()).collect::<Vec<_>>();
     let employers: Vec<Vec<String>> = employers.names().map(|name| keys(name)).collect();
-    let owner: BTreeSet<String> = outline.owner.iter().flat_map(|name| keys(name)).collect();
+    let own = outline.owner.iter().map(String::as_str).chain(further_details(&outline.screened));
+    let own: BTreeSet<String> = own.flat_map(keys).collect();
     let (mut barred, mut follows_name) = (BTreeSet::new(), false);
     for at in 0..runs.len() {
         let label =
             at.checked_sub(1).map(|at| &runs[at].words[..]).filter(|_| runs[at].mark.starts_with([':', '-']));
         let is_labelled =
             label.is_some_and(|label| label.len() <= 2 && label.iter().any(|word| word.is_in(LABELS)));
+        let precedes_place = runs.get(at + 1).is_some_and(|next| next.mark == "," && names_place(next));
         let run = &mut runs[at];
         let mut sure = places(run, knowledge);
         sure.extend(employers.iter().flat_map(|name| occurrences(run, name)));
@@ -85,23 +93,94 @@ pub(super) fn hide(
                 barred.extend(is_barred.then(|| word.key.clone()));
             }
         }
+        for name in coined(run, precedes_place, knowledge) {
+            for word in &mut run.words[name] {
+                word.is_hidden = true;
+                barred.extend((word.is_lower() || word.sense == Sense::Unknown).then(|| word.key.clone()));
+            }
+        }
     }
+    let mut names = BTreeSet::new();
     for list in runs.chunk_by_mut(|a, b| a.list == b.list) {
         let is_tool = |run: &&Run<'_>| run.names_product() && !run.words.iter().any(|word| word.is_person);
         let has_tools = list.iter().filter(is_tool).count() > 1;
         for run in list {
-            let is_alone = run.is_entry && !has_tools && run.words.len() == 1;
-            for word in run.words.iter_mut().filter(|word| !word.is_licence && !word.is_hidden) {
-                word.is_hidden = barred.contains(&word.key)
+            let is_caption = run.is_entry && !has_tools && !run.words.iter().any(|word| word.is_person);
+            let is_alone = is_caption && run.words.len() == 1;
+            for word in run.words.iter_mut().filter(|word| !word.is_licence) {
+                let is_unknown = word.sense == Sense::Unknown;
+                let is_name = barred.contains(&word.key) || is_unknown && own.contains(&word.key);
+                names.extend((is_name && (is_unknown || word.is_obscure)).then(|| word.key.clone()));
+                word.is_hidden = word.is_hidden
+                    || is_name
                     || word.is_in(ONLY_FORMS)
-                    || match word.sense {
-                        Sense::Unknown => owner.contains(&word.key) || is_place(word.text),
-                        // Beside a job's dates, `Reading` and `Ajax` are towns.
-                        _ => is_alone && !word.is_person && is_place(word.text),
-                    };
+                    || is_caption && word.is_obscure
+                    // Beside a job's dates, `Reading` and `Ajax` are towns.
+                    || (is_unknown || is_alone) && is_place(word.text)
+                    || is_long_name(word, knowledge);
             }
         }
     }
+    names
+}
+
+/// The values of one word whose labels no list has, and that stand beside a personal detail: `Category: OBC`.
+fn further_details(text: &str) -> Vec<&str> {
+    let lines: Vec<&str> = text.lines().map(str::trim).filter(|line| !line.is_empty()).collect();
+    let values = lines.windows(3).filter_map(|near| {
+        let (_, value) = near[1].split_once(':')?;
+        let is_detail = |line: &str| line.contains(':') && personal::is_detail(line);
+        (wording::words(value).count() == 1 && (is_detail(near[0]) || is_detail(near[2]))).then_some(value)
+    });
+    values.collect()
+}
+
+/// The rows of words that may be names, and that what stands around them shows to be one. People also write names in
+/// lower case.
+fn coined(run: &Run<'_>, precedes_place: bool, knowledge: &Knowledge<'_>) -> Vec<Range<usize>> {
+    let places: Vec<usize> =
+        (0..run.words.len()).filter(|at| knowledge.may_be_name(&run.words[*at])).collect();
+    let is_name = |row: &Range<usize>| {
+        let (before, words, after) =
+            (&run.words[..row.start], &run.words[row.clone()], &run.words[row.end..]);
+        let follows = |list: &str| before.last().is_some_and(|word| word.is_in(list));
+        let has_unknown = |is: fn(&Token<'_>) -> bool| {
+            words.len() > 1 && words.iter().any(|word| word.sense == Sense::Unknown && is(word))
+        };
+        // `a microfinance company`
+        let is_described = before.iter().rfind(|word| word.is_stop).is_some_and(|word| word.is_in("a an"));
+        let is_doubted = |word: &Token<'_>| word.sense != Sense::Ordinary || word.is_lower();
+        let mut ending = after.iter().take(2).take_while(|word| !word.is_stop);
+        run.is_entry && has_unknown(|word| !word.is_lower())
+            || has_unknown(|word| is_place(word.text))
+            || words.iter().any(is_doubted)
+                && (!is_described && ending.any(is_institution)
+                    || follows("at bei")
+                    || follows(HONORIFICS) && !follows("ms")
+                    || follows(ONLY_FORMS)
+                    || follows("from") && words.iter().any(|word| !word.is_lower())
+                    || precedes_place && after.is_empty() && !run.is_listed)
+    };
+    places.chunk_by(|a, b| a + 1 == *b).map(|row| row[0]..row[0] + row.len()).filter(is_name).collect()
+}
+
+/// Whether a long word that the lists lack is a village, or a compound for one institution: `Goetheschule`.
+fn is_long_name(word: &Token<'_>, knowledge: &Knowledge<'_>) -> bool {
+    word.text.len() >= VILLAGE_LETTERS
+        && word.sense != Sense::Product
+        && !knowledge.is_more_than_name(word)
+        && {
+            let plain = plain(word.text);
+            INSTITUTIONS.split(' ').any(|end| end.len() >= ENDING_LETTERS && plain.ends_with(end))
+                || place::is_name(word.text)
+        }
+}
+
+/// Whether all of a run is the name of a place, and of nothing else.
+fn names_place(run: &Run<'_>) -> bool {
+    run.words.len() <= ITEM_WORDS
+        && run.words.iter().any(|word| word.sense == Sense::Unknown)
+        && is_place(&Vec::from_iter(run.words.iter().map(|word| word.text)).join(" "))
 }
 
 /// The longest rows of capitalised words.
@@ -121,12 +200,24 @@ fn after_title(run: &Run<'_>, name: &Range<usize>) -> Range<usize> {
     let is_known = |word: &&Token<'_>| word.sense != Sense::Unknown && (word.is_person || !is_marker(word));
     let known = words.iter().take(TITLE_WORDS + 1).take_while(is_known).count();
     let is_named = name.start > 0 && run.words[name.start - 1].is_in(HONORIFICS);
-    let title = words[..known].iter().rposition(|word| word.is_person).filter(|_| !is_named);
+    // In `Turner Construction Ltd` nothing else is left to be the name.
+    let is_surname = |last: &usize| {
+        *last == 0
+            && words.iter().any(|word| word.is_in(ONLY_FORMS))
+            && words.iter().take_while(|word| !is_marker(word)).all(|word| word.sense == Sense::Ordinary)
+    };
+    let title =
+        words[..known].iter().rposition(|word| word.is_person).filter(|last| !is_named && !is_surname(last));
     name.start + title.map_or(0, |last| last + 1)..name.end
 }
 
 fn is_marker(word: &Token<'_>) -> bool {
-    word.is_in(MARKERS) || word.is_in(LEGAL_FORMS) && !word.is_in(NO_MARKERS)
+    word.is_in(MARKERS) || word.is_in(INSTITUTIONS) || word.is_in(LEGAL_FORMS) && !word.is_in(NO_MARKERS)
+}
+
+/// In the plural it names no single one.
+fn is_institution(word: &Token<'_>) -> bool {
+    is_among(INSTITUTIONS, &plain(word.text)) || word.is_in(ONLY_FORMS)
 }
 
 /// Whether a word beside or among capitalised words shows them to be a name. `rest` are those after a job title.

@@ -73,6 +73,8 @@ pub(super) struct Token<'t> {
     /// Whether it names a person at work.
     pub is_person: bool,
     pub is_product: bool,
+    /// Whether only products that few use have it.
+    pub is_obscure: bool,
     pub is_licence: bool,
     pub is_stop: bool,
     /// Whether it seems to be a verb, an adverb or a German adjective, which few search for.
@@ -97,6 +99,10 @@ impl Token<'_> {
 
     pub fn is_acronym(&self) -> bool {
         self.text.len() > 1 && !self.is_lower() && !self.text.contains(char::is_lowercase)
+    }
+
+    pub fn is_letter(&self) -> bool {
+        self.text.len() == 1 && self.text.starts_with(char::is_alphabetic)
     }
 
     /// Whether it is in a list of normalised words, in the singular or the plural.
@@ -185,6 +191,7 @@ fn token<'t>(word: &wording::Word<'t>, knowledge: &mut Knowledge<'_>) -> Token<'
         sense: known.sense,
         is_person: known.is_person || is_foreign_person,
         is_product: known.is_product,
+        is_obscure: known.is_obscure,
         is_licence: false,
         is_stop,
         is_filler: match language {
