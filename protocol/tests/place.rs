@@ -243,7 +243,11 @@ fn the_town_of_a_cv_or_an_advert_is_that_of_its_address_or_title() {
         assert_eq!(place::in_text(text), expected.map(town), "{text}");
     }
     assert_eq!(Hours::in_text("Looking for a part-time post"), Some(Hours::PartTime));
-    assert_eq!(Hours::in_text("in Voll- oder Teilzeit"), Some(Hours::Either));
+    for both in
+        ["in Voll- oder Teilzeit", "full and part-time positions", "Part/full time", "full or part time"]
+    {
+        assert_eq!(Hours::in_text(both), Some(Hours::Either), "{both}");
+    }
 }
 
 #[test]

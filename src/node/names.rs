@@ -215,10 +215,13 @@ pub fn requirement_or_words(name: &str, vocabulary: &Vocabulary) -> Result<Vec<S
 }
 
 /// Whether only its capitals suggest that an unknown name is a certificate: `Zellis ResourceLink`, unlike `Senior Project Lead`.
+/// A degree is no certificate either, since hardly any profile states one under its name.
 pub fn is_mere_name(name: &str, vocabulary: &Vocabulary) -> bool {
-    certificates::read(name, vocabulary).is_some_and(|title| title.sign == Sign::Capitals)
-        && !titles::ends_in_person(name)
-        && phrased(name, vocabulary).is_none()
+    match certificates::read(name, vocabulary).map(|title| title.sign) {
+        Some(Sign::Capitals) => !titles::ends_in_person(name) && phrased(name, vocabulary).is_none(),
+        Some(Sign::Document) => name.split(' ').any(|word| word.eq_ignore_ascii_case("degree")),
+        _ => false,
+    }
 }
 
 fn words(text: &str) -> Result<SkillId, Error> {

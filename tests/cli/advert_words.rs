@@ -128,6 +128,7 @@ fn no_required_line_vanishes() {
         ("Zellis ResourceLink", "Zellis ResourceLink"),
         ("Solid experience of Zorbix and Quenta", "Zorbix; Quenta"),
         ("Experience with SQL, Zorbix or Quenta", "SQL or Zorbix or Quenta"),
+        ("At least one framework (Zorbix, Quenta, Java QX)", "Zorbix or Quenta or Java QX"),
     ];
     let advert = requiring(&cases.map(|(line, _)| line).join("\n- "));
     let found = Vec::from_iter(advert.conditions().into_iter().map(|one| (one.offer(), one.text)));
@@ -147,6 +148,9 @@ fn no_required_line_vanishes() {
             &["A head for heights", "Able to apply Zorb rules", "A van"],
         ),
         ("Porter\n\nDuties\nThe ideal candidate will have a van.", &["The ideal candidate will have a van"]),
+        ("Porter\n\nDuties\nYou should have Standard Grades.", &["You should have Standard Grades"]),
+        ("Porter\n\nDuties\nYou will have knowledge of Zorbix.", &["You will have knowledge of Zorbix"]),
+        ("Porter\n\nDuties\nYou will have a desk of your own.", &[]),
         ("Porter\n\nWe require a background check.", &["We require a background check"]),
         ("Porter\n\nRequirements:\n- SQL\n- Bonus points for a van", &[]),
         ("Porter\n\nPhysical requirements\n- Lifts 50 pounds\n\nBenefits\n- A canteen", &["Lifts 50 pounds"]),

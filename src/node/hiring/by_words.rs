@@ -161,6 +161,7 @@ mod tests {
             ("Zellis ResourceLink", "Clerk", "Other", "zellis resourcelink", true, true),
             ("Zellis ResourceLink", "Clerk", "Zellis", "resourcelink", false, false),
             ("Moorepay", "Moorepay Administrator", "Other", "other", true, true),
+            ("degree in computer science", "Developer", "Degree", "computer science", true, true),
             ("CPA", "Accountant", "Other", "cpa", false, true),
         ];
         let judged = cases.map(|(name, title, keyword, term, ..)| {

@@ -47,24 +47,13 @@ impl Hours {
 
     /// The hours that a CV or an advert mentions, in English or German.
     pub fn in_text(text: &str) -> Option<Hours> {
+        // Whatever joins the two kinds, they share their ending: `full and part-time`.
         let text = key(text);
+        let words = text.split_whitespace().filter(|word| !matches!(*word, "and" | "or" | "und" | "oder"));
+        let text = Vec::from_iter(words).join(" ");
         let mentions = |phrases: &[&str]| phrases.iter().any(|phrase| text.contains(phrase));
-        let is_full = mentions(&[
-            "full time",
-            "fulltime",
-            "full or part",
-            "vollzeit",
-            "voll oder teil",
-            "voll teilzeit",
-        ]);
-        let is_part = mentions(&[
-            "part time",
-            "parttime",
-            "part or full",
-            "teilzeit",
-            "teil oder voll",
-            "teil vollzeit",
-        ]);
+        let is_full = mentions(&["full time", "fulltime", "full part time", "vollzeit", "voll teilzeit"]);
+        let is_part = mentions(&["part time", "parttime", "part full time", "teilzeit", "teil vollzeit"]);
         match (is_full, is_part) {
             (true, true) => Some(Hours::Either),
             (true, false) => Some(Hours::FullTime),

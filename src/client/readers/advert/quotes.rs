@@ -142,24 +142,40 @@ fn asks_degree_or_years(passage: &Passage) -> bool {
         || has_any("year years yrs months jahr jahre") && has_any("experience erfahrung berufserfahrung")
 }
 
-/// Whether a clause expects more than it names, without insisting: `The ideal candidate will have a van`, `A van is needed`.
+/// Whether a clause expects more than it names, without insisting: `The ideal candidate will have a van`, `A van is needed`,
+/// `You should have a van`. `You will have a van` may be a benefit.
 fn expects(passage: &Passage) -> bool {
     let words = words(&passage.text);
-    let rest = words.iter().skip_while(|word| !has("candidate candidates applicant applicants", word));
+    let follows = |subjects: &str, verbs: &str| {
+        words.iter().skip_while(|word| !has(subjects, word)).take(4).any(|word| has(verbs, word))
+    };
     let is_needed =
         |pair: &[String]| has("is are a", &pair[0]) && has("needed necessary necessity", &pair[1]);
+    let is_of_ability =
+        words.iter().any(|word| has("experience knowledge qualification qualified able", word));
     passage.negated_from.is_none()
         && !passage.left_over.is_empty()
-        && (rest.take(4).any(|word| has("has have possess possesses", word))
+        && (follows("candidate candidates applicant applicants", "has have possess possesses should")
+            || follows("should", "have hold possess know")
+            || is_of_ability && follows("you", "have bring need be are")
             || words.windows(2).any(is_needed))
 }
 
 /// The unknown names of a clause, each with the names that the clause accepts in its place.
 fn offered(passage: &Passage) -> Vec<Vec<String>> {
     let text = passage.text.as_str();
-    let known = passage.named.iter().map(|(_, at)| (at, false));
-    let mut all = Vec::from_iter(passage.unknown_names.iter().map(|at| (at, true)).chain(known));
+    let known = passage.named.iter().map(|(_, at)| (at.clone(), false));
+    let mut all = Vec::from_iter(passage.unknown_names.iter().map(|at| (at.clone(), true)).chain(known));
     all.sort_by_key(|(at, _)| at.start);
+    // An unknown word goes on with the name before it: `Java EE`.
+    all.dedup_by(|(next, is_unknown), first| {
+        let is_name = text[first.0.start..].starts_with(char::is_uppercase);
+        let goes_on = *is_unknown && is_name && text.get(first.0.end..next.start) == Some(" ");
+        if goes_on {
+            *first = (first.0.start..next.end, true);
+        }
+        goes_on
+    });
     let gap =
         |first: &Range<usize>, next: &Range<usize>| text.get(first.end..next.start).unwrap_or("?").trim();
     let is_choice = |part: &str| words(part).iter().any(|word| has(CHOICES, word));
@@ -173,8 +189,14 @@ fn offered(passage: &Passage) -> Vec<Vec<String>> {
         let (start, end) = (list[0].0.start, list[list.len() - 1].0.end);
         let mut beside =
             words(&text[..start]).into_iter().rev().take(2).chain(words(&text[end..]).into_iter().take(1));
+        let asks_one =
+            |pair: &[String]| matches!(pair.join(" ").as_str(), "least one" | "one of" | "any of" | "one or");
         let are_alternatives = beside.any(|word| has(CHOICES, &word))
-            || list.windows(2).map(|pair| gap(pair[0].0, pair[1].0)).any(|gap| gap == "/" || is_choice(gap));
+            || words(&text[..start]).windows(2).any(asks_one)
+            || list
+                .windows(2)
+                .map(|pair| gap(&pair[0].0, &pair[1].0))
+                .any(|gap| gap == "/" || is_choice(gap));
         for any_of in list.chunks(if are_alternatives { NEED_SKILLS_MAX } else { 1 }) {
             let names = Vec::from_iter(any_of.iter().map(|(at, _)| shown(&text[at.start..at.end])));
             offers.extend(
