@@ -18,6 +18,8 @@ use crate::api::{Error, Exit};
 
 /// The overlap with a known job title, in thousandths, from which a claim is read as that title.
 const TITLE_OVERLAP_MIN: u32 = 500;
+/// A longer word in capitals is taken for a word.
+const ACRONYM_LETTERS_MAX: usize = 4;
 
 /// The one skill, licence or `credential:NAME` that a name means.
 /// Where it means several, or something else, the answer says what to claim instead.
@@ -195,18 +197,28 @@ pub fn requirement(name: &str, vocabulary: &Vocabulary) -> Result<Vec<SkillId>, 
 /// The claims that meet a job's requirement. Any name that is no skill, licence or certificate is required as words. So is an
 /// acronym that only resembles a skill's name: a bank's `SWIFT` is not *Swift*.
 pub fn requirement_or_words(name: &str, vocabulary: &Vocabulary) -> Result<Vec<SkillId>, Error> {
-    if let Some(Meaning::Skill(skill)) = vocabulary.meaning(name)
-        && licence::named(name).is_none()
-    {
-        let label = skill.label.split(" (").next().unwrap_or_default();
-        let is_other_case = name.bytes().all(|letter| letter.is_ascii_uppercase())
-            && label != name
-            && label.eq_ignore_ascii_case(name);
-        if is_other_case || is_stray_acronym(name, skill, vocabulary) {
-            // A CV with this word claims its everyday meaning.
-            let everyday = phrased(name, vocabulary).filter(|other| other.id != skill.id);
-            return Ok([words(name)?].into_iter().chain(everyday.map(|other| other.id.clone())).collect());
+    let is_acronym = name.bytes().all(|letter| letter.is_ascii_uppercase());
+    let is_other_case = |label: &str| is_acronym && label != name && label.eq_ignore_ascii_case(name);
+    let resembled = match vocabulary.meaning(name).filter(|_| licence::named(name).is_none()) {
+        Some(Meaning::Skill(skill)) => {
+            let label = skill.label.split(" (").next().unwrap_or_default();
+            (is_other_case(label) || is_stray_acronym(name, skill, vocabulary)).then_some(&skill.id)
         }
+        // ESCO lists `CPT` under *sterile services technician*.
+        Some(Meaning::Occupation(one)) => {
+            let initials = String::from_iter(one.label.split(' ').filter_map(|word| word.chars().next()));
+            (is_acronym
+                && name.len() <= ACRONYM_LETTERS_MAX
+                && !is_other_case(&initials)
+                && !is_other_case(&one.label))
+            .then_some(&one.id)
+        }
+        _ => None,
+    };
+    if let Some(id) = resembled {
+        // A CV with this word claims its everyday meaning.
+        let everyday = phrased(name, vocabulary).map(|other| other.id.clone()).filter(|other| other != id);
+        return Ok([words(name)?].into_iter().chain(everyday).collect());
     }
     let known = requirement(name, vocabulary)
         .ok()
@@ -278,6 +290,7 @@ mod tests {
             ("NOC", "\"NOC\""),
             ("CMM", "\"CMM\""),
             ("SWIFT", "\"SWIFT\""),
+            ("CPT", "\"CPT\""),
             ("EEG", "electroencephalography"),
             ("SEO", "search engine optimisation"),
             ("SQL", "SQL"),

@@ -109,6 +109,18 @@ fn the_web_ui_the_command_line_and_the_draft_make_one_profile() {
 }
 
 #[test]
+fn a_title_of_rank_alone_is_a_question() {
+    let vocabulary = Vocabulary::standard();
+    for (title, is_asked) in
+        [("Staff Engineer", true), ("Principal Engineer", true), ("Principal Software Engineer", false)]
+    {
+        let cv = format!("Experience\n{title}, 2021 - present\n\nSkills\nKubernetes, Terraform\n");
+        let read = claims::read("", CvFormat::Text, &cv, &vocabulary).expect("a CV");
+        assert_eq!(ProfileDraft::of_cv(&read, &vocabulary).is_uncertain, is_asked, "{title}");
+    }
+}
+
+#[test]
 #[virtual_time]
 fn a_title_is_kept_and_its_filing_survives_edits() {
     let mut person = Person::new();
