@@ -386,12 +386,28 @@ fn a_name_is_none_of_her_words_in_lower_case_or_as_initials() {
         ("Learned book keeping and typing from NIIT.", "typing", "NIIT"),
         ("Passed the course in welding of the L.N.M.U board.", "welding", "L, N, U"),
         ("Planned the shifts for Turner Construction Ltd.", "shifts", "Turner"),
+        ("2011 - 2012: compassion international, kenya", "patients", "compassion international, kenya"),
+        ("Was awarded a certificate by the digital computer college.", "certificate", "computer college"),
+        ("Reported on the budget of the HIV/AIDS Project.", "budget", "HIV, AIDS"),
     ] {
         assert_finds(&words_with(duty), found, missed);
     }
     let cv = "Berufserfahrung\nBuchhalter, 2018 - heute\nErstellung der Monatsabschlüsse für die Nordsternschule und \
         für hartech Systemhaus GmbH.\nVerantwortlich für das Mahnwesen und die Pflege der Datenbank.\n";
     assert_finds(&review(cv).offers.words, "Mahnwesen, Datenbank", "Nordsternschule, hartech");
+}
+
+#[test]
+fn capitalised_words_of_work_are_no_name() {
+    for (duty, found) in [
+        ("Worked for some time in the Bank Reconciliation Team.", "bank, reconciliation"),
+        ("Worked for some time as a Senior Financial Analyst.", "senior financial analyst"),
+        ("Kept the ledger in Quick Books and drew in Auto CAD.", "QuickBooks, quick books, AutoCAD"),
+    ] {
+        assert_finds(&words_with(duty), found, "Java");
+    }
+    let cv = "Experience\nClerk, 2019 - present\nKept the ledger of the firm in order.\nZorvex Accounting\n";
+    assert_eq!(cv_words(cv, &Default::default(), &VOCABULARY).waiting, ["Zorvex"]);
 }
 
 #[test]

@@ -174,7 +174,9 @@ pub(super) fn telling(sentence: &str, is_listed: bool) -> Vec<Range<usize>> {
     );
     let is_telling = |word: &&Word<'_>| word.is_form_of(FAMILY) || word.is_form_of(STANDING);
     let family = words.iter().filter(is_telling).map(|word| word.at.clone());
-    spans.map(|span| words[span.start].at.start..words[span.end - 1].at.end).chain(family).collect()
+    // `HIV/AIDS`
+    let last = |end: usize| words.get(end).filter(|next| next.follows_slash).unwrap_or(&words[end - 1]);
+    spans.map(|span| words[span.start].at.start..last(span.end).at.end).chain(family).collect()
 }
 
 /// Whether this text, said to or of an applicant, touches a protected characteristic or her present pay.

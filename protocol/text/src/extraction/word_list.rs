@@ -19,7 +19,7 @@ use self::{
 use super::{Genre, sections::Outline};
 use crate::{
     limits::{WORD_LIST_BYTES_MAX, WORD_LIST_OFFERS_MAX, WORD_LIST_TERM_WORDS_MAX},
-    titles::Employers,
+    titles::{self, Employers},
     vocabulary::Vocabulary,
     wording::{self, Gap, WordList},
 };
@@ -136,13 +136,17 @@ fn has_reason(run: &Run<'_>, at: usize, knowledge: &Knowledge<'_>) -> bool {
         || at > 0 && !run.words[at - 1].is_hidden && knowledge.is_in_label(&run.words[at - 1], word)
 }
 
-/// The terms of a run. Two capitalised words may be a name, so they stay together only for a reason.
+/// The terms of a run. Two capitalised words, or two of an entry, may be a name. They stay together only for a reason.
 fn cut<'r, 't>(run: &'r Run<'t>, reasons: &[bool], knowledge: &Knowledge<'_>) -> Vec<&'r [Token<'t>]> {
     let is_item = run.is_listed && !run.is_entry && run.words.len() <= ITEM_WORDS;
     let belong = |first: &Token<'_>, second: &Token<'_>| {
-        first.is_lower()
-            || second.is_lower()
+        if names::is_institution(second) {
+            return knowledge.is_in_label(first, second);
+        }
+        !run.is_entry && (first.is_lower() || second.is_lower())
             || is_item
+            || titles::is_noise(first.text) && !first.is_letter()
+            || first.is_product && second.is_product && second.gap == Gap::Joint
             || second.is_person
             || first.is_licence && second.is_licence
             || !run.is_entry && (second.gap == Gap::Joint || first.sense == Sense::Product)
@@ -158,8 +162,13 @@ fn cut<'r, 't>(run: &'r Run<'t>, reasons: &[bool], knowledge: &Knowledge<'_>) ->
             start = end;
         }
     }
-    terms.retain(|term| !term.iter().all(Token::is_particle));
+    terms.retain(|term| says_something(term));
     terms
+}
+
+fn says_something(term: &[Token<'_>]) -> bool {
+    let is_stray = matches!(term, [only] if only.is_letter() && !letters::is_language_letter(only));
+    !is_stray && !term.iter().all(Token::is_particle)
 }
 
 /// Notes the unknown names of a run, each with how likely it is a tool.
@@ -174,7 +183,11 @@ fn wait(run: &Run<'_>, reasons: &[bool], waiting: &mut Vec<(String, u32)>) {
         // A sentence's first word has a capital anyway.
         let is_name = is_code || name[0] > 0 && !words[0].is_lower();
         let is_item = run.is_listed && run.words.len() <= ITEM_WORDS;
-        let likelihood = [(is_name, 1), (is_code, 1), (is_item, 3), (is_name && is_used, 2)];
+        // `Pastel Accounting`, on a line of its own
+        let is_line = run.mark.is_empty()
+            && run.words.len() <= ITEM_WORDS
+            && run.words.iter().any(|word| word.sense == Sense::Ordinary && !word.is_hidden);
+        let likelihood = [(is_name, 1), (is_code, 1), (is_item, 3), (is_name && is_used || is_line, 2)];
         let likelihood: u32 = likelihood.iter().filter(|(holds, _)| *holds).map(|(_, points)| points).sum();
         let is_offered =
             likelihood > 0 && text.len() > 2 && waiting.len() < CANDIDATES && WordList::term(&text).is_ok();
@@ -202,7 +215,7 @@ fn fitting(mut terms: Vec<(&[Token<'_>], u32)>) -> WordList {
     let all = || terms.iter().map(|(term, _)| *term);
     let weighty =
         terms.iter().filter(|(_, weight)| *weight >= WEIGHTY).map(|(term, _)| *term).filter(is_plain);
-    let singles = || all().flat_map(|term| term.chunks(1)).filter(|word| !word[0].is_particle());
+    let singles = || all().flat_map(|term| term.chunks(1)).filter(|word| says_something(word));
     let (nouns, phrases) = (singles().filter(is_plain), all().filter(is_plain));
     let (mut kept, mut keys, mut bytes) = (BTreeMap::<Vec<&str>, String>::new(), BTreeSet::new(), 0);
     for term in weighty.chain(nouns).chain(phrases).chain(singles()).chain(all()) {

@@ -194,6 +194,7 @@ impl<'v> Knowledge<'v> {
             && match word.sense {
                 Sense::Unknown => true,
                 Sense::Product => word.is_obscure,
+                Sense::Ordinary if word.is_letter() => true,
                 Sense::Ordinary if word.is_lower() => !self.is_more_than_name(word),
                 Sense::Ordinary => !word.is_product && !self.is_written_small(word) && !is_whole_word(),
             }

@@ -30,7 +30,7 @@ pub(super) fn hide(runs: &mut [Run<'_>]) {
     }
 }
 
-fn is_language_letter(word: &Token<'_>) -> bool {
+pub(super) fn is_language_letter(word: &Token<'_>) -> bool {
     word.is_letter() && word.is_in("c r")
 }
 

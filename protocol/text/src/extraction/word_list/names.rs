@@ -216,7 +216,7 @@ fn is_marker(word: &Token<'_>) -> bool {
 }
 
 /// In the plural it names no single one.
-fn is_institution(word: &Token<'_>) -> bool {
+pub(super) fn is_institution(word: &Token<'_>) -> bool {
     is_among(INSTITUTIONS, &plain(word.text)) || word.is_in(ONLY_FORMS)
 }
 
@@ -228,7 +228,10 @@ fn is_marked(run: &Run<'_>, name: &Range<usize>, rest: &Range<usize>, knowledge:
     let is_phrase = words.windows(2).all(|pair| knowledge.is_pair(&pair[0], &pair[1]));
     let is_title = words.last().is_some_and(|last| last.is_person && !is_marker(last))
         && words.iter().all(|word| word.sense != Sense::Unknown);
-    is_introduced && rest == name || words.iter().any(is_marker) && !is_phrase && !is_title
+    // `Bank Reconciliation Team`, but not `Bank of America`
+    let is_subject = words.iter().all(|word| word.sense == Sense::Ordinary && !word.is_stop)
+        && !words.iter().skip(1).any(is_marker);
+    is_introduced && rest == name || words.iter().any(is_marker) && !is_phrase && !is_title && !is_subject
 }
 
 /// Whether words are written as a given name and a surname, of which the lists know only the second: `Anna Baker`.

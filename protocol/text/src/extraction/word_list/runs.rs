@@ -23,10 +23,12 @@ const PROSE_WORDS: usize = 5;
 /// A line beside a job's dates with fewer of them, and fewer bytes, may name the employer.
 const CAPTION_WORDS: usize = 3;
 const CAPTION_BYTES: usize = 90;
+/// Letters of each half of a product's name that is written apart.
+const HALF_LETTERS: usize = 3;
 
 /// Words at which a term ends, normalised. Model-labelled.
 const STOPS: &str = "a an and or the of in on at to for from by with as is are was were be been being am i me my we our \
-    he she his her him they their them it its this that these those which who whom whose while when where what how within \
+    he she his her him they their them it its this that these those which who whom whose while when where what why how within \
     into over under per via through throughout across between among during about after before all any each other such also \
     both etc than then not no but so if have has had having will would can could should eg ie including include includes \
     included using used various well more most very you your there like upon towards year years month months decade decades \
@@ -165,8 +167,29 @@ pub(super) fn of<'t>(outline: &'t Outline, knowledge: &mut Knowledge<'_>) -> Vec
             }
         }
     }
-    runs.iter_mut().for_each(|run| hide_within(run, knowledge));
+    for run in &mut runs {
+        join_products(run, knowledge);
+        hide_within(run, knowledge);
+    }
     runs
+}
+
+/// Joins the halves of a product's name, so that `Quick Books` is found as `QuickBooks` too.
+fn join_products(run: &mut Run<'_>, knowledge: &mut Knowledge<'_>) {
+    for at in 1..run.words.len() {
+        let halves = &mut run.words[at - 1..=at];
+        let is_half = |word: &Token<'_>| !word.is_hidden && word.text.len() >= HALF_LETTERS;
+        if halves[0].is_lower() || !halves.iter().all(is_half) {
+            continue;
+        }
+        let whole = knowledge.of(&[halves[0].text, halves[1].text].concat());
+        if whole.sense == Sense::Product {
+            halves[1].gap = Gap::Joint;
+            for half in halves {
+                (half.sense, half.is_product, half.is_obscure) = (Sense::Product, true, whole.is_obscure);
+            }
+        }
+    }
 }
 
 fn token<'t>(word: &wording::Word<'t>, knowledge: &mut Knowledge<'_>) -> Token<'t> {
