@@ -27,7 +27,10 @@ use crate::{
 
 /// A search as it was read. The default finds every job.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct JobSearch(Tree<Term>);
+pub struct JobSearch {
+    terms: Tree<Term>,
+    town_km: u32,
+}
 
 /// Words of a search that belong together.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -105,7 +108,7 @@ impl ByText {
 
 impl Default for JobSearch {
     fn default() -> Self {
-        JobSearch(Tree::All(Vec::new()))
+        JobSearch::of(Tree::All(Vec::new()))
     }
 }
 
@@ -115,45 +118,60 @@ impl JobSearch {
     /// # Errors
     /// For a bracket or a quotation mark without its partner, and beyond [`JOB_SEARCH_BYTES_MAX`].
     pub fn parse(text: &str) -> Result<JobSearch, QueryError> {
-        Reader { has_fragments: false }.read(text).map(JobSearch)
+        Reader { has_fragments: false }.read(text).map(JobSearch::of)
     }
 
     /// Reads the words of a stored alert, which is never refused. Up to 0.6.0 these were compared with parts of words, so in
     /// such a `former` one a word that names nothing also counts inside a word of the heading.
     pub fn of_alert(words: &str, is_former: bool) -> JobSearch {
         let reader = Reader { has_fragments: is_former };
-        JobSearch(reader.read(words).unwrap_or_else(|_| reader.run(words)))
+        JobSearch::of(reader.read(words).unwrap_or_else(|_| reader.run(words)))
+    }
+
+    fn of(terms: Tree<Term>) -> JobSearch {
+        JobSearch { terms, town_km: JOB_SEARCH_TOWN_KM }
+    }
+
+    /// The same with another distance from the towns that it names.
+    #[must_use]
+    pub fn within(self, town_km: u32) -> JobSearch {
+        JobSearch { town_km, ..self }
+    }
+
+    /// How far a job may be from a town that it names.
+    pub fn town_km(&self) -> u32 {
+        self.town_km
     }
 
     /// Its terms under their operators.
     pub fn terms(&self) -> &Tree<Term> {
-        &self.0
+        &self.terms
     }
 
     /// The same in the form of a recruiter's reading.
     pub fn reading(&self) -> Reading {
-        self.0.map(&Term::read)
+        self.terms.map(&Term::read)
     }
 
     /// Whether it asks for nothing, and so finds every job.
     pub fn is_empty(&self) -> bool {
-        terms::is_empty(&self.0)
+        terms::is_empty(&self.terms)
     }
 
     /// How well a job meets it, if it does. Without a `text`, the names of the job's required skills stand in.
     pub fn met_by(&self, job: &JobKeys, text: Option<&KeySet>) -> Option<Met> {
-        met(&self.0, job, text.unwrap_or(&job.skills))
+        met(&self.terms, job, text.unwrap_or(&job.skills), self.town_km)
     }
 }
 
-fn met(search: &Tree<Term>, job: &JobKeys, text: &KeySet) -> Option<Met> {
+fn met(search: &Tree<Term>, job: &JobKeys, text: &KeySet, town_km: u32) -> Option<Met> {
     match search {
-        Tree::All(parts) => {
-            parts.iter().try_fold(Met::HEADING, |sum, part| Some(Met(sum.0 + met(part, job, text)?.0)))
-        }
-        Tree::Any(parts) => parts.iter().filter_map(|part| met(part, job, text)).min(),
-        Tree::Not(part) => met(part, job, text).is_none().then_some(Met::HEADING),
-        Tree::Term(term) => term.met_by(job, text),
+        Tree::All(parts) => parts
+            .iter()
+            .try_fold(Met::HEADING, |sum, part| Some(Met(sum.0 + met(part, job, text, town_km)?.0))),
+        Tree::Any(parts) => parts.iter().filter_map(|part| met(part, job, text, town_km)).min(),
+        Tree::Not(part) => met(part, job, text, town_km).is_none().then_some(Met::HEADING),
+        Tree::Term(term) => term.met_by(job, text, town_km),
     }
 }
 
@@ -171,7 +189,8 @@ impl Reader {
             });
         }
         // In `OR nurse` the operator is a word. Nothing is lost by that unless the text groups or excludes.
-        let excludes = |word: &str| word.starts_with(['-', '–']) || word.eq_ignore_ascii_case("not");
+        let excludes =
+            |word: &str| word.starts_with(['-', '–']) || word.eq_ignore_ascii_case("not") || word == "NICHT";
         let is_plain = !text.contains(['(', ')', '"', '“', '”', '„', '«', '»'])
             && !text.split_whitespace().any(excludes);
         match query::outline(text) {
@@ -200,7 +219,7 @@ impl Term {
         ReadTerm::new(shown(&self.text), 0, kind)
     }
 
-    fn met_by(&self, job: &JobKeys, text: &KeySet) -> Option<Met> {
+    fn met_by(&self, job: &JobKeys, text: &KeySet, town_km: u32) -> Option<Met> {
         let is_in = |has: &dyn Fn(&Key) -> bool| {
             self.words.iter().all(|word| word.0.iter().any(|keys| keys.iter().all(has)))
         };
@@ -210,7 +229,7 @@ impl Term {
         let (is_met, text_counts) = match &self.sense {
             Sense::Words | Sense::Work(_) => (is_in_heading(), true),
             Sense::Town(towns) => {
-                let is_near = |own: Town| towns.iter().any(|town| town.km_to(own) <= JOB_SEARCH_TOWN_KM);
+                let is_near = |own: Town| towns.iter().any(|town| town.km_to(own) <= town_km);
                 (job.town.is_some_and(is_near) || is_in_heading(), job.town.is_none())
             }
             Sense::Region(region) => (

@@ -351,6 +351,20 @@ impl Expr {
         }
     }
 
+    /// `term OR NOT term`. It holds for everybody, and those who meet the term come first.
+    fn preferably(term: Expr) -> Expr {
+        Expr::Or(vec![term.clone(), Expr::Not(Box::new(term))])
+    }
+
+    /// The strict term that it prefers, if it is `term OR NOT term`.
+    pub fn preferred(&self) -> Option<&Expr> {
+        let Expr::Or(parts) = self else { return None };
+        match parts.as_slice() {
+            [term @ Expr::Term(_), Expr::Not(other)] if *term == **other => Some(term),
+            _ => None,
+        }
+    }
+
     fn within(&self) -> Option<Within> {
         match self {
             Expr::And(parts) | Expr::Or(parts) => parts.iter().find_map(Expr::within),

@@ -145,7 +145,7 @@ fn a_search_finds_what_cvs_say() {
         &people,
         &[
             (
-                "developer NOT java ¦ developer -java ¦ developer AND NOT java ¦ developer not Java",
+                "developer NOT java ¦ developer NICHT java ¦ developer -java ¦ developer AND NOT java ¦ developer not Java",
                 "-java python csharp",
             ),
             ("chef NOT pastry ¦ chef -pastry ¦ chef not pastry", "-pastry grill"),
@@ -192,7 +192,7 @@ fn every_spelling_of_an_operator_finds_keywords_and_claims() {
         &people,
         &[
             ("Kafka ¦ Kafka. ¦ Spring ¦ Kaf* ¦ \"Java\" \"SQL\" ¦ Java, SQL ¦ Java; SQL ¦ Java,SQL,", "java"),
-            ("Java and SQL ¦ Java & SQL ¦ Java + SQL ¦ +Java +SQL ¦ Java && SQL", "java"),
+            ("Java and SQL ¦ Java UND SQL ¦ Java & SQL ¦ Java + SQL ¦ +Java +SQL ¦ Java && SQL", "java"),
             ("Django ¦ “machine learning” ¦ „machine learning“ ¦ «\u{a0}machine learning\u{a0}»", "python"),
             ("Azure DevOps ¦ C# ¦ .NET", "dotnet"),
             ("Qt ¦ CI/CD ¦ Node.js ¦ C++", "firmware"),
@@ -206,7 +206,10 @@ fn every_spelling_of_an_operator_finds_keywords_and_claims() {
             ("nurse NOT triage ¦ nurse -RN", "-staff children"),
             ("(Java OR Python) SQL ¦ (Java OR Python) AND SQL ¦ Java/Python SQL", "java python"),
             ("\"Java Developer\" OR \"Python Developer\"", "java python"),
-            ("Java or Python ¦ Java | Python ¦ Java|Python ¦ Java/Python ¦ Java / Python", "java python"),
+            (
+                "Java or Python ¦ Java ODER Python ¦ Java | Python ¦ Java|Python ¦ Java/Python ¦ Java / Python",
+                "java python",
+            ),
             ("Java\u{a0}OR\u{a0}Python", "java python"),
             ("Java / Python / C# ¦ Java/Python/C#", "java python dotnet"),
             ("nurse, accountant ¦ nurse, welder, accountant", "staff children accountant"),
@@ -264,6 +267,7 @@ fn the_reading_says_what_each_term_was_taken_for() {
         ("learning and development partner", "Job learning and development partner"),
         ("Senior Director, Strategic Initiatives Lead", "Job Senior Director, Strategic Initiatives Lead"),
         ("Java/Python Developer", "((Skill Java | Skill Python) & Title Developer)"),
+        ("Buchhalter NICHT tally", "(Title Buchhalter & -Words tally)"),
         ("Celery", "Words Celery"),
         ("chef", "Job chef"),
         ("Postman", "Skill Postman"),
@@ -276,6 +280,7 @@ fn the_reading_says_what_each_term_was_taken_for() {
     let first = |parsed: Parsed| parsed.reading.terms()[0].0.clone();
     assert_ne!(first(read("Informatica")).kind, TermKind::Job);
     assert_eq!(first(read("kubernets")).correction.as_deref(), Some("Kubernetes"));
+    assert_eq!(first(read("acountant")).correction.as_deref(), Some("accountant"));
     assert_eq!(first(read("Dapper")).correction, None);
     assert_eq!(first(read("POS")).names, ["operate cash register"]);
     assert_eq!(
@@ -313,6 +318,69 @@ fn the_reading_says_what_each_term_was_taken_for() {
     ] {
         assert_eq!(written(&outline(typed).unwrap().map(&|run| run.text.clone())), expected);
     }
+}
+
+#[test]
+fn what_stands_beside_a_title_is_preferred() {
+    // What is typed, what it prefers, and its exact words.
+    let cases = [
+        ("accountant tally", "tally", r#""accountant" "tally""#),
+        ("accountant with tally", "tally", r#""accountant" "tally""#),
+        ("quickbooks accountant", "quickbooks", r#""quickbooks" "accountant""#),
+        ("Accountant (QuickBooks)", "QuickBooks", r#""Accountant" "QuickBooks""#),
+        ("Buchhalter tally", "tally", r#""Buchhalter" "tally""#),
+        ("java developer hibernate", "java, hibernate", r#""java developer" "hibernate""#),
+        ("nurse wound care", "wound care", r#""nurse" "wound care""#),
+        ("Python Developer, Reporting Team", "Python", r#""Python Developer" "Reporting Team""#),
+        ("senior accountant", "", r#""senior accountant""#),
+        ("nurse nights", "", r#""nurse nights""#),
+        ("nurse in Yorkshire", "", r#""nurse in Yorkshire""#),
+        ("Director of Operations", "", r#""Director of Operations""#),
+    ];
+    let said = cases.map(|(typed, ..)| {
+        let term = read(typed).reading.terms()[0].0.clone();
+        format!("{typed} / {} / {}", term.preferred.join(", "), term.exact.unwrap_or_default())
+    });
+    assert_eq!(said, cases.map(|(typed, preferred, exact)| format!("{typed} / {preferred} / {exact}")));
+
+    let people =
+        [["with", "Accountant", "accountant", "Tally ERP"], ["without", "Accountant", "accountant", "VAT"]]
+            .map(member);
+    check(&people, &[("accountant tally", "with without"), (r#""accountant" "tally""#, "with")]);
+    let parsed = read("accountant tally");
+    let [with, without] = people.each_ref().map(|(_, summary)| finding(&parsed, summary).unwrap());
+    assert_eq!((with.met(), without.met(), without.terms[0].is_preferred), (1, 0, true));
+    assert!(!with.rests_on_words(), "a preferred word spoils no proof");
+    let ranker = Ranker::new(&parsed.query, &VOCABULARY, NOW);
+    let [with, without] =
+        people.each_ref().map(|(_, summary)| ranker.points(summary, &ranking::stated_for_anyone(summary)));
+    assert!(with > without, "{with} and {without}");
+}
+
+#[test]
+fn the_occupation_that_heads_a_profile_is_a_title_and_her_own_words_come_first() {
+    let people = [
+        ["events", "Coordinator", "event manager,Java", "Spring"],
+        ["wrote", "Bookkeeper", "bookkeeper,create a financial report,Java", "management accounts"],
+        ["claims", "Bookkeeper", "bookkeeper,create a financial report", "VAT"],
+    ]
+    .map(member);
+    let phrase = "\"management accounts\"";
+    check(
+        &people,
+        &[("java NOT manager", "-events wrote"), ("java AND manager", "events"), (phrase, "wrote claims")],
+    );
+    let of = |typed: &str, at: usize| finding(&read(typed), &people[at].1).unwrap();
+    let managing = of("java AND manager", 0);
+    assert!(
+        matches!(&managing.terms[1].by, Some(MetBy::Occupation { label, .. }) if label == "event manager")
+    );
+    assert!(managing.rests_on_words());
+    let (wrote, claims) = (of(phrase, 1), of(phrase, 2));
+    assert!(
+        matches!(&wrote.terms[0].by, Some(MetBy::Claim { text: Some(text), .. }) if text == "management accounts")
+    );
+    assert_eq!([wrote.by_other_name, claims.by_other_name, of("java", 0).by_other_name], [0, 1, 0]);
 }
 
 #[test]

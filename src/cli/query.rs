@@ -160,9 +160,9 @@ impl Args {
         let is_reached = report.coverage.answered > 0 || HubSearch::searched(&report.hubs).0 > 0;
         let is_poor =
             is_reached && (report.results.iter().all(|row| row.is_further) || report.has_only_weak_matches());
-        // How the query was read explains a poor answer. An advert's reading fills a screen.
+        report.reading.iter().for_each(|reading| screen.say(&sentences(reading)));
+        // The details explain a poor answer. Those of an advert fill a screen.
         if screen.verbose || (is_poor && self.role.is_none()) {
-            report.reading.iter().for_each(|reading| screen.say(&sentences(reading)));
             report.understood.iter().for_each(|note| screen.say(note));
         } else if let Some(place) = report.reading.iter().flat_map(unsearched_places).next() {
             screen.say(&format!("`{place}` is not searched for as a place: add --near TOWN"));
@@ -254,11 +254,17 @@ pub(super) fn missing_hubs(hubs: &[HubSearch]) -> Option<String> {
 
 /// The own words that meet a term, or the claim that only comes near it. The table has the claims that meet one.
 pub(super) fn met_by(term: &TermMet) -> Option<String> {
-    let by = match term.by.as_ref()? {
-        MetBy::Claim { .. } => return None,
-        MetBy::Words { text } => format!("\"{text}\" in their own words"),
-        MetBy::UnstatedLicence { text } => format!("\"{text}\" in their own words (licence not stated)"),
-        MetBy::Related { label, .. } => format!("only the related {label}"),
+    let by = match &term.by {
+        None if term.is_preferred => "not listed".to_owned(),
+        None | Some(MetBy::Claim { text: None, .. }) => return None,
+        Some(MetBy::Words { text } | MetBy::Claim { text: Some(text), .. }) => {
+            format!("\"{text}\" in their own words")
+        }
+        Some(MetBy::Occupation { label, .. }) => label.clone(),
+        Some(MetBy::UnstatedLicence { text }) => {
+            format!("\"{text}\" in their own words (licence not stated)")
+        }
+        Some(MetBy::Related { label, .. }) => format!("only the related {label}"),
     };
     Some(shown(&format!("{}: {by}", term.term)))
 }

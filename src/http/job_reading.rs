@@ -2,7 +2,6 @@
 
 use knackmesh_protocol::{
     job_search::{JobSearch, Sense, Term},
-    limits::JOB_SEARCH_TOWN_KM,
     place::region_name,
     query::{QueryError, QueryErrorKind, Tree},
 };
@@ -26,13 +25,13 @@ pub(crate) fn row(language: Language, search: &JobSearch) -> Markup {
         @if !parts.is_empty() {
             div.read-as #reading {
                 span.soft #read-as { (language.say("find-read-as")) } " "
-                ul.demands aria-labelledby="read-as" { @for part in parts { " " (demand(language, part)) } }
+                ul.demands aria-labelledby="read-as" { @for part in parts { " " (demand(language, part, search.town_km())) } }
             }
         }
     }
 }
 
-fn demand(language: Language, part: &Tree<Term>) -> Markup {
+fn demand(language: Language, part: &Tree<Term>, town_km: u32) -> Markup {
     let terms = Vec::from_iter(part.terms().into_iter().map(|(term, _)| term));
     let (lead, part) = match part {
         Tree::Not(excluded) => ("find-without", &**excluded),
@@ -42,7 +41,7 @@ fn demand(language: Language, part: &Tree<Term>) -> Markup {
     };
     let operators = ["find-and", "find-or", "find-not"].map(|id| language.say(id));
     let words = wording(&part.map(&Term::read), operators.each_ref().map(String::as_str));
-    let mut captions = Vec::from_iter(terms.iter().map(|term| caption(language, term)));
+    let mut captions = Vec::from_iter(terms.iter().map(|term| caption(language, term, town_km)));
     captions.dedup();
     html! {
         li.without[lead == "find-without"] {
@@ -51,7 +50,7 @@ fn demand(language: Language, part: &Tree<Term>) -> Markup {
     }
 }
 
-fn caption(language: Language, term: &Term) -> String {
+fn caption(language: Language, term: &Term, town_km: u32) -> String {
     match &term.sense {
         Sense::Words => language.say("seek-words"),
         Sense::Work(_) => language.say("seek-work"),
@@ -60,7 +59,7 @@ fn caption(language: Language, term: &Term) -> String {
                 [town] => town.label(language.is_german()),
                 _ => term.text.clone(),
             };
-            language.with("seek-near", [("km", JOB_SEARCH_TOWN_KM.into()), ("town", town.into())])
+            language.with("seek-near", [("km", town_km.into()), ("town", town.into())])
         }
         Sense::Region(region) => region_name(region, language.is_german()),
         Sense::Hours(_) => language.say("places-hours"),
@@ -89,12 +88,13 @@ pub(crate) fn marked(language: Language, text: &str, error: &QueryError) -> Mark
                 (start(after))
             }
             (found(language, error))
+            p.soft { (language.say("find-mistake-nothing")) }
         }
     }
 }
 
 /// What stands at the place of a mistake, unless [`fault`] says it all.
-pub(crate) fn found(language: Language, error: &QueryError) -> Markup {
+fn found(language: Language, error: &QueryError) -> Markup {
     use QueryErrorKind::{NothingPositive, Protected, TooLarge};
     let (kind, code) = error.found.kind_and_code();
     html! {

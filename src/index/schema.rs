@@ -27,7 +27,7 @@ use tantivy::{
 };
 
 /// Grows with every change of what is kept, so that an index of an earlier form is made anew.
-pub(super) const VERSION: u32 = 8;
+pub(super) const VERSION: u32 = 9;
 
 /// The name of the tokenizer that leaves a text whole.
 const WHOLE: &str = "raw";
@@ -214,7 +214,7 @@ impl Fields {
             document.add_text(self.tier, tier.name());
         }
         self.labels.add(content.headline(), &mut document);
-        for text in ranking::own_texts(summary) {
+        for text in ranking::own_texts(summary, vocabulary) {
             self.own.add(text, &mut document);
         }
         let terms = content.terms();

@@ -106,7 +106,8 @@ fn a_query_without_a_node_exits_6_and_prints_what_the_own_index_holds() {
     let outcome = home.run(&["query", "rust"]);
     assert_eq!(outcome.code, Some(6), "{outcome:?}");
     assert!(outcome.stdout.contains("Rust 3"), "{outcome:?}");
-    assert!(outcome.stderr.lines().count() == 1 && outcome.stderr.contains("`knack join"), "{outcome:?}");
+    let notes = Vec::from_iter(outcome.stderr.lines());
+    assert!(matches!(notes[..], ["With rust.", note] if note.contains("`knack join")), "{outcome:?}");
     let report = finish(home.command(&["query", "rust"]).arg("--json")).json();
     assert_eq!(report["results"][0]["view"], home.view(), "{report:#}");
     assert_eq!(report["coverage"]["answered"], 0);

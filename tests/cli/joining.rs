@@ -91,7 +91,11 @@ fn a_count_of_one_has_a_singular_noun() {
         said += &ada.run(&[command, &["--verbose"]].concat()).stdout;
     }
     let (whole, status) = (ada.run(&["query", "nurse"]).ok(), ada.run(&["status"]).stdout);
-    assert!(whole.stderr.is_empty() && !whole.stdout.contains("coverage"), "{whole:?}");
+    assert!(
+        whole.stderr == "Work like nurse responsible for general care.\n"
+            && !whole.stdout.contains("coverage"),
+        "{whole:?}"
+    );
     assert!(!status.contains("did:") && ada.run(&["whoami"]).stdout.contains(&ada.did()), "{status}");
     for singular in
         ["1 claim ", "asked 1 node:", "own index 1 summary,", "1 summary;", "1 summary, as in the store"]

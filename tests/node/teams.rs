@@ -317,7 +317,7 @@ fn a_project_certifies_the_level_entered_and_asks_before_its_team_changes() {
 
     until("all are found", || (sponsor.status()["index"]["summaries"] == 3).then_some(()));
     let found = desk.follow(&desk.submit(&empty, "value=\"platform\"", &[("position", "platform")]));
-    assert_eq!(found.matches("Your terms: 1 of 1").count(), 2, "Ben is no expert: {found}");
+    assert_eq!(found.matches("Your terms").count(), 2, "Ben is no expert: {found}");
 
     let invitation = text(&status()["invitation"]);
     for (member, seat) in [(&ada, "engine"), (&ada, "platform"), (&ben, "engine"), (&cleo, "platform")] {

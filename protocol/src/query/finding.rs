@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{Expr, Profile, Query, SkillTerm, StrictTerm, matching::Scope};
 use crate::{
-    skill::{Level, SkillId},
+    skill::{Level, SkillId, Tier},
     vocabulary::{Vocabulary, licence},
 };
 
@@ -17,6 +17,8 @@ pub struct Finding {
     pub is_match: bool,
     /// The words and skills that are asked for, in order; no jobs, filters or exclusions.
     pub terms: Vec<TermMet>,
+    /// How many of them only a self-declared claim of another name meets. Who wrote the very words comes first.
+    pub by_other_name: usize,
 }
 
 /// One term, and what meets it.
@@ -26,6 +28,9 @@ pub struct TermMet {
     pub term: String,
     /// `None` if the person has nothing for it.
     pub by: Option<MetBy>,
+    /// Whether it stands beside a job title, so that a match may lack it.
+    #[serde(default)]
+    pub is_preferred: bool,
 }
 
 /// What a person has for a term.
@@ -34,6 +39,16 @@ pub struct TermMet {
 pub enum MetBy {
     /// A claim of which the term is a name.
     Claim {
+        /// What is claimed.
+        skill: SkillId,
+        /// Its name.
+        label: String,
+        /// Own words that have the term, where that name has not.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        text: Option<String>,
+    },
+    /// The person's main occupation, whose name has the words.
+    Occupation {
         /// What is claimed.
         skill: SkillId,
         /// Its name.
@@ -59,27 +74,34 @@ pub enum MetBy {
 }
 
 impl Finding {
-    /// Whether some term is met by words alone, which nothing proves.
+    /// Whether some term that is more than preferred is met by words alone, which nothing proves.
     pub fn rests_on_words(&self) -> bool {
-        self.terms
-            .iter()
-            .any(|term| matches!(term.by, Some(MetBy::Words { .. } | MetBy::UnstatedLicence { .. })))
+        let mut ways =
+            self.terms.iter().filter(|term| !term.is_preferred).filter_map(|term| term.by.as_ref());
+        ways.any(|by| !matches!(by, MetBy::Claim { .. } | MetBy::Related { .. }))
     }
 
     /// How many of the terms are met.
     pub fn met(&self) -> usize {
-        self.terms.iter().filter(|term| !matches!(term.by, None | Some(MetBy::Related { .. }))).count()
+        self.terms.iter().filter(|term| term.is_met()).count()
+    }
+}
+
+impl TermMet {
+    /// Whether the person has more than something related.
+    pub fn is_met(&self) -> bool {
+        !matches!(self.by, None | Some(MetBy::Related { .. }))
     }
 }
 
 impl Query {
     /// Which terms the person meets, and how.
     pub fn finding(&self, profile: &Profile<'_>, vocabulary: &Vocabulary) -> Finding {
-        let mut finder = Finder { profile, vocabulary, terms: Vec::new() };
+        let mut finder = Finder { profile, vocabulary, terms: Vec::new(), by_other_name: 0 };
         finder.add(&self.0, &Scope::default());
         let is_near = finder.terms.iter().any(|term| matches!(term.by, Some(MetBy::Related { .. })));
         let is_match = if is_near { self.without_near().matches(profile) } else { self.matches(profile) };
-        Finding { is_match, terms: finder.terms }
+        Finding { is_match, terms: finder.terms, by_other_name: finder.by_other_name }
     }
 }
 
@@ -87,10 +109,12 @@ struct Finder<'a> {
     profile: &'a Profile<'a>,
     vocabulary: &'a Vocabulary,
     terms: Vec<TermMet>,
+    by_other_name: usize,
 }
 
 impl Finder<'_> {
     fn add<'q>(&mut self, expr: &'q Expr, scope: &Scope<'q>) {
+        let (is_preferred, expr) = (expr.preferred().is_some(), expr.preferred().unwrap_or(expr));
         let (term, by) = match expr {
             Expr::And(parts) => {
                 let scope = scope.narrowed_by(parts);
@@ -110,7 +134,7 @@ impl Finder<'_> {
                 let SkillTerm { any_of, min, max } = term;
                 let ids = &any_of[usize::from(term.is_topic())..];
                 let claim = self.claim(ids, (*min, *max), scope);
-                (self.name(any_of), claim.map(|(skill, label)| MetBy::Claim { skill, label }))
+                (self.name(any_of), claim.map(|(skill, label)| MetBy::Claim { skill, label, text: None }))
             }
             Expr::Text(words) => {
                 let texts = &self.profile.texts;
@@ -118,23 +142,36 @@ impl Finder<'_> {
             }
             _ => return,
         };
-        let met = TermMet { term, by };
+        let met = TermMet { term, by, is_preferred };
         if !self.terms.contains(&met) {
             self.terms.push(met);
         }
     }
 
-    fn strict(&self, term: &StrictTerm, scope: &Scope<'_>) -> Option<MetBy> {
+    fn strict(&mut self, term: &StrictTerm, scope: &Scope<'_>) -> Option<MetBy> {
+        let (Profile { texts, claims, .. }, vocabulary) = (self.profile, self.vocabulary);
+        let text = term.words().iter().find(|words| texts.has_own(words)).map(|words| texts.quote(words));
+        let mut ids = claims.iter().map(|claim| claim.skill);
+        let occupation = text
+            .as_deref()
+            .and_then(|text| ids.find(|id| id.is_occupation() && vocabulary.label(id) == text));
         if let Some((skill, label)) = self.claim(term.named(), term.levels(), scope) {
-            return Some(MetBy::Claim { skill, label });
+            let is_other_name = term.words().first().is_some_and(|words| !words.occur_in(&label));
+            let is_backed = claims.iter().any(|claim| *claim.skill == skill && claim.tier > Tier::Claimed);
+            self.by_other_name +=
+                usize::from(is_other_name && text.is_none() && !is_backed && !licence::is_exact(&skill));
+            return Some(MetBy::Claim {
+                skill,
+                label,
+                text: text.filter(|_| is_other_name && occupation.is_none()),
+            });
         }
-        let texts = &self.profile.texts;
-        if let Some(words) = term.words().iter().find(|words| texts.has_own(words)) {
-            let text = texts.quote(words);
+        if let Some(text) = text {
             let is_licence = |id: &SkillId| licence::is_exact(id) && !licence::is_named_credential(id);
-            return Some(match term.named().first().is_some_and(is_licence) {
-                true => MetBy::UnstatedLicence { text },
-                false => MetBy::Words { text },
+            return Some(match occupation {
+                _ if term.named().first().is_some_and(is_licence) => MetBy::UnstatedLicence { text },
+                Some(skill) => MetBy::Occupation { skill: skill.clone(), label: text },
+                None => MetBy::Words { text },
             });
         }
         self.claim(term.near(), term.levels(), scope).map(|(skill, label)| MetBy::Related { skill, label })

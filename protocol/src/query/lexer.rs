@@ -214,9 +214,9 @@ impl<'a> Lexer<'a> {
         let word = &rest[..rest.find(ends).unwrap_or(rest.len())];
         self.at += word.len();
         match word {
-            "AND" => return Ok(TokenKind::And),
-            "OR" => return Ok(TokenKind::Or),
-            "NOT" => return Ok(TokenKind::Not),
+            "AND" | "UND" => return Ok(TokenKind::And),
+            "OR" | "ODER" => return Ok(TokenKind::Or),
+            "NOT" | "NICHT" => return Ok(TokenKind::Not),
             _ => {}
         }
         let Some((key, value)) = word.split_once(':').filter(|(key, _)| has_filters && !key.is_empty())

@@ -24,6 +24,7 @@ mod jobs;
 mod names;
 mod operators;
 mod places;
+mod preferences;
 mod settings;
 mod strict;
 

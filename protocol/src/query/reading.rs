@@ -36,6 +36,10 @@ pub struct ReadTerm {
     pub ids: Vec<SkillId>,
     /// Their names.
     pub names: Vec<String>,
+    /// Whether a person's own words can meet it besides these.
+    pub counts_words: bool,
+    /// For a job title: the skills and other words beside it, as they were typed. Who has them comes first.
+    pub preferred: Vec<String>,
     /// The likely spelling, to put in its place. It was not searched for.
     pub correction: Option<String>,
     /// For a job title: what to put in its place to search for its exact words.
@@ -80,6 +84,8 @@ impl ReadTerm {
             kind,
             ids: Vec::new(),
             names,
+            counts_words: false,
+            preferred: Vec::new(),
             correction: None,
             exact: None,
             unsearched_place: None,

@@ -277,17 +277,21 @@ fn profile<'a>(
     }
 }
 
-/// A person's own words: each title and keyword, each term of the word list, and the title of each named credential.
-pub fn own_texts(summary: &Summary) -> impl Iterator<Item = &str> {
+/// A person's own words: each title and keyword, each term of the word list, the title of each named credential, and the
+/// label of the main occupation, which heads the profile.
+pub fn own_texts<'a>(summary: &'a Summary, vocabulary: &'a Vocabulary) -> impl Iterator<Item = &'a str> {
     let content = summary.content();
     let credentials = content.claims().iter().map(Claim::skill).filter(|id| licence::is_named_credential(id));
     let titles = credentials.filter_map(|id| id.as_str().rsplit(':').next());
-    content.own_words().iter().chain(content.word_list().terms()).chain(titles)
+    let occupations = content.claims().iter().filter(|claim| claim.skill().is_occupation());
+    let main = occupations.min_by_key(|claim| std::cmp::Reverse(claim.counted_level()));
+    let label = main.and_then(|claim| vocabulary.occupation(claim.skill())).map(|one| one.label.as_str());
+    content.own_words().iter().chain(content.word_list().terms()).chain(titles).chain(label)
 }
 
 /// The texts that `text:` looks in: the own words, the label of each claim, and the headline that labels make.
 pub fn texts<'a>(summary: &'a Summary, vocabulary: &'a Vocabulary) -> Vec<&'a str> {
-    own_texts(summary).chain(labels(summary, vocabulary)).collect()
+    own_texts(summary, vocabulary).chain(labels(summary, vocabulary)).collect()
 }
 
 fn labels<'a>(summary: &'a Summary, vocabulary: &'a Vocabulary) -> impl Iterator<Item = &'a str> {
@@ -298,7 +302,7 @@ fn labels<'a>(summary: &'a Summary, vocabulary: &'a Vocabulary) -> impl Iterator
 /// Every label is looked up, which a query without words is spared.
 fn texts_for<'a>(are_read: bool, summary: &'a Summary, vocabulary: &'a Vocabulary) -> Texts<'a> {
     match are_read {
-        true => Texts::new(own_texts(summary).collect(), labels(summary, vocabulary).collect()),
+        true => Texts::new(own_texts(summary, vocabulary).collect(), labels(summary, vocabulary).collect()),
         false => Texts::default(),
     }
 }

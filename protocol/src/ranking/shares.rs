@@ -11,6 +11,8 @@ use crate::{
 
 /// The thousandths of a strict term's share that a near claim has to earn from. At best it stays below the bare word.
 const NEAR: u64 = 125;
+/// So many preferred terms weigh as much as one that is required.
+const PREFERRED_PER_TERM: u64 = 4;
 
 /// How the points of a query are shared among what it asks for: what does not depend on a candidate.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -133,6 +135,9 @@ fn collection<'q>(
 /// What a part of a query weighs: a skill as much as it is rare, an AND as much as its parts together, an OR as much as
 /// its heaviest branch. Filters and exclusions weigh nothing: who fails them is no candidate.
 fn weight(expr: &Expr, vocabulary: &Vocabulary) -> u64 {
+    if let Some(term) = expr.preferred() {
+        return weight(term, vocabulary) / PREFERRED_PER_TERM;
+    }
     match expr {
         Expr::And(parts) => parts.iter().map(|p| weight(p, vocabulary)).sum(),
         Expr::Or(parts) => parts.iter().map(|p| weight(p, vocabulary)).max().unwrap_or(0),

@@ -14,7 +14,7 @@ use knackmesh_protocol::{
         PAGE_RESULT_UNCHECKED_MS, PURPOSE_BYTES_MAX, SAVED_JOB_MATCHES_MAX, SEARCH_PROFILES, TITLE_BYTES_MAX,
     },
     place::{Town, Within},
-    query::{Condition, Reading, Tree},
+    query::{Condition, Expr, Reading, Tree},
     skill::{Level, Tier},
     terms::{Language, Region},
     text::shown,
@@ -101,6 +101,7 @@ impl Find {
             word.contains(['"', '“', '”', ',', ';', '|', '*', '(', ')'])
                 || word.starts_with(['-', '+']) && word.len() > 1
                 || ["and", "or", "not"].iter().any(|operator| word.eq_ignore_ascii_case(operator))
+                || ["UND", "ODER", "NICHT"].contains(word)
         };
         let words = || text.split_whitespace();
         text.len() > TITLE_BYTES_MAX && 3 * words().filter(is_marked).count() < words().count()
@@ -110,13 +111,14 @@ impl Find {
     pub fn read(mut self, vocabulary: &Vocabulary) -> Result<ReadFind, Unreadable> {
         let alone = Beside { level: self.level, ..Beside::default() };
         if let Some(advert) = &mut self.advert
-            && let Ok(TypedSearch { job: Some(named), reading: Some(Tree::Term(_)), .. }) =
+            && let Ok(TypedSearch { job: Some(named), reading: Some(Tree::Term(_)), query, .. }) =
                 TypedSearch::read(&self.text, &alone, vocabulary)
         {
             let is_other = |need: &Need| named.required.iter().all(|one| one.skill() != need.skill());
             advert.required.retain(is_other);
             advert.preferred.retain(is_other);
             advert.required.extend(named.required);
+            prefer(advert, query.expr());
             advert.occupation = named.occupation;
             if advert.title.is_empty() {
                 advert.title = named.title;
@@ -172,6 +174,7 @@ impl ReadFind {
         let Find { text, level, town, within, region, languages, conditions, .. } = self.find.clone();
         let mut advert = self.job().cloned().unwrap_or_else(|| self.demanded());
         advert.town = town;
+        prefer(&mut advert, self.typed.query.expr());
         while advert.title.len() > PURPOSE_BYTES_MAX {
             advert.title.pop();
         }
@@ -363,6 +366,19 @@ impl Hiring<'_> {
         let job = Advert { town: asked.find.town, ..asked.job().cloned().unwrap_or_default() };
         let profiles = compare(&mut rows, &job, vocabulary);
         Ok(rows.into_iter().zip(profiles).collect())
+    }
+}
+
+/// Makes the words that stand beside a job title preferred requirements.
+fn prefer(advert: &mut Advert, expr: &Expr) {
+    if let Expr::And(parts) = expr {
+        parts.iter().for_each(|part| prefer(advert, part));
+    } else if let Some(Expr::Term(term)) = expr.preferred()
+        && let Some(id) =
+            term.named().first().cloned().or_else(|| worded::id(term.words().first()?.as_str()).ok())
+        && advert.required.iter().chain(&advert.preferred).all(|need| *need.skill() != id)
+    {
+        advert.preferred.push(Need::of(id));
     }
 }
 

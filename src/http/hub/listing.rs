@@ -45,8 +45,13 @@ pub(super) fn routes() -> Router<State> {
         .route("/robots.txt", get(robots))
 }
 
+/// The distance of the form. It also holds for a town among the words.
+fn within_km(asked: &Sent) -> u32 {
+    asked.get("within").parse().unwrap_or(DISTANCES[1].0)
+}
+
 fn search_form(language: Language, asked: &Sent) -> Markup {
-    let within = asked.get("within").parse().unwrap_or(DISTANCES[1].0);
+    let within = within_km(asked);
     let town =
         Some(asked.get("town")).filter(|town| !town.is_empty()).and_then(|town| place::find(town).found());
     let distance = |km: u32, miles: u32| match town {
@@ -118,7 +123,7 @@ async fn list(
     let asked = Sent::of(query.unwrap_or_default().as_bytes()).unwrap_or_default();
     let (words, town, title) = (asked.get("q"), shown(asked.get("town")), language.say("vacancies-title"));
     let search = match JobSearch::parse(words) {
-        Ok(search) => search,
+        Ok(search) => search.within(within_km(&asked)),
         Err(error) => {
             let body = html! {
                 section.hero { h1 { (title) } (search_form(language, &asked)) }
@@ -130,7 +135,9 @@ async fn list(
             return wide_page(&state, language, &title, body);
         }
     };
-    let Ok(mut jobs) = found(&state, &all, words).await else { return board::unavailable(&state, language) };
+    let Ok(mut jobs) = found(&state, &all, words, search.town_km()).await else {
+        return board::unavailable(&state, language);
+    };
     let anywhere = jobs.len();
     let is_town_known = keep_near(&mut jobs, &asked);
     let after = asked.get("after").parse().ok();
@@ -153,7 +160,7 @@ async fn list(
                 (false, ..) => { (cards(language, part)) }
                 (_, _, 0) => { p { (language.say("vacancies-none")) } }
                 (_, 0, n) => { p { a href=(JOBS_PATH) { (language.with("site-all-jobs", [("n", n.into())])) } } }
-                (_, n, _) => { p { a href=(link(&[("q", words)])) { (language.with("site-anywhere", [("n", n.into())])) } } }
+                (_, n, _) => { p { a href=(link(&[("q", words), ("within", asked.get("within"))])) { (language.with("site-anywhere", [("n", n.into())])) } } }
             }
             @if let Some(last) = part.last().filter(|_| from + AT_ONCE < jobs.len()) {
                 @let after = last.listing.key.to_string();
@@ -171,7 +178,7 @@ fn keep_near(jobs: &mut Vec<&Entry>, asked: &Sent) -> bool {
         Some(Lookup::Ambiguous(towns)) => towns,
         _ => return false,
     };
-    let within = asked.get("within").parse().unwrap_or(DISTANCES[1].0);
+    let within = within_km(asked);
     let is_near = |at: Town| towns.iter().any(|town| town.km_to(at) <= within);
     // A feed's job has an ambiguous town in its title.
     let is_named = |title: &str| towns.iter().any(|town| title.contains(town.name(false)));
@@ -212,7 +219,7 @@ async fn feed(
         return (StatusCode::BAD_REQUEST, job_reading::fault(language, asked.get("q"), &error))
             .into_response();
     }
-    let Ok(mut jobs) = found(&state, &all, asked.get("q")).await else {
+    let Ok(mut jobs) = found(&state, &all, asked.get("q"), within_km(&asked)).await else {
         return board::unavailable(&state, language);
     };
     keep_near(&mut jobs, &asked);

@@ -69,12 +69,17 @@ impl Entry {
 }
 
 /// Those of the jobs that meet a search. Jobs that only mention its words in their text come last.
-pub(super) async fn found<'e>(state: &State, all: &'e [Entry], text: &str) -> Result<Vec<&'e Entry>, Error> {
+pub(super) async fn found<'e>(
+    state: &State,
+    all: &'e [Entry],
+    text: &str,
+    town_km: u32,
+) -> Result<Vec<&'e Entry>, Error> {
     if text.is_empty() {
         return Ok(all.iter().collect());
     }
     let marks = loop {
-        if let Some(marks) = state.client.call(SearchJobs { text: text.to_owned() }).await? {
+        if let Some(marks) = state.client.call(SearchJobs { text: text.to_owned(), town_km }).await? {
             break marks;
         }
     };

@@ -1,5 +1,6 @@
 //! Forms that keep what was entered, and say at each field what is wrong with it.
 
+use knackmesh_protocol::query::QueryError;
 use maud::{Markup, Render, html};
 
 use super::{
@@ -8,7 +9,7 @@ use super::{
     shown::Shown,
     words::{Language, Translate},
 };
-use crate::api::Error;
+use crate::{api::Error, job_reading};
 
 /// A form's values and faults. A field's name is also its id.
 pub struct Form {
@@ -26,6 +27,8 @@ struct Fault {
     sentence: String,
     /// The program's own message, in English.
     detail: Option<String>,
+    /// The field's text with its mistake marked. Such a fault stands at its field alone.
+    marked: Option<Markup>,
 }
 
 impl Form {
@@ -41,13 +44,20 @@ impl Form {
 
     /// Marks a field with a sentence in the reader's language. An empty `field` stands for the whole form.
     pub(crate) fn fault(&mut self, field: &str, sentence: String) {
-        self.faults.push(Fault { field: field.to_owned(), sentence, detail: None });
+        self.faults.push(Fault { field: field.to_owned(), sentence, detail: None, marked: None });
     }
 
     /// Marks a field with an error of the client.
     pub fn error(&mut self, field: &str, error: &Error) {
         let (sentence, detail) = frame::explained(self.language, error);
-        self.faults.push(Fault { field: field.to_owned(), sentence, detail });
+        self.faults.push(Fault { field: field.to_owned(), sentence, detail, marked: None });
+    }
+
+    /// Marks a field with the mistake in its search.
+    pub(crate) fn mistake(&mut self, field: &str, text: &str, error: &QueryError) {
+        let sentence = job_reading::fault(self.language, text, error);
+        let marked = Some(job_reading::marked(self.language, text, error));
+        self.faults.push(Fault { field: field.to_owned(), sentence, detail: None, marked });
     }
 
     /// Marks the form with each fact that has changed since it was shown.
@@ -83,11 +93,12 @@ impl Form {
 
     /// The faults, linked to their fields, for the top of the form.
     pub(crate) fn summary(&self) -> Markup {
+        let faults = Vec::from_iter(self.faults.iter().filter(|fault| fault.marked.is_none()));
         html! {
-            @if !self.faults.is_empty() {
+            @if !faults.is_empty() {
                 div.trouble role="alert" tabindex="-1" autofocus {
-                    h2 { (self.language.with("form-faults", [("n", self.faults.len().into())])) }
-                    @for fault in &self.faults {
+                    h2 { (self.language.with("form-faults", [("n", faults.len().into())])) }
+                    @for fault in faults {
                         p {
                             @if fault.field.is_empty() { (fault.sentence) }
                             @else { a href={ "#" (fault.field) } { (fault.sentence) } }
@@ -106,6 +117,9 @@ impl Form {
                 span.wrong id={ (field) "-fault" } {
                     @for fault in self.faults.iter().filter(|fault| fault.field == field) { (fault.sentence) " " }
                 }
+            }
+            @for marked in self.faults.iter().filter(|fault| fault.field == field).filter_map(|fault| fault.marked.as_ref()) {
+                div role="alert" tabindex="-1" autofocus { (marked) }
             }
             @if let Some((_, note)) = self.caution.as_ref().filter(|(name, _)| name == field) {
                 div role="alert" tabindex="-1" autofocus { (note) }

@@ -234,7 +234,7 @@ impl People {
         finding
             .terms
             .into_iter()
-            .filter(|term| matches!(term.by, Some(MetBy::Claim { .. })))
+            .filter(|term| matches!(term.by, Some(MetBy::Claim { .. } | MetBy::Occupation { .. })))
             .map(|term| term.term)
             .collect()
     }

@@ -498,6 +498,10 @@ pub struct ReadTerm {
     ids: Vec<String>,
     /// Their names.
     names: Vec<String>,
+    /// Whether a person's own words can meet it besides these.
+    counts_words: bool,
+    /// For a job title: the skills and other words beside it, as they were typed. Who has them comes first.
+    preferred: Vec<String>,
     /// The likely spelling, to put in its place. It was not searched for.
     correction: Option<String>,
     /// For a job title: what to put in its place to search for its exact words.
@@ -515,12 +519,15 @@ pub struct TermMet {
     term: String,
     /// Null if they have nothing for it.
     by: Option<MetBy>,
+    /// Whether it stands beside a job title, so that a match may lack it.
+    is_preferred: bool,
 }
 
 /// A claim or own words.
 #[derive(JsonSchema)]
 pub struct MetBy {
-    /// `claim`, `words`, `unstated_licence` for words that name a licence, or `related` for a claim that does not meet the term.
+    /// `claim`, `words`, `occupation` if the name of theirs has the words, `unstated_licence` for words that name a licence, or
+    /// `related` for a claim that does not meet the term.
     kind: String,
     /// The URI of the claim.
     #[serde(default, skip_serializing_if = "Option::is_none")]

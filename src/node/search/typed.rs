@@ -120,6 +120,7 @@ fn at_least(expr: &Expr, min: Level) -> Expr {
     let is_open =
         |ids: &[SkillId], levels| ids.first().is_some_and(has_levels) && levels == (Level::MIN, Level::MAX);
     match expr {
+        _ if expr.preferred().is_some() => expr.clone(),
         Expr::And(parts) => Expr::And(each(parts)),
         Expr::Or(parts) => Expr::Or(each(parts)),
         Expr::Skill(term) if is_open(&term.any_of, (term.min, term.max)) => {
@@ -162,6 +163,7 @@ pub struct Part {
     /// Whether its people are no matches.
     pub is_further: bool,
     terms_met: Reverse<usize>,
+    by_other_name: usize,
     group: Group,
 }
 
@@ -200,6 +202,11 @@ impl<'a> Placer<'a> {
             let points = if has_proof { ranker.points(summary, standing) } else { 0 };
             criteria.group(&person, ranker.closeness(summary).map(|closeness| closeness.band), points)
         });
-        Part { is_further: group.is_further || !finding.is_match, terms_met: Reverse(finding.met()), group }
+        Part {
+            is_further: group.is_further || !finding.is_match,
+            terms_met: Reverse(finding.met()),
+            by_other_name: finding.by_other_name,
+            group,
+        }
     }
 }

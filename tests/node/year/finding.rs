@@ -48,7 +48,11 @@ const TYPED: [[&str; 5]; 9] = [
 
 /// A town, searches, and the matches of each of them.
 const SEARCHES: &[(&str, &[&str], &str)] = &[
-    (LEEDS, &["developer NOT java", "developer -java", "developer AND NOT java"], "python csharp"),
+    (
+        LEEDS,
+        &["developer NOT java", "developer -java", "developer AND NOT java", "developer UND NICHT java"],
+        "python csharp",
+    ),
     (LEEDS, &["chef NOT pastry", "chef -pastry", "chef AND catering"], "grill"),
     (LEEDS, &["SQL NOT Oracle"], "csharp"),
     (LEEDS, &["(java OR python) django"], "python"),
@@ -89,7 +93,12 @@ const SEARCHES: &[(&str, &[&str], &str)] = &[
         &["(Java OR Python) SQL", "(Java OR Python) AND SQL", "\"Java Developer\" OR \"Python Developer\""],
         "kafka django",
     ),
-    (LONDON, &["Java or Python", "Java | Python", "Java/Python", "Java\u{a0}OR\u{a0}Python"], "kafka django"),
+    (
+        LONDON,
+        &["Java or Python", "Java ODER Python", "Java | Python", "Java/Python", "Java\u{a0}OR\u{a0}Python"],
+        "kafka django",
+    ),
+    (LONDON, &["nurse picu"], "staff children"),
     (LONDON, &["nurse, accountant"], "staff children accountant"),
 ];
 
@@ -239,6 +248,12 @@ fn a_search_finds_the_same_people_everywhere_and_says_how_it_was_read() {
             .stdout
             .starts_with("With developer. Without java.\n")
     );
+    let said = office.run(&["query", "nurse picu", "--near", LONDON]);
+    assert!(said.stderr.starts_with("Work like specialist nurse, preferably with picu.\n"), "{said:?}");
+    assert!(
+        said.stdout.contains("#1 picu: \"PICU\"") && said.stdout.contains("#2 picu: not listed"),
+        "{said:?}"
+    );
     let met = &office.json(&["query", "Moorepay"])["results"][0]["terms_met"][0];
     assert_eq!((&met["term"], &met["by"]["kind"]), (&json!("moorepay"), &json!("words")));
     let refusal = office.run(&["query", "java AND (spring", "--near", LEEDS]).stderr;
@@ -265,6 +280,13 @@ fn the_order_and_the_further_people(desk: &mut Browser, people: &People) {
     assert_eq!(names(LEEDS, "java OR django OR airflow")[..2], [("python", false), ("java", false)]);
     assert_eq!(names(LEEDS, "Python Developer, Reporting Team")[0], ("python", false));
     assert_eq!(names(LONDON, "Java Developer, Kafka")[0], ("kafka", false));
+    for (town, typed, first) in [
+        (LONDON, "nurse picu", "children"),
+        (LONDON, "nurse triage", "staff"),
+        (LEEDS, "software developer hibernate", "java"),
+    ] {
+        assert_eq!(names(town, typed)[0], (first, false), "{typed}");
+    }
 
     let advert = "Registered Nurse\nLocation: Leeds, United Kingdom\n\nRequirements:\n- Wound care\n";
     desk.go(&format!("{WORK}/find")).fill("Job advert", advert).press("Search");
@@ -277,13 +299,20 @@ fn the_order_and_the_further_people(desk: &mut Browser, people: &People) {
 fn the_reading_and_the_rows(desk: &mut Browser, people: &People) {
     let reading = search(desk, LEEDS, "developer NOT java").text_of("reading");
     assert!(reading.contains("With developer") && reading.contains("Without java"), "{reading}");
-    desk.sees("developer: software developer");
+    desk.sees("developer: software developer").sees("These words, or the occupation: software developer");
+    search(desk, LONDON, "nurse picu").sees("Preferably with picu").sees("picu: “PICU” in their own words");
+    assert_eq!(desk.results_with("picu: Not listed"), 1, "{}", desk.text());
+    desk.press("Search for the exact words").sees("With nurse").sees("With picu");
+    assert_eq!(people.named(&desk.results())[0], BTreeSet::from(["children"]));
+    assert_eq!(search(desk, LONDON, "Kafka OR Django").sees("2 people").results_with("Not listed"), 0);
     search(desk, LEEDS, "SQL").sees("sql: “SQL Server” in their own words").sees("(similar: PostgreSQL)");
     search(desk, LEEDS, "Java Developer")
         .sees("Work like software developer")
         .press("Search for the exact words");
     assert_eq!(people.named(&desk.results())[0], BTreeSet::from(["java"]));
-    search(desk, LONDON, "Excel").sees("Skill: Microsoft Excel").sees("excel: Microsoft Excel");
+    search(desk, LONDON, "Excel")
+        .sees("These words, or the skill: Microsoft Excel")
+        .sees("excel: Microsoft Excel");
     assert_eq!(search(desk, LEEDS, "RN").results_with("licence not stated"), 3);
     assert_eq!(search(desk, LEEDS, "CPA").results_with("licence not stated"), 1);
     assert_eq!(search(desk, LONDON, "RN").results_with("licence not stated"), 0);
@@ -314,6 +343,9 @@ fn the_reading_and_the_rows(desk: &mut Browser, people: &People) {
         .sees("This search has a mistake at character 10.")
         .sees("This bracket is never closed.")
         .sees("Nothing was searched.");
+    let page = desk.text();
+    assert_eq!(page.matches("at character 10").count(), 1, "{page}");
+    assert!(page.find("never closed") < page.find("More filters"), "it stands at the field: {page}");
 
     desk.fill(FIELD, "-java").expect_refusal().press("Search").sees("This search only excludes people.");
 

@@ -44,8 +44,8 @@ const CASES: [(&[&str], &str); 18] = [
     (&["java", "\"java developer\""], "Java Developer"),
     (&["infirmiere", "anesthesie"], "Infirmière de bloc"),
     (&["Burokauffrau", "Buerokauffrau", "Bu\u{308}rokauffrau"], "Bürokauffrau"),
-    (&["porter OR intern", "porter, intern"], "Kitchen Porter|Marketing Intern"),
-    (&["developer -java"], "C# Developer|JavaScript Developer|Front-End Developer"),
+    (&["porter OR intern", "porter, intern", "porter ODER intern"], "Kitchen Porter|Marketing Intern"),
+    (&["developer -java", "developer NICHT java"], "C# Developer|JavaScript Developer|Front-End Developer"),
     (&["technicians"], "Network Technician|IT Technician"),
     (&["frontend"], "Front-End Developer"),
     (&["porter jobs"], "Kitchen Porter"),
@@ -104,13 +104,20 @@ fn a_search_finds_the_same_jobs_on_the_board_under_jobs_and_in_an_alert() {
         ("cafe", "Café Chef"),
         String::from_utf8_lossy(&board.file_at(&address_of("/jobs.rss", "cafe"))).into(),
     );
-    for (page, path) in [(&mut board, "/jobs"), (&mut phone, "/app/jobs")] {
+    for (page, path, km) in [(&mut board, "/jobs", 40), (&mut phone, "/app/jobs", 15)] {
         let reading = page.go(&address_of(path, "part-time nurses in Leeds -night")).text_of("reading");
         assert_eq!(
             reading,
-            "Read as Work like nurses These words, or that occupation Without night Words of the advert \
-             Only Leeds Within 15 km of Leeds, United Kingdom Only part-time Hours"
+            format!(
+                "Read as Work like nurses These words, or that occupation Without night Words of the advert \
+             Only Leeds Within {km} km of Leeds, United Kingdom Only part-time Hours"
+            )
         );
+    }
+    // The form's distance also holds for a town among the words.
+    for (km, found) in [(15, ""), (40, "Kitchen Porter")] {
+        board.go(&format!("{}&within={km}", address_of("/jobs", "porter Harrogate")));
+        assert_eq!(named(&board.sees(&format!("Within {km} km of Harrogate")).text()), found);
     }
     board.go(&address_of("/jobs", "java AND (spring")).sees("a mistake at character 10");
     phone.expect_refusal().go(&address_of("/app/jobs", "java AND (spring")).sees("a mistake at character 10");

@@ -1,6 +1,6 @@
 //! Job titles in a query. Plain words that name a person at work are one title, whatever punctuation they contain.
 
-use super::{Parser, error, filter::shown};
+use super::{Parser, error, filter::shown, preferences::Preferences};
 use crate::{
     extraction::namesakes,
     keywords::lexicon,
@@ -183,7 +183,7 @@ fn is_proper_name(skill: &Skill) -> bool {
 }
 
 /// A text cut into the longest names of skills, and other words.
-fn pieces<'v>(text: &str, vocabulary: &'v Vocabulary) -> Vec<(String, Option<&'v Skill>)> {
+pub(super) fn pieces<'v>(text: &str, vocabulary: &'v Vocabulary) -> Vec<(String, Option<&'v Skill>)> {
     let words: Vec<&str> = text
         .split(|c: char| c.is_whitespace() || ",;:()/".contains(c))
         .filter(|word| word.contains(char::is_alphanumeric))
@@ -208,7 +208,10 @@ fn pieces<'v>(text: &str, vocabulary: &'v Vocabulary) -> Vec<(String, Option<&'v
     found
 }
 
-fn words_of(pieces: &[(String, Option<&Skill>)], is_kept: impl Fn(Option<&Skill>) -> bool) -> String {
+pub(super) fn words_of(
+    pieces: &[(String, Option<&Skill>)],
+    is_kept: impl Fn(Option<&Skill>) -> bool,
+) -> String {
     pieces
         .iter()
         .filter(|(_, skill)| is_kept(*skill))
@@ -294,13 +297,6 @@ pub(super) fn job_of(title: &str, vocabulary: &Vocabulary) -> Option<Job> {
     Job::new(reading.occupations, named.into_iter().map(any_of).collect(), share, words)?.titled(title, None)
 }
 
-/// A title as phrases, one for each part between its punctuation.
-fn quoted(title: &str) -> String {
-    let parts = title.split([',', ';', ':', '(', ')', '|']).flat_map(|part| part.split(" - "));
-    let parts = parts.filter(|part| part.contains(char::is_alphanumeric));
-    parts.map(|part| format!("\"{}\"", part.trim())).collect::<Vec<_>>().join(" ")
-}
-
 impl Parser<'_> {
     /// People who do the work that a title names, or hold a credential of that name.
     pub(super) fn title(&mut self, title: &str, span: Span) -> Result<Expr, QueryError> {
@@ -316,11 +312,20 @@ impl Parser<'_> {
             shown(title),
             if is_unrecognised { "no known job title, so any of its words counts; " } else { "" }
         );
+        let Preferences { mut skills, mut terms, phrases } = Preferences::of(title, &job, self.vocabulary);
         let mut any = vec![self.job(job, &heading, span)?];
-        self.read.exact = Some(quoted(title)).filter(|_| !has_levels);
+        self.read.exact = Some(format!("\"{}\"", phrases.join("\" \""))).filter(|_| !has_levels);
+        let settings = self.settings;
+        let is_struck = |word: &str| settings.struck.iter().any(|(name, _)| name.eq_ignore_ascii_case(word));
+        let reads_words = !(self.is_negated || has_levels || self.asks_for_claims());
+        skills.retain(|name| !(self.is_negated || settings.is_exact || is_struck(name)));
+        terms.retain(|(words, _)| reads_words && !is_struck(words));
+        let (words, preferred): (Vec<String>, Vec<Expr>) = terms.into_iter().unzip();
+        if let Some(note) = self.read.notes.last_mut().filter(|_| !words.is_empty()) {
+            *note += &format!("; first those with the words {}", words.join(", "));
+        }
+        self.read.preferred = [skills, words].concat();
         if is_unrecognised {
-            let is_struck =
-                |word: &str| self.settings.struck.iter().any(|(name, _)| name.eq_ignore_ascii_case(word));
             let words =
                 lexicon::terms(title).into_iter().filter(|term| !is_struck(&term.word)).take(NAME_WORDS * 2);
             any.extend(words.filter_map(|term| term.word.parse().ok().map(Expr::Text)));
@@ -342,7 +347,8 @@ impl Parser<'_> {
         if !(titles::is_title(title) || has_levels || self.has_filter("issuer") || self.has_filter("tier")) {
             any.extend(Words::plain(title).ok().map(Expr::Text));
         }
-        Ok(Expr::Or(any))
+        let job = Expr::Or(any);
+        Ok(if preferred.is_empty() { job } else { Expr::And([vec![job], preferred].concat()) })
     }
 
     pub(super) fn read_as_job(&mut self, job: &Job) {

@@ -72,6 +72,7 @@ impl Parser<'_> {
         let licence = licence.filter(|id| words.is_empty() || !licence::is_named_credential(id));
         let shown = named.iter().filter(|id| !licence::is_exact(id) || licence == Some(*id));
         self.read.take_for(kind, shown.cloned().collect(), vocabulary);
+        self.read.counts_words = !words.is_empty();
         // A claim may name the skill as an earlier or a later version of its classification does.
         named.extend(named.iter().flat_map(|id| vocabulary.same(id)).cloned().collect::<Vec<_>>());
         self.cut |= named.len() >= QUERY_EXPANSION_MAX;
@@ -269,7 +270,7 @@ impl Parser<'_> {
             _ => "this among their own words",
         };
         let claim = (!read.names.is_empty()).then(|| format!("{what} {}", names::some_of(&read.names)));
-        let ways: Vec<String> = claim.into_iter().chain(words.first().map(|_| own.to_owned())).collect();
+        let ways: Vec<String> = words.first().map(|_| own.to_owned()).into_iter().chain(claim).collect();
         let mut note = format!("`{}`: {}", shown(typed), ways.join(", or "));
         if let Some(first) = near.first() {
             note += &format!(" (further people: {} and the like)", self.vocabulary.label(first));

@@ -64,7 +64,7 @@ pub(super) fn meant<'a>(wanted: &str, names: impl Iterator<Item = (&'a str, usiz
         let slips = edit_distance(&wanted, &chars);
         match &best {
             _ if slips > slips_max as usize => {}
-            Some((least, of, _)) if slips == *least => is_clear &= *of == at,
+            Some((least, of, known)) if slips == *least => is_clear &= *of == at || *known == name,
             Some((least, ..)) if slips > *least => {}
             _ => (best, is_clear) = (Some((slips, at, name)), true),
         }

@@ -23,7 +23,7 @@ use super::{
     form::Form,
     frame::sentence,
     labels::{self, Wanted},
-    parts, places, reading, review,
+    parts, places, review,
     site::{Answer, Outcome, Screen, Site},
     to_job,
     words::{Language, Translate},
@@ -274,9 +274,8 @@ pub(super) async fn begin(site: &Site, mut form: Form) -> Outcome {
     let asked = match site.work_on(find.text.len(), move |site: &Site| find.read(site.vocabulary())).await? {
         Ok(asked) => Arc::new(asked),
         Err(unreadable) if unreadable.text == form.sent.get("skill") => {
-            let (said, marked) = reading::mistake(language, &unreadable);
-            form.fault("skill", said);
-            return show(site, &form, Some((marked, false)));
+            form.mistake("skill", &unreadable.text, &unreadable.error);
+            return show(site, &form, None);
         }
         Err(unreadable) => {
             form.error("skill", &unreadable.into());

@@ -1,18 +1,15 @@
-//! How a search was read: the row above its list, a mistake at its place, and the terms that each person meets.
+//! How a search was read: the row above its list, and the terms that each person meets.
 
-use knackmesh_protocol::query::{MetBy, ReadTerm, Reading, TermKind, TermMet, Tree};
+use knackmesh_protocol::query::{MetBy, ReadTerm, Reading, TermKind, Tree};
 use maud::{Markup, html};
 
-use super::{
-    card::Backing,
-    finding::Search,
-    labels::Labels,
-    words::{Language, Translate},
-};
+use super::{card::Backing, finding::Search, labels::Labels, words::Translate};
 use crate::{
-    api::search::reading::{Demand, demands, retyped, unsearched_places, wording},
-    client::hiring::{CandidateProfile, finding::Unreadable},
-    job_reading,
+    api::search::{
+        candidate::Candidate,
+        reading::{Demand, demands, retyped, unsearched_places, wording},
+    },
+    client::hiring::CandidateProfile,
 };
 
 /// Occupations or skills that are named below a term.
@@ -40,9 +37,12 @@ pub(super) fn row(labels: Labels<'_>, search: &Search) -> Markup {
                             Demand::Like(term) => {
                                 @let work = term.ids.iter().find(|id| id.is_occupation()).map(|id| labels.of(id));
                                 (demand("find-like", work.as_deref().unwrap_or(&term.typed), language.say("find-kind-job")))
+                                @if !term.preferred.is_empty() {
+                                    " " (demand("find-preferably", &term.preferred.join(", "), language.say("find-preferably-hint")))
+                                }
                             }
-                            Demand::With(part) => { (demand("find-with", &words(part), caption(labels, part))) }
-                            Demand::Without(part) => { (demand("find-without", &words(part), caption(labels, part))) }
+                            Demand::With(part) => { (demand("find-with", &words(part), caption(labels, part, search.asked.find.level.is_some()))) }
+                            Demand::Without(part) => { (demand("find-without", &words(part), caption(labels, part, false))) }
                             Demand::Filter(term) => { (demand("find-only", &term.typed, language.say("find-kind-filter"))) }
                         }
                     }
@@ -61,10 +61,13 @@ pub(super) fn row(labels: Labels<'_>, search: &Search) -> Markup {
     }
 }
 
-/// "Skill: Microsoft Excel" for a term, and the kinds of the terms of anything else.
-fn caption(labels: Labels<'_>, part: &Reading) -> String {
+/// "These words, or the skill: Microsoft Excel" for a term, and the kinds of the terms of anything else. Words meet no level.
+fn caption(labels: Labels<'_>, part: &Reading, has_level: bool) -> String {
     let kind = |term: &ReadTerm| {
         labels.language.say(match term.kind {
+            TermKind::Title if term.counts_words => "find-words-or-title",
+            TermKind::Skill if term.counts_words && !has_level => "find-words-or-skill",
+            TermKind::Licence if term.counts_words => "find-words-or-licence",
             TermKind::Job => "find-kind-job",
             TermKind::Title => "find-kind-title",
             TermKind::Skill => "find-kind-skill",
@@ -95,38 +98,24 @@ pub(super) fn unknown_words(reading: &Reading) -> Vec<&str> {
     terms.map(|(term, _)| term.typed.as_str()).collect()
 }
 
-/// The sentence for the field, and the text with the mistake marked.
-pub(super) fn mistake(language: Language, Unreadable { text, error }: &Unreadable) -> (String, Markup) {
-    let end = error.at.saturating_add(error.length);
-    let [before, marked, after] =
-        [text.get(..error.at), text.get(error.at..end), text.get(end..)].map(Option::unwrap_or_default);
-
-    let shown = html! {
-        div.note.bad #mistake {
-            p.raw { (before) mark { @if marked.is_empty() { "…" } @else { (marked) } } (after) }
-            (job_reading::found(language, error))
-            p.soft { (language.say("find-mistake-nothing")) }
-        }
-    };
-    (job_reading::fault(language, text, error), shown)
-}
-
 /// What somebody has for a term: her claim with what backs it, or her own words.
 pub(super) fn met_by(labels: Labels<'_>, by: Option<&MetBy>, profile: &CandidateProfile) -> String {
     let language = labels.language;
+    let own = |text: &str| language.with("find-own-words", [("words", text.into())]);
     match by {
-        Some(MetBy::Claim { skill, .. }) => {
+        Some(MetBy::Claim { skill, text, .. }) => {
             let claim = profile.claims.iter().find(|claim| claim.skill == *skill);
             let name = claim.map_or_else(|| labels.of(skill), |claim| labels.named(&claim.label));
+            let name = text.as_deref().map(|text| own(text) + " · ").unwrap_or_default() + &name;
             match claim.map(Backing::of).filter(|backing| *backing != Backing::SelfDeclared) {
                 Some(backing) => format!("{name} ({})", backing.say(language)),
                 None => name,
             }
         }
-        Some(MetBy::Words { text }) => language.with("find-own-words", [("words", text.as_str().into())]),
+        Some(MetBy::Occupation { skill, .. }) => labels.of(skill),
+        Some(MetBy::Words { text }) => own(text),
         Some(MetBy::UnstatedLicence { text }) => {
-            let words = language.with("find-own-words", [("words", text.as_str().into())]);
-            format!("{words} ({})", language.say("hire-licence-not-stated"))
+            format!("{} ({})", own(text), language.say("hire-licence-not-stated"))
         }
         Some(MetBy::Related { skill, .. }) => {
             let similar = language.with("hire-similar", [("skill", labels.of(skill).into())]);
@@ -136,18 +125,17 @@ pub(super) fn met_by(labels: Labels<'_>, by: Option<&MetBy>, profile: &Candidate
     }
 }
 
-/// Each term of a strict search, with what one person has for it.
-pub(super) fn terms_met(labels: Labels<'_>, terms: &[TermMet], profile: &CandidateProfile) -> Markup {
-    let is_met = |term: &TermMet| !matches!(term.by, None | Some(MetBy::Related { .. }));
-    let counts =
-        [("met", terms.iter().filter(|term| is_met(term)).count().into()), ("all", terms.len().into())];
+/// The terms of a search, with what one person has for each. A match lacks nothing for an alternative that she does not meet.
+pub(super) fn terms_met(labels: Labels<'_>, row: &Candidate, profile: &CandidateProfile) -> Markup {
+    let terms = row.terms_met.iter().filter(|term| term.is_met() || term.is_preferred || row.is_further);
+    let terms = Vec::from_iter(terms);
     html! {
         @if !terms.is_empty() {
             div.fit {
-                p { b { (labels.language.with("find-terms-met", counts)) } } " "
+                p { b { (labels.language.say("find-terms-met")) } } " "
                 ul.terms-met {
                     @for term in terms {
-                        li.soft[!is_met(term)] { b { (term.term) ":" } " " (met_by(labels, term.by.as_ref(), profile)) } " "
+                        li.soft[!term.is_met()] { b { (term.term) ":" } " " (met_by(labels, term.by.as_ref(), profile)) } " "
                     }
                 }
             }

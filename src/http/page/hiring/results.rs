@@ -224,7 +224,7 @@ fn result(
         }
         div.about {
             (cards.profile(&label, profile))
-            (reading::terms_met(labels, &row.terms_met, profile))
+            (reading::terms_met(labels, row, profile))
             @if !evidence.is_empty() {
                 dl.skills { div { dt { (language.say("find-evidence")) } @for claim in evidence { dd { (labels.named(&claim.label)) } } } }
             }

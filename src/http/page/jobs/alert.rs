@@ -123,6 +123,7 @@ async fn draw(site: &Site, form: &Form, alert: Option<Alert>) -> Outcome {
     let words = form.sent.get("words");
     let reading = match JobSearch::parse(words) {
         Ok(search) => job_reading::row(language, &search),
+        Err(_) if form.is_faulty("words") => Markup::default(),
         Err(error) => job_reading::marked(language, words, &error),
     };
     let body = html! {

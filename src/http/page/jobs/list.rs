@@ -125,7 +125,7 @@ pub(super) async fn show(site: &Site, language: Language, asked: Sent) -> Outcom
     Screen::with_form(title, PLACE, &form, body)
 }
 
-/// The search in a field with its reading; or else a fault of the field, and its text with the mistake marked.
+/// The search in a field with its reading; or else a fault of the field.
 pub(super) fn read_search(form: &mut Form, field: &str) -> (Option<JobSearch>, Markup) {
     let (language, text) = (form.language, form.sent.get(field).to_owned());
     match JobSearch::parse(&text) {
@@ -134,8 +134,8 @@ pub(super) fn read_search(form: &mut Form, field: &str) -> (Option<JobSearch>, M
             (Some(search), reading)
         }
         Err(error) => {
-            form.fault(field, job_reading::fault(language, &text, &error));
-            (None, job_reading::marked(language, &text, &error))
+            form.mistake(field, &text, &error);
+            (None, Markup::default())
         }
     }
 }

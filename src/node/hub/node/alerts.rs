@@ -75,11 +75,16 @@ impl Node {
 
     /// The marks of the jobs that meet a search, ascending. `None` while adverts are being read: ask again.
     #[operation(Computer)]
-    pub(crate) fn search_jobs(&mut self, text: String) -> Result<Option<Vec<(u64, Met)>>, Error> {
+    pub(crate) fn search_jobs(
+        &mut self,
+        text: String,
+        town_km: u32,
+    ) -> Result<Option<Vec<(u64, Met)>>, Error> {
         if !self.read_adverts()? {
             return Ok(None);
         }
-        Ok(Some(self.posting_index.of(&self.notices).search(&self.own, &JobFilter::new(&text))))
+        let filter = JobFilter { text, town_km: Some(town_km), ..JobFilter::default() };
+        Ok(Some(self.posting_index.of(&self.notices).search(&self.own, &filter)))
     }
 
     /// What the adverts change about a search. `None` likewise.

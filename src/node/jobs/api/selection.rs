@@ -64,6 +64,8 @@ pub struct JobFilter {
     pub is_former: bool,
     /// What a hub has said about the jobs' texts, if one has answered.
     pub by_text: Option<ByText>,
+    /// How far a job may be from a town that the text names, if that was chosen.
+    pub town_km: Option<u32>,
 }
 
 /// One page of a selection.
@@ -116,7 +118,9 @@ impl JobFilter {
     }
 
     pub fn search(&self) -> JobSearch {
-        JobSearch::of_alert(&self.text, self.is_former)
+        let search = JobSearch::of_alert(&self.text, self.is_former);
+        let km = self.town_km.unwrap_or(search.town_km());
+        search.within(km)
     }
 
     /// Corrects how a job meets the search by what the hub has said.

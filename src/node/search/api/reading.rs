@@ -42,7 +42,13 @@ pub fn wording(reading: &Reading, operators: [&str; 3]) -> String {
 pub fn sentences(reading: &Reading) -> String {
     let english = |part| wording(part, ["and", "or", "not"]);
     let sentence = |demand| match demand {
-        Demand::Like(term) => format!("Work like {}.", term.names.first().unwrap_or(&term.typed)),
+        Demand::Like(term) => {
+            let (work, preferred) = (term.names.first().unwrap_or(&term.typed), term.preferred.join(", "));
+            format!(
+                "Work like {work}{}{preferred}.",
+                if preferred.is_empty() { "" } else { ", preferably with " }
+            )
+        }
         Demand::With(part) => format!("With {}.", english(part)),
         Demand::Without(part) => format!("Without {}.", english(part)),
         Demand::Filter(term) => format!("Filter: {}.", term.typed),

@@ -292,6 +292,8 @@ find-look-again = Refresh
 find-save = Save as a job
 find-read-as = Read as
 find-like = Work like
+find-preferably = Preferably with
+find-preferably-hint = People who have this come first
 find-with = With
 find-without = Without
 find-only = Only
@@ -304,6 +306,9 @@ find-kind-job = This job, or similar work
 find-kind-title = Job title
 find-kind-skill = Skill
 find-kind-licence = Licence or certificate
+find-words-or-title = These words, or the occupation
+find-words-or-skill = These words, or the skill
+find-words-or-licence = These words, or the licence
 find-kind-words = Exact words, anywhere
 find-kind-start = Start of a word
 find-kind-inside = Part of a word
@@ -356,7 +361,7 @@ find-mistake-found = { $found ->
    *[other] This cannot be read.
 }
 find-mistake-nothing = Nothing was searched.
-find-terms-met = Your terms: { $met } of { $all }
+find-terms-met = Your terms
 find-own-words = “{ $words }” in their own words
 find-further-why = They have a related skill or a similar occupation instead of one of your terms, and do not count as matches.
 find-number = Candidate numbers cannot be searched. Look for this person in your jobs, messages or shortlist.
