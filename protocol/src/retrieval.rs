@@ -167,21 +167,18 @@ mod tests {
     #[test]
     fn a_packed_query_is_small_and_opens_as_itself() {
         let vocabulary = Vocabulary::standard();
-        // A job's reach is left out. A strict term lists its near claims, since a replica cannot derive them.
-        for (text, most) in [
-            ("nurse", 1000),
-            ("nurse within:\"Bremen + 30 km\" lang:de", 1000),
-            ("nurse match:exact", 1000),
-            ("title:\"software developer\" OR title:\"electrician\"", 1000),
-            ("\"software developer\" OR electrician", 2000),
-            ("electrician AND python NOT chef", 4000),
-            ("python", 2000),
+        for text in [
+            "nurse",
+            "nurse within:\"Bremen + 30 km\" lang:de",
+            "nurse match:exact",
+            "title:\"software developer\" OR title:\"electrician\"",
+            "\"software developer\" OR electrician",
+            "electrician AND python NOT chef",
+            "python",
         ] {
             let query = query(text, &vocabulary);
             let packed = PackedQuery::new(&query, &vocabulary);
-            assert!(packed.deflated.len() < most, "{text}: {} bytes", packed.deflated.len());
-            let strict = PackedQuery::new(&query.without_near(), &vocabulary).deflated.len();
-            assert!(strict < 1000, "{text}: {strict} bytes without near claims");
+            assert!(packed.deflated.len() < 1000, "{text}: {} bytes", packed.deflated.len());
             assert_eq!(packed.open(&vocabulary), Some(query), "{text}");
         }
     }
