@@ -81,6 +81,8 @@ pub struct KeySet {
     words: Box<[(u32, u32)]>,
     /// Two words in a row by their numbers, sorted. No advert has more words than these can count.
     pairs: Box<[(u16, u16)]>,
+    /// Most jobs lack most keys, and a binary search among their words has a dozen cache misses.
+    filter: Bloom,
 }
 
 impl KeySet {
@@ -93,6 +95,9 @@ impl KeySet {
 
     /// As [`WordSet::has_key`].
     pub(super) fn has(&self, key: &Key) -> bool {
+        if matches!(key, Key::Whole(whole) if !self.filter.may_have(whole)) {
+            return false;
+        }
         if let Key::Inside(part) = key {
             // One pass over all letters rules out most texts. A key may have lost the part's ending.
             return self.letters.contains(Key::Start(part.clone()).prefix())
@@ -130,13 +135,41 @@ impl From<&WordSet> for KeySet {
             words.push((letters.len() as u32, (letters.len() + key.len()) as u32));
             letters.push_str(key);
         }
-        let single = KeySet { letters: letters.into(), words: words.into(), pairs: Box::default() };
+        let single = KeySet { letters: letters.into(), words: words.into(), ..KeySet::default() };
         let pair = |key: &str| {
             let (first, second) = key.split_once(' ')?;
             single.number(first).zip(single.number(second))
         };
         let mut pairs: Vec<(u16, u16)> = set.keys().filter_map(pair).collect();
         pairs.sort_unstable();
-        KeySet { pairs: pairs.into(), ..single }
+        KeySet { pairs: pairs.into(), filter: Bloom::of(set), ..single }
+    }
+}
+
+/// A blocked Bloom filter: a byte for each key, which sets three bits of one block.
+#[derive(Clone, Debug, Default)]
+struct Bloom(Box<[u64]>);
+
+impl Bloom {
+    fn of(set: &WordSet) -> Bloom {
+        let mut filter = Bloom(vec![0_u64; set.keys().count().div_ceil(8)].into());
+        for key in set.keys() {
+            let (block, bits) = filter.place(key);
+            filter.0[block] |= bits;
+        }
+        filter
+    }
+
+    fn may_have(&self, key: &str) -> bool {
+        let (block, bits) = self.place(key);
+        self.0.get(block).is_some_and(|own| own & bits == bits)
+    }
+
+    /// By a multiplicative hash, whose high bits are the well-mixed ones.
+    fn place(&self, key: &str) -> (usize, u64) {
+        let mixed = |hash: u64, byte: u8| (hash ^ u64::from(byte)).wrapping_mul(0x9e37_79b9_7f4a_7c15);
+        let hash = key.bytes().fold(0, mixed);
+        let bits = [22, 28, 34].into_iter().fold(0_u64, |bits, shift| bits | (1 << ((hash >> shift) % 64)));
+        ((((hash >> 40) * self.0.len() as u64) >> 24) as usize, bits)
     }
 }
