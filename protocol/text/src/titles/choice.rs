@@ -52,7 +52,8 @@ fn ranked(written: &str, language: Option<&str>, most: usize, has_embeddings: bo
     let title = typed(written, hint);
     let title = super::rank::discounted(&title).unwrap_or(title);
     let title = has_embeddings.then(|| without_product(&title)).flatten().unwrap_or(title);
-    let mut points = if has_embeddings { title.points() } else { title.points_by_words() };
+    let searched = if has_embeddings { title.points() } else { title.points_by_words() };
+    let mut points = searched.clone();
     let (index, overlaps) = (TitleIndex::of(title.language), &title.overlaps);
     let head =
         words(&title.text).last().filter(|last| !overlaps.is_known && is_head_word(title.language, last));
@@ -65,11 +66,25 @@ fn ranked(written: &str, language: Option<&str>, most: usize, has_embeddings: bo
     found.sort_by_key(|number| Reverse(points[*number]));
     if overlaps.best >= CHANCE_OVERLAP || words(&title.text).any(|word| index.has_word(word)) {
         let similar = best(&points, points.len(), SPAN).into_iter().map(|(number, _)| number);
-        let similar =
+        let mut similar =
             Vec::from_iter(similar.filter(|at| overlaps.by_occupation[*at] > 0 && !found.contains(at)));
+        if has_embeddings && title.language == ENGLISH && !title.is_exact() {
+            put_searched_first(&mut similar, &title, &searched);
+        }
         found.extend(similar);
     }
     found.into_iter().take(most).map(occupation_id).collect()
+}
+
+/// She is filed where a search for her title looks, unless the best offer is called by her noun. Some title of nearly every
+/// occupation has a noun such as `consultant`, which must not make a payroll consultant an occupational analyst.
+fn put_searched_first(offers: &mut [usize], title: &Title, points: &[i32]) {
+    let Some(first) = offers.first().map(|number| occupation_id(*number)) else { return };
+    let label = normalised(Vocabulary::standard().label(&first));
+    let searched = (0..offers.len()).min_by_key(|at| Reverse(points[offers[*at]]));
+    if let Some(at) = searched.filter(|_| words(&label).last() != words(&title.text).last()) {
+        offers[..=at].rotate_right(1);
+    }
 }
 
 /// The preferred title after a product's name in an unknown one: a Rust developer is no rustproofer.
@@ -182,6 +197,22 @@ mod tests {
             }
         }
         assert_eq!(closest("xqzzy", None, 5), []);
+    }
+
+    #[test]
+    fn an_unclear_title_is_filed_where_a_search_for_it_looks() {
+        let vocabulary = Vocabulary::standard();
+        for (title, label) in [
+            ("Payroll Consultant", "payroll clerk"),
+            ("Architectural Assistant", "architectural drafter"),
+            ("Financial Analysis Specialist", "financial analyst"),
+        ] {
+            let found =
+                [closest(title, None, 1).remove(0), super::super::read(title, None).occupations.remove(0).0];
+            assert_eq!(found.each_ref().map(|id| vocabulary.label(id)), [label; 2], "{title}");
+        }
+        let assistant = closest("Learning Support Assistant", None, 1).remove(0);
+        assert_eq!(vocabulary.label(&assistant), "special educational needs assistant");
     }
 
     #[test]
