@@ -129,6 +129,11 @@ impl Entry {
         self.period.is_some_and(|period| period != Period::HEADLINE)
     }
 
+    fn offered(&self, language: usize, lines: &[&str]) -> Option<String> {
+        let work = self.readings.first().map(|(work, _)| *work);
+        own::offered(&self.written, &self.title, work, language, lines)
+    }
+
     /// Whether it is described at length, and either the CV is about it or its duties are in the field of `other` work.
     /// It is then no career break.
     fn is_established(&self, other: usize, topical: &[i32]) -> bool {
@@ -198,7 +203,7 @@ impl History {
             if titles.is_empty() && works.is_some_and(|(own, main)| cosine(own.0, main.0) < OTHER_WORK) {
                 continue;
             }
-            let title = own::offered(&entry.written, &entry.title, language, lines);
+            let title = entry.offered(language, lines);
             titles.extend(title.filter(|title| !titles.iter().any(|known| is_same(known, title))));
         }
         titles.truncate(OWN_TITLES_MAX);
@@ -284,7 +289,7 @@ fn jobs<'c>(
     let mut jobs = Vec::new();
     for entry in entries.iter().filter(|entry| entry.is_dated()) {
         let kinship = main.map_or(Kinship::Unclear, |main| main.kinship(entry));
-        let own = own::offered(&entry.written, &entry.title, language, lines).filter(|_| entry.is_job);
+        let own = entry.offered(language, lines).filter(|_| entry.is_job);
         let (written, line) = (entry.written.as_str(), entry.line);
         jobs.extend(entry.period.map(|period| Job { written, own, line, period, kinship }));
     }

@@ -1,8 +1,8 @@
 //! A job title of a CV as its owner's own title: without employer, grade and gender.
 
 use super::{
-    BROAD, ENGLISH, LEADING_NOISE, MORE_HEADS, Title, TitleIndex, gender, history::LEARNERS, is_among,
-    is_head_word, is_noise, is_title_word, language::words, without_noise,
+    BROAD, ENGLISH, LEADING_NOISE, MORE_HEADS, OTHER_GRADES, Title, TitleIndex, gender, history::LEARNERS,
+    is_among, is_head_word, is_noise, is_title_word, language::words, rank::RANK_WORDS, without_noise,
 };
 use crate::{
     keywords::{self, lexicon},
@@ -20,8 +20,14 @@ pub(super) const PRAISE: &str = "a an highly experienced dedicated motivated sea
     detail responsive ambitious competent committed compassionate diligent focused hardworking hard working served former company name";
 
 /// The title to offer, if something is left of it. Words at its ends that no title or skill has are names, and go.
-/// `lines` are those of the CV.
-pub(super) fn offered(written: &str, title: &Title, language: usize, lines: &[&str]) -> Option<String> {
+/// `work` is the occupation that it is read as, and `lines` are those of the CV.
+pub(super) fn offered(
+    written: &str,
+    title: &Title,
+    work: Option<usize>,
+    language: usize,
+    lines: &[&str],
+) -> Option<String> {
     let written = gender::masculine(&gender::without_gender_marks(written), language);
     // After a comma there is an employer, unless the title needs it: "Director, Finance".
     let is_field = |first: &str, rest: &str| {
@@ -62,7 +68,7 @@ pub(super) fn offered(written: &str, title: &Title, language: usize, lines: &[&s
     if !kept.iter().all(|word| is_known(word) || is_joining(word)) {
         return None;
     }
-    let text = if title.language == ENGLISH { certain(kept, title, lines)? } else { kept }.join(" ");
+    let text = if title.language == ENGLISH { certain(kept, title, work, lines)? } else { kept }.join(" ");
     // The classifications of other languages also list fields of work, and a docker in France is no program.
     let has_person =
         words(&text).any(|word| gender::is_person(word, language)) || super::has_english_head(&text);
@@ -89,8 +95,13 @@ pub(super) fn offered(written: &str, title: &Title, language: usize, lines: &[&s
 /// The words of an English title that are surely no name, from the word for the person outwards.
 ///
 /// Names are made of ordinary words too: `State Farm Insurance Agent`. So a word stays only if a known title has it with its
-/// inner neighbour, if it names a skill, or if the CV also writes it in lower case.
-fn certain<'t>(all: &'t [&'t str], title: &Title, lines: &[&str]) -> Option<&'t [&'t str]> {
+/// inner neighbour, if a title of the same work has it, if it names a grade or a skill, or if the CV also writes it in lower case.
+fn certain<'t>(
+    all: &'t [&'t str],
+    title: &Title,
+    work: Option<usize>,
+    lines: &[&str],
+) -> Option<&'t [&'t str]> {
     let index = TitleIndex::of(ENGLISH);
     let is_in_title =
         |text: &str| index.overlaps(&without_noise(text)).containing.iter().any(|titles| *titles > 0);
@@ -102,6 +113,11 @@ fn certain<'t>(all: &'t [&'t str], title: &Title, lines: &[&str]) -> Option<&'t 
         words(&normalised(word))
             .all(|part| is_noise(part) || is_among(LEADING_NOISE, part) || is_among(LEARNERS, part))
     };
+    // Without it, an assistant architect would be an architect.
+    let is_grade =
+        |word: &str| [RANK_WORDS, OTHER_GRADES].iter().any(|list| is_among(list, &normalised(word)));
+    let is_of_work =
+        |word: &str| work.is_some_and(|work| index.overlaps(&without_noise(word)).containing[work] > 0);
     // `Electrician's Mate`
     let is_trade =
         |word: &str| is_person(word) && !super::history::is_surname(word) && super::is_preferred(word);
@@ -123,7 +139,9 @@ fn certain<'t>(all: &'t [&'t str], title: &Title, lines: &[&str]) -> Option<&'t 
                 at > 0 && (is_product(all[at - 1]) || is_skill(all[at - 1]) && !is_mixed_case(all[at]));
             let is_certain = |word: &str| {
                 is_rank(word)
+                    || is_grade(word)
                     || is_in_title(&format!("{word} {inner}"))
+                    || is_of_work(word)
                     || is_skill(word)
                     || is_module
                     || is_lower_case(word)

@@ -2,7 +2,7 @@
 
 use super::{BROAD, ENGLISH, Overlaps, Title, TitleIndex, is_among, is_head_word, language::words};
 
-const RANK_WORDS: &str =
+pub(super) const RANK_WORDS: &str =
     "principal staff lead chief associate head deputy acting distinguished founding graduate trainee";
 
 /// The title as it is read so that its words of rank choose no occupation; `None` if it is read as it is written.

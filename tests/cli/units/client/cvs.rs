@@ -88,6 +88,8 @@ fn a_title_is_suggested_only_as_far_as_it_is_surely_one() {
         ("Growth Marketing Manager", "Doubled the growth of sales", Some("Growth Marketing Manager")),
         ("Senior Java Developer", "Wrote programs", Some("Senior Java Developer")),
         ("Blue Farm Manager", "Ran a farm", Some("Farm Manager")),
+        ("Assistant Architect", "Drew plans", Some("Assistant Architect")),
+        ("Legal Recruitment Consultant", "Interviewed candidates", Some("Legal Recruitment Consultant")),
         ("Royal Cross Agent", "Sold policies", None),
     ] {
         let draft = draft(&format!("Experience\n{written}, 2019 - present\n- {duty}\nSkills\nExcel\n"));
