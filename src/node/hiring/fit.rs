@@ -115,22 +115,26 @@ impl<'a> Criteria<'a> {
     /// The part of a search's list in which somebody stands.
     pub fn group(&self, person: &Person<'_>, band: Option<Band>, points: i64) -> Group {
         let Placement { is_match, is_licensed, .. } = self.place(person, band);
+        let shown = self.band(person, band);
         Group {
             is_further: !is_match,
-            band: Reverse(self.band(person, band)),
+            band: Reverse(shown),
             is_unlicensed: !is_licensed,
-            precedence: Reverse(self.precedence(person, points)),
+            precedence: Reverse(self.precedence(person, shown, points)),
         }
     }
 
-    /// What orders a band before the points do, the highest first. In the job's occupation the requirements decide, and not
-    /// how a title is worded. They decide for everybody if some are words, which earn no points. Proof of the work stays
-    /// ahead, so that copying the advert does not beat it.
-    pub fn precedence(&self, person: &Person<'_>, points: i64) -> u16 {
+    /// What orders a band before the points do, the highest first. Among close matches and in the job's occupation the
+    /// requirements decide, and not how a title is worded or filed. They decide for everybody if some are words, which earn no
+    /// points. Proof of the work stays ahead, so that copying the advert does not beat it.
+    pub fn precedence(&self, person: &Person<'_>, shown: Option<Band>, points: i64) -> u16 {
         let is_own = |id: &SkillId| self.work.as_ref().is_some_and(|(need, _)| need.any_of().contains(id));
         if points > UNPROVEN_POINTS_MAX {
             u16::MAX
-        } else if main_occupations(person.claims()).any(is_own) || self.worded().next().is_some() {
+        } else if shown == Some(Band::Close)
+            || main_occupations(person.claims()).any(is_own)
+            || self.worded().next().is_some()
+        {
             let counts = [self.met(person), self.words_met(person)];
             u16::from_be_bytes(counts.map(|count| u8::try_from(count).unwrap_or(u8::MAX)))
         } else {
@@ -432,5 +436,14 @@ mod tests {
             group("Carpenter", &[], Band::Partial, 100_000),
         ];
         assert!(best_first.is_sorted_by(|a, b| a < b), "{best_first:?}");
+
+        // A close match that is filed under other work loses no place by that.
+        let work = knackmesh_protocol::titles::read("cabinet maker", None).occupations.remove(0).0;
+        let ids = required.map(skill).into_iter().chain([work]);
+        let held = Vec::from_iter(ids.map(|skill| Holding::new(skill, Level::MAX, Tier::Claimed)));
+        let words = OwnWords::default();
+        let other =
+            criteria.group(&criteria.person(held, &words, &WordList::default()), Some(Band::Close), 0);
+        assert!(other < group("Joiner", &required[..1], Band::Close, 200_000), "{other:?}");
     }
 }

@@ -294,7 +294,7 @@ impl<'a> Scorer<'a> {
         let mut backed = standing.iter().filter(|one| relevant.contains(&one.skill));
         let facts = MatchFacts {
             met: self.criteria.met(&person),
-            precedence: self.criteria.precedence(&person, points),
+            precedence: self.criteria.precedence(&person, shown_band, points),
             is_further: !placement.is_match,
             is_licensed: placement.is_licensed,
             km,
