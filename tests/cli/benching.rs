@@ -97,14 +97,15 @@ fn matching_is_measured_beside_bm25_and_a_query_that_finds_nobody_counts_zero() 
     assert!(measure().stderr.contains("holds no collection"));
     let collection = serde_json::json!({
         "cvs": {"a": "[NAME]\nLawyer, 2019 - today", "b": "Welder, 2020 - today"},
-        "titles": {"1": "Attorney", "2": "Midwife"},
-        "relevant": {"1": ["a"], "2": ["b"]},
+        "titles": {"1": "Attorney", "2": "Midwife", "3": "Solicitor", "4": "brazer AND (pipes"},
+        "relevant": {"1": ["a"], "2": ["b"], "3": ["a"], "4": ["b"]},
     });
     fs::write(dir.path().join("sample.json"), collection.to_string()).expect("a file");
     let report = measure().ok().json();
     assert_eq!(report["title_only"][0]["knackmesh"]["ndcg_at_10"], 0.5, "{report}");
     let row = &report["searches"][0];
-    assert_eq!(row["found_nobody"], 1, "{row}");
+    assert_eq!([&row["found_nobody"], &row["refused"]], [1, 1], "{row}");
+    assert!(row["refusals"]["4"].as_str().is_some_and(|why| why.contains("brazer AND (pipes")), "{row}");
     assert_eq!([&row["knackmesh"], &row["bm25"]].map(|of| of["ndcg_at_10"].as_f64()), [Some(0.5), Some(0.0)]);
 }
 

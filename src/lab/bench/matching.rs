@@ -82,6 +82,8 @@ pub struct SearchRow {
     /// Queries that were refused, and those that found nobody. Both count 0.
     pub refused: usize,
     pub found_nobody: usize,
+    /// Why each of the refused ones was, by the id of its job.
+    pub refusals: BTreeMap<String, String>,
     /// The web UI's list: the matches, then further people.
     pub knackmesh: Quality,
     /// An alias of `knackmesh`.
@@ -132,15 +134,15 @@ fn searches(
         return Err(unusable(file, format!("`relevant` names the CV `{unknown}`, which is not in `cvs`")));
     }
     let mut linker = Linker::new();
-    let mut read = |asked_by: &str, text: &str| {
+    let mut read = |asked_by: &str, text: &str| -> Result<ReadFind, Error> {
         let mut find = Find::default();
         if asked_by == "advert" {
-            let input = Input::new("advert.txt", text.as_bytes()).ok()?;
-            find.advert = Some(Reading::of(&input, &mut linker, vocabulary).ok()?.advert);
+            let input = Input::new("advert.txt", text.as_bytes())?;
+            find.advert = Some(Reading::of(&input, &mut linker, vocabulary)?.advert);
         } else {
             find.text = text.trim().to_owned();
         }
-        find.read(vocabulary).ok()
+        Ok(find.read(vocabulary)?)
     };
     let (ids, cvs): (Vec<&String>, Vec<String>) =
         cvs.iter().map(|(id, cv)| (id, without_placeholders(cv))).unzip();
@@ -161,13 +163,14 @@ fn searches(
         (from_titles, Bm25::new(&first_titles), &mut report.title_only),
     ];
     for (asked_by, texts) in [("advert", jobs), ("title", titles)] {
-        let mut searches = Vec::new();
+        let (mut searches, mut refusals) = (Vec::new(), BTreeMap::new());
         for (id, text) in &texts {
             let Some(relevant) = relevant.get(id).filter(|relevant| !relevant.is_empty()) else {
                 return Err(unusable(file, format!("`relevant` names no CV for the job `{id}`")));
             };
             let text = without_placeholders(text);
-            let query = read(asked_by, &text);
+            let query =
+                read(asked_by, &text).map_err(|error| refusals.insert(id.clone(), error.message)).ok();
             searches.push(Search { id, text, query, cvs: &ids, relevant });
         }
         for (people, baseline, rows) in populations.iter_mut().filter(|_| !searches.is_empty()) {
@@ -184,8 +187,9 @@ fn searches(
                 asked_by,
                 cvs: cvs.len(),
                 queries: searches.len(),
-                refused: searches.iter().filter(|search| search.query.is_none()).count(),
+                refused: refusals.len(),
                 found_nobody,
+                refusals: refusals.clone(),
                 knackmesh: Quality::mean(&listed),
                 listed: Quality::mean(&listed),
                 by_score: Quality::mean(&by_score),
