@@ -17,6 +17,7 @@ pub(super) struct Postings {
     postings: Vec<Posting>,
     /// By grade: that of its strongest claim, as a factor.
     strengths: [f32; GRADES],
+    strongest: f32,
 }
 
 /// A document, then its grade: three bits of level, and five of strength that are zero for a bare claim.
@@ -84,7 +85,7 @@ impl Postings {
             postings[*at as usize] = posting;
             *at += 1;
         }
-        Postings { starts, postings, strengths }
+        Postings { starts, postings, strengths, strongest }
     }
 
     /// The claims of a skill, by ascending document.
@@ -94,6 +95,11 @@ impl Postings {
             Some([start, end]) => &self.postings[*start as usize..*end as usize],
             _ => &[],
         }
+    }
+
+    /// At least the strength of each of its claims, as a factor.
+    pub fn strongest(&self) -> f32 {
+        self.strongest
     }
 
     /// At least the strength of one of its claims, as a factor.

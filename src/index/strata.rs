@@ -4,7 +4,7 @@
 //! earn the same, the best first, and a stratum is dropped whole once it cannot reach the best so far. Of thousands of equals,
 //! only those of the first lots are scored. The result is that of scoring everybody.
 
-use std::cmp::Reverse;
+use std::{cell::OnceCell, cmp::Reverse};
 
 use knackmesh_protocol::{
     ranking::Evidence,
@@ -17,7 +17,7 @@ use super::{
     ceiling::MARGIN,
     concepts::UNKNOWN,
     postings::GRADES,
-    request::{Request, Signals},
+    request::{Levels, Request, Signals},
     schema::Facts,
     search::{Matches, Selection},
 };
@@ -41,59 +41,88 @@ pub(super) fn suit(request: &Request<'_>) -> bool {
 /// Takes the matches of one segment into account.
 pub(super) fn select(selection: &mut Selection<'_>, matches: &Matches<'_>) -> tantivy::Result<()> {
     let request = selection.request;
-    let skills = (0..request.skills.len()).map(|term| steps(request, term, matches, &mut selection.signals));
-    let skills: Vec<Vec<(u64, Bits)>> = skills.collect::<tantivy::Result<_>>()?;
-    let texts = request.texts.iter().zip(&matches.texts).map(|((_, share), people)| vec![(*share, people)]);
-    let claims = skills.iter().map(|steps| steps.iter().map(|(points, people)| (*points, people)).collect());
-    let terms: Vec<Vec<(u64, &Bits)>> = claims.chain(texts).collect();
-    let points = terms.iter().map(|steps| most(steps)).collect();
-    Strata { selection, matches, terms: &terms, points }.divide(0, Blocks::of(&matches.documents))
+    let skills = (0..request.skills.len()).map(|term| Claimed::new(request, term, &mut selection.signals));
+    let skills = Vec::from_iter(skills);
+    let texts = request.texts.iter().zip(&matches.texts);
+    let texts = texts.map(|((_, share), people)| if people.is_empty() { 0 } else { *share });
+    let points = Vec::from_iter(skills.iter().map(|term| term.most(request, matches)).chain(texts));
+    let mut order = Vec::from_iter((0..points.len()).filter(|term| points[*term] > 0));
+    order.sort_by_key(|term| Reverse(points[*term]));
+    let settled = vec![0; points.len()];
+    Strata { selection, matches, skills: &skills, points, settled }
+        .divide(&order, Blocks::of(&matches.documents))
 }
 
 struct Strata<'a, 'q> {
     selection: &'a mut Selection<'q>,
     matches: &'a Matches<'a>,
-    /// The skill terms, then the texts: at least the points of each step, descending, and who is on it. A person counts on the first.
-    terms: &'a [Vec<(u64, &'a Bits)>],
-    /// For each term, the points of the stratum at hand; the most, for those by which it is not divided yet.
+    skills: &'a [Claimed],
+    /// For each skill term and then each text, the points of the stratum at hand; the most, for those that are still to come.
     points: Vec<u64>,
+    /// The same, with nothing for those.
+    settled: Vec<u64>,
 }
 
-impl Strata<'_, '_> {
-    fn divide(&mut self, term: usize, mut people: Blocks) -> tantivy::Result<()> {
-        let terms = self.terms;
-        // The further terms may make no difference: a claim earns more than its name among her words.
-        let Some(steps) = terms.get(term).filter(|_| self.points_of(term) < self.ceiling()) else {
-            return self.offer(&people);
-        };
-        let others = std::iter::once((0, None));
-        for (points, step) in steps.iter().map(|(points, step)| (*points, Some(*step))).chain(others) {
-            self.points[term] = points;
-            if people.is_empty() || self.ceiling() < self.selection.best.floor() {
-                break;
-            }
-            let Some(step) = step else {
-                self.divide(term + 1, people)?;
-                break;
-            };
-            let stratum = people.take(step);
-            if !stratum.is_empty() {
-                self.divide(term + 1, stratum)?;
+impl<'a> Strata<'a, '_> {
+    /// Divides people by the terms that are `left`.
+    fn divide(&mut self, left: &[usize], mut people: Blocks) -> tantivy::Result<()> {
+        if self.ceiling() < self.selection.best.floor() {
+            return Ok(());
+        }
+        let Some((&term, left)) = left.split_first() else { return self.offer(&people) };
+        let (mut most, without) = (self.points[term], self.score(&self.settled));
+        self.settled[term] = most;
+        // A term may make no difference: a claim earns more than its name among her words.
+        if self.score(&self.settled) == without {
+            self.divide(left, people)?;
+        } else {
+            let steps = self.steps(term)?;
+            most = steps.first().map_or(0, |(points, _)| *points);
+            for (points, step) in
+                steps.into_iter().map(|(points, step)| (points, Some(step))).chain([(0, None)])
+            {
+                (self.points[term], self.settled[term]) = (points, points);
+                if people.is_empty() || self.ceiling() < self.selection.best.floor() {
+                    break;
+                }
+                let Some(step) = step else {
+                    self.divide(left, people)?;
+                    break;
+                };
+                let stratum = people.take(step);
+                if !stratum.is_empty() {
+                    self.divide(left, stratum)?;
+                }
             }
         }
-        self.points[term] = most(steps);
+        (self.points[term], self.settled[term]) = (most, 0);
         Ok(())
     }
 
-    fn ceiling(&self) -> u64 {
-        self.points_of(self.points.len())
+    /// At least the points of each step of a term, descending, and who is on it. A person counts on the first.
+    fn steps(&mut self, term: usize) -> tantivy::Result<Vec<(u64, &'a Bits)>> {
+        let (request, matches, skills) = (self.selection.request, self.matches, self.skills);
+        let Some(claimed) = skills.get(term) else {
+            let text = term - skills.len();
+            return Ok(vec![(request.texts[text].1, &matches.texts[text])]);
+        };
+        let steps = match claimed.steps.get() {
+            Some(steps) => steps,
+            None => {
+                let read = claimed.read(request, matches, &mut self.selection.signals)?;
+                claimed.steps.get_or_init(|| read)
+            }
+        };
+        Ok(steps.iter().map(|(points, people)| (*points, people)).collect())
     }
 
-    /// The score of the stratum at hand by its first terms alone.
-    fn points_of(&self, terms: usize) -> u64 {
-        let request = self.selection.request;
-        let (skills, texts) = self.points[..terms].split_at(terms.min(request.skills.len()));
-        request.shape.score(skills, texts, &[])
+    fn ceiling(&self) -> u64 {
+        self.score(&self.points)
+    }
+
+    fn score(&self, points: &[u64]) -> u64 {
+        let (skills, texts) = points.split_at(self.skills.len());
+        self.selection.request.shape.score(skills, texts, &[])
     }
 
     /// Offers a stratum in the order of equals, until the rest of it would come after the best.
@@ -132,55 +161,82 @@ impl Strata<'_, '_> {
     }
 }
 
-fn most(steps: &[(u64, &Bits)]) -> u64 {
-    steps.first().map_or(0, |(points, _)| *points)
+/// A skill term in one segment.
+struct Claimed {
+    levels: Levels,
+    share: u64,
+    /// The numbers of its skills, each with what it counts in thousandths.
+    asked: Vec<(u32, u64)>,
+    /// The most that a bare claim earns.
+    best_word: u64,
+    /// Read when a stratum is first divided by it. Where many people match, that is seldom so for near claims.
+    steps: OnceCell<Vec<(u64, Bits)>>,
 }
 
-/// The claimants of a skill term by their points, descending: exactly those of a bare claim, and a ceiling for a backed one.
-fn steps(
-    request: &Request<'_>,
-    term: usize,
-    matches: &Matches<'_>,
-    signals: &mut Signals,
-) -> tantivy::Result<Vec<(u64, Bits)>> {
-    let ((levels, share), postings) = (request.skills[term], &matches.claims.postings);
-    let bare = |level: u8| Facts { level, tier: Tier::Claimed as u8, awarded: None };
-    let meetings = request.meetings.iter().flat_map(|(number, all)| all.iter().map(|met| (*number, met)));
-    let asked: Vec<(u32, u64)> =
-        meetings.filter(|(_, met)| met.term == term).map(|(number, met)| (number, met.factor)).collect();
-    let best_word = signals.apply(share, (Level::MIN, Level::MAX), bare(Level::MAX.get()), None);
-    let mut steps: Vec<(u64, Bits)> = Vec::new();
-    for (number, factor) in &asked {
-        let list = postings.of(request.place(*number));
-        // All that the vocabulary lacks has one list, which is no guide to an id that nobody claims, such as a topic's.
-        if let Some(id) =
-            request.id(*number).filter(|_| request.place(*number) == UNKNOWN && !list.is_empty())
-            && matches.claims.columns.number_of_skill(id)?.is_none()
-        {
-            continue;
-        }
-        let mut places = [u16::MAX; GRADES];
-        for posting in list {
-            let place = &mut places[posting.grade()];
-            if *place == u16::MAX {
-                let points = if posting.is_bare() {
-                    signals.apply(share, levels, bare(posting.level()), request.id(*number)) * factor / 1000
-                } else {
-                    let own =
-                        ((share * factor) as f32 / 1000.0 * postings.strength(*posting) * MARGIN) as u64 + 1;
-                    // Beside another claim of the term, a proof adds to the better of the two.
-                    let mut both = Evidence::default();
-                    both.add(own, Some(0));
-                    both.add(if asked.len() > 1 { own.max(best_word) } else { 0 }, Some(1));
-                    both.points().next_multiple_of((share / GRID).max(1))
-                };
-                *place = step(&mut steps, points, matches.reader.max_doc());
-            }
-            steps[usize::from(*place)].1.insert(posting.doc_id());
-        }
+impl Claimed {
+    fn new(request: &Request<'_>, term: usize, signals: &mut Signals) -> Claimed {
+        let (levels, share) = request.skills[term];
+        let meetings = request.meetings.iter().flat_map(|(number, all)| all.iter().map(|met| (*number, met)));
+        let asked = meetings.filter(|(_, met)| met.term == term).map(|(number, met)| (number, met.factor));
+        let best_word = signals.apply(share, (Level::MIN, Level::MAX), bare(Level::MAX.get()), None);
+        Claimed { levels, share, asked: asked.collect(), best_word, steps: OnceCell::new() }
     }
-    steps.sort_unstable_by_key(|(points, _)| Reverse(*points));
-    Ok(steps)
+
+    /// At least the points of its highest step.
+    fn most(&self, request: &Request<'_>, matches: &Matches<'_>) -> u64 {
+        let postings = &matches.claims.postings;
+        let held = self.asked.iter().filter(|(number, _)| !postings.of(request.place(*number)).is_empty());
+        held.map(|(_, factor)| *factor).max().map_or(0, |factor| self.ceiling(factor, postings.strongest()))
+    }
+
+    /// At least what somebody earns whose best claim has this factor and this strength.
+    fn ceiling(&self, factor: u64, strength: f32) -> u64 {
+        let own = ((self.share * factor) as f32 / 1000.0 * strength * MARGIN) as u64 + 1;
+        // Beside another claim of the term, a proof adds to the better of the two.
+        let mut both = Evidence::default();
+        both.add(own, Some(0));
+        both.add(if self.asked.len() > 1 { own.max(self.best_word) } else { 0 }, Some(1));
+        both.points().next_multiple_of((self.share / GRID).max(1))
+    }
+
+    /// The claimants by their points, descending: exactly those of a bare claim, and a ceiling for a backed one.
+    fn read(
+        &self,
+        request: &Request<'_>,
+        matches: &Matches<'_>,
+        signals: &mut Signals,
+    ) -> tantivy::Result<Vec<(u64, Bits)>> {
+        let postings = &matches.claims.postings;
+        let mut steps: Vec<(u64, Bits)> = Vec::new();
+        for (number, factor) in &self.asked {
+            let (list, id) = (postings.of(request.place(*number)), request.id(*number));
+            // All that the vocabulary lacks has one list, which is no guide to an id that nobody claims, such as a topic's.
+            if let Some(id) = id.filter(|_| request.place(*number) == UNKNOWN && !list.is_empty())
+                && matches.claims.columns.number_of_skill(id)?.is_none()
+            {
+                continue;
+            }
+            let mut places = [u16::MAX; GRADES];
+            for posting in list {
+                let place = &mut places[posting.grade()];
+                if *place == u16::MAX {
+                    let points = if posting.is_bare() {
+                        signals.apply(self.share, self.levels, bare(posting.level()), id) * factor / 1000
+                    } else {
+                        self.ceiling(*factor, postings.strength(*posting))
+                    };
+                    *place = step(&mut steps, points, matches.reader.max_doc());
+                }
+                steps[usize::from(*place)].1.insert(posting.doc_id());
+            }
+        }
+        steps.sort_unstable_by_key(|(points, _)| Reverse(*points));
+        Ok(steps)
+    }
+}
+
+fn bare(level: u8) -> Facts {
+    Facts { level, tier: Tier::Claimed as u8, awarded: None }
 }
 
 /// The place of the step for so many points, which is added if need be.
