@@ -381,7 +381,10 @@ fn a_name_is_none_of_her_words_in_lower_case_or_as_initials() {
     for (duty, found, missed) in [
         ("Taught first aid at quillon institute of technology.", "first aid", "quillon"),
         ("Kept the accounts of zorvex trading company.", "accounts", "zorvex"),
-        ("Kept the accounts of a zorvex company.", "zorvex", "quillon"),
+        ("Kept the accounts of a zorvexing company.", "zorvexing", "quillon"),
+        ("Taught phonics to the pupils of the school, zorvex and quillon.", "phonics", "zorvex, quillon"),
+        ("Kept the payroll for the staff of bright buzz pvt ltd.", "payroll", "bright, buzz"),
+        ("Worked with the teams across California.", "teams", "California"),
         ("Ran a survey in quillon zorvex leeds.", "survey", "quillon, zorvex, leeds"),
         ("Learned book keeping and typing from NIIT.", "typing", "NIIT"),
         ("Passed the course in welding of the L.N.M.U board.", "welding", "L, N, U"),
@@ -401,6 +404,7 @@ fn a_name_is_none_of_her_words_in_lower_case_or_as_initials() {
 fn capitalised_words_of_work_are_no_name() {
     for (duty, found) in [
         ("Worked for some time in the Bank Reconciliation Team.", "bank, reconciliation"),
+        ("Was in charge of all the Intercompany Reconciliations.", "reconciliations"),
         ("Worked for some time as a Senior Financial Analyst.", "senior financial analyst"),
         ("Kept the ledger in Quick Books and drew in Auto CAD.", "QuickBooks, quick books, AutoCAD"),
     ] {
@@ -422,7 +426,7 @@ fn a_letter_finds_her_only_if_it_is_a_language() {
     }
     for duty in [
         "Wrote drivers in C and analysed the results in R.",
-        "Used C, R and Python for the reports.",
+        "Wrote all of the reports with C, R and Python.",
         "Taught embedded C and R programming.",
         "Skills\nC\nR",
     ] {

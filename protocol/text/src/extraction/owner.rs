@@ -25,7 +25,7 @@ const GIVEN_NAMES: &str = "ada amber april bill chase crystal dawn faith frank g
 pub(super) const CAPTIONS: &str =
     "curriculum vitae cv resume lebenslauf personal details information personliche daten of contact";
 /// Endings of words that are in headlines, and in hardly any name.
-const ABSTRACT: [&str; 8] = ["tion", "sion", "ment", "ional", "ing", "ics", "ity", "ence"];
+pub(super) const ABSTRACT: [&str; 8] = ["tion", "sion", "ment", "ional", "ing", "ics", "ity", "ence"];
 /// What follows a first name that is the subject of a sentence.
 const VERBS: &str = "is has was works worked brings leads led holds joined specialises specializes";
 

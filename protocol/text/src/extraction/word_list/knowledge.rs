@@ -9,6 +9,7 @@ use knackmesh_occupations::TITLES;
 
 use super::{
     ITEM_WORDS,
+    names::speaks_of_names,
     runs::{Run, Token},
 };
 use crate::{
@@ -30,9 +31,13 @@ const LARGE_TOWN: u32 = 50_000;
 /// Letters of a known part of a German compound, and of a word that its ending shows to be a noun.
 const PART_LETTERS: usize = 5;
 const NOUN_LETTERS: usize = 8;
+/// A longer word in capitals may be any word.
+const ACRONYM_LETTERS: usize = 4;
 /// Endings of German nouns that are no names.
 const GERMAN_NOUNS: &str =
     "ung ungen ion ionen keit keiten heit heiten schaft ik ie ien ment nis nisse tat taten wesen ismus";
+/// Endings of English words that few names have.
+const ENGLISH_ENDINGS: &str = "ion ment ing ed ic al ity ness ive ance ence er or ly able ist ism ogy s";
 /// Endings of participles and past tenses that have a gender in the Romance languages and in Polish.
 const GENDERED: &str = "é ée ado ada ido ida ato ata ito ita uto uta łem łam";
 
@@ -122,7 +127,16 @@ impl<'v> Knowledge<'v> {
             let is_sentence = list.iter().any(|run| run.words.len() > ITEM_WORDS)
                 && words().any(|word| word.is_stop)
                 && !words().all(Token::is_lower);
-            let small = words().filter(|word| is_sentence && word.is_lower() && !is_place(word.text));
+            // Beside one name, a word in lower case is often another.
+            let has_names = is_sentence && self.language == "en" && speaks_of_names(list);
+            let is_word = |word: &&Token<'_>| {
+                word.is_lower()
+                    && !is_place(word.text)
+                    && (!has_names
+                        || word.sense == Sense::Ordinary
+                        || ENGLISH_ENDINGS.split(' ').any(|end| word.text.ends_with(end)))
+            };
+            let small = words().filter(|word| is_sentence && is_word(word));
             self.small.extend(small.map(|word| word.key.clone()));
             let pairs = list.iter().flat_map(|run| run.words.windows(2)).filter(|pair| pair[1].is_lower());
             self.pairs.extend(pairs.map(|pair| (pair[0].key.clone(), pair[1].key.clone())));
@@ -196,6 +210,7 @@ impl<'v> Knowledge<'v> {
                 Sense::Product => word.is_obscure,
                 Sense::Ordinary if word.is_letter() => true,
                 Sense::Ordinary if word.is_lower() => !self.is_more_than_name(word),
+                Sense::Ordinary if word.is_acronym() && word.text.len() <= ACRONYM_LETTERS => false,
                 Sense::Ordinary => !word.is_product && !self.is_written_small(word) && !is_whole_word(),
             }
     }
@@ -204,13 +219,17 @@ impl<'v> Knowledge<'v> {
         is_english(plain) || self.language == "de" && (is_german_word(plain) || is_german_compound(plain))
     }
 
-    /// Whether a town or a country has this name, and no skill has it as a word in lower case.
+    /// Whether a town or a country has this name, and no skill has it as a word in lower case. For a region that
+    /// is not enough: one label is about "california footwear".
     fn is_only_place(&self, word: &str) -> bool {
         let has_it = |skill: &&Skill| {
             wording::words(&skill.label)
                 .any(|own| own.text.starts_with(char::is_lowercase) && own.key() == wording::key(word))
         };
-        is_place(word) && !titles::ends_in_person(word) && !self.vocabulary.about(word).iter().any(has_it)
+        is_place(word)
+            && !titles::ends_in_person(word)
+            && (place::is_region(word) && !titles::is_title_word(word)
+                || !self.vocabulary.about(word).iter().any(has_it))
     }
 
     fn product(&self, word: &str) -> Option<&'v Skill> {

@@ -2,6 +2,7 @@
 
 use super::{
     BEFORE_TOOL,
+    knowledge::Sense,
     runs::{Run, Token},
 };
 use crate::wording::Gap;
@@ -14,7 +15,7 @@ const BESIDE_LANGUAGE: &str = "programming programmer language developer code co
 /// Hides initials, and a letter that would be taken for a language without being one.
 pub(super) fn hide(runs: &mut [Run<'_>]) {
     for list in runs.chunk_by_mut(|a, b| a.list == b.list) {
-        let has_tools = list.iter().any(|run| run.names_product() && run.words.iter().any(is_other_product));
+        let has_tools = list.iter().flat_map(|run| &run.words).any(is_other_product);
         for run in list {
             let letters = run.words.chunk_by_mut(|a, b| a.is_letter() && b.is_letter());
             for word in letters.filter(|row| row.len() >= INITIALS).flatten() {
@@ -35,7 +36,7 @@ pub(super) fn is_language_letter(word: &Token<'_>) -> bool {
 }
 
 fn is_other_product(word: &Token<'_>) -> bool {
-    word.is_product && !word.is_letter()
+    word.is_product && !word.is_letter() && (word.sense == Sense::Product || !word.is_lower())
 }
 
 /// `has_tools` says that its sentence or list names another product.

@@ -8,7 +8,7 @@ use super::{
     runs::{Run, Token, is_among},
 };
 use crate::{
-    extraction::{personal, sections::Outline},
+    extraction::{owner, personal, sections::Outline},
     place,
     titles::{Employers, LEGAL_FORMS},
     wording,
@@ -39,6 +39,8 @@ const TITLE_WORDS: usize = 4;
 /// Letters from which an institution is known at the end of a compound, and from which a village is named like no word.
 const ENDING_LETTERS: usize = 6;
 const VILLAGE_LETTERS: usize = 9;
+/// Letters from which the ending of an abstract noun rules out a surname.
+const ABSTRACT_LETTERS: usize = 9;
 
 /// Hides each name where it stands, and its words everywhere unless they are ordinary. Returns the keys of the words
 /// that are nothing but names.
@@ -63,6 +65,7 @@ pub(super) fn hide(
         let mut sure = places(run, knowledge);
         sure.extend(employers.iter().flat_map(|name| occurrences(run, name)));
         sure.extend((is_labelled && run.words.len() <= 2 * ITEM_WORDS).then_some(0..run.words.len()));
+        sure.extend(before_legal_form(run));
         let mut doubtful = Vec::new();
         for name in capitalised(run) {
             let rest = after_title(run, &name);
@@ -96,7 +99,8 @@ pub(super) fn hide(
         for name in coined(run, precedes_place, knowledge) {
             for word in &mut run.words[name] {
                 word.is_hidden = true;
-                barred.extend((word.is_lower() || word.sense == Sense::Unknown).then(|| word.key.clone()));
+                let is_barred = word.sense == Sense::Unknown || word.is_obscure && word.is_lower();
+                barred.extend(is_barred.then(|| word.key.clone()));
             }
         }
     }
@@ -107,21 +111,42 @@ pub(super) fn hide(
         for run in list {
             let is_caption = run.is_entry && !has_tools && !run.words.iter().any(|word| word.is_person);
             let is_alone = is_caption && run.words.len() == 1;
+            // `NIIT`, but not `Windows XP`
+            let is_bare =
+                is_caption && run.words.iter().all(|word| word.is_obscure || word.sense == Sense::Unknown);
             for word in run.words.iter_mut().filter(|word| !word.is_licence) {
                 let is_unknown = word.sense == Sense::Unknown;
-                let is_name = barred.contains(&word.key) || is_unknown && own.contains(&word.key);
+                let is_name = barred.contains(&word.key)
+                    || is_unknown && own.contains(&word.key)
+                    || is_long_name(word, knowledge);
                 names.extend((is_name && (is_unknown || word.is_obscure)).then(|| word.key.clone()));
                 word.is_hidden = word.is_hidden
                     || is_name
                     || word.is_in(ONLY_FORMS)
-                    || is_caption && word.is_obscure
+                    || is_bare && word.is_obscure
                     // Beside a job's dates, `Reading` and `Ajax` are towns.
-                    || (is_unknown || is_alone) && is_place(word.text)
-                    || is_long_name(word, knowledge);
+                    || (is_unknown || is_alone) && is_place(word.text);
             }
         }
     }
     names
+}
+
+/// Whether a sentence names a place or an organisation, or has a label for a name.
+pub(super) fn speaks_of_names(sentence: &[Run<'_>]) -> bool {
+    let is_telling = |word: &Token<'_>| {
+        is_institution(word)
+            || word.is_in("name address")
+            || word.sense == Sense::Unknown && is_place(word.text)
+    };
+    sentence.iter().flat_map(|run| &run.words).any(is_telling)
+}
+
+/// The words before a legal form, however they are written.
+fn before_legal_form(run: &Run<'_>) -> Option<Range<usize>> {
+    let end = run.words.iter().position(|word| word.is_in(ONLY_FORMS))?;
+    let before = run.words[..end].iter().rev().take(ITEM_WORDS);
+    Some(end - before.take_while(|word| !word.is_stop && !word.is_person).count()..end)
 }
 
 /// The values of one word whose labels no list has, and that stand beside a personal detail: `Category: OBC`.
@@ -155,7 +180,7 @@ fn coined(run: &Run<'_>, precedes_place: bool, knowledge: &Knowledge<'_>) -> Vec
             || has_unknown(|word| is_place(word.text))
             || words.iter().any(is_doubted)
                 && (!is_described && ending.any(is_institution)
-                    || follows("at bei")
+                    || follows("at")
                     || follows(HONORIFICS) && !follows("ms")
                     || follows(ONLY_FORMS)
                     || follows("from") && words.iter().any(|word| !word.is_lower())
@@ -237,7 +262,12 @@ fn is_marked(run: &Run<'_>, name: &Range<usize>, rest: &Range<usize>, knowledge:
 /// Whether words are written as a given name and a surname, of which the lists know only the second: `Anna Baker`.
 fn is_personal(words: &[Token<'_>]) -> bool {
     let is_plain = |word: &Token<'_>| word.text.chars().skip(1).all(char::is_lowercase);
-    matches!(words, [first, second] if first.sense == Sense::Unknown && is_plain(first) && is_plain(second))
+    // `Accounting`, but not `Manning`
+    let is_abstract = |word: &Token<'_>| {
+        word.key.len() >= ABSTRACT_LETTERS && owner::ABSTRACT.iter().any(|end| word.key.ends_with(end))
+    };
+    let [first, second] = words else { return false };
+    first.sense == Sense::Unknown && is_plain(first) && is_plain(second) && !is_abstract(second)
 }
 
 /// Where a run names a place in several capitalised words.

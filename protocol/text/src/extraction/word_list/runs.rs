@@ -185,8 +185,8 @@ fn join_products(run: &mut Run<'_>, knowledge: &mut Knowledge<'_>) {
         let whole = knowledge.of(&[halves[0].text, halves[1].text].concat());
         if whole.sense == Sense::Product {
             halves[1].gap = Gap::Joint;
-            for half in halves {
-                (half.sense, half.is_product, half.is_obscure) = (Sense::Product, true, whole.is_obscure);
+            for half in halves.iter_mut().filter(|_| !whole.is_obscure) {
+                (half.sense, half.is_product, half.is_obscure) = (Sense::Product, true, false);
             }
         }
     }
