@@ -332,10 +332,16 @@ impl ProfileDraft {
         self.other_work.clone_from(&cv.other_work);
         if !self.own_title.is_empty() {
             let occupation = self.title.as_ref().and_then(|id| vocabulary.occupation(id));
-            self.is_uncertain = !occupation.is_some_and(|occupation| {
+            // `Staff Engineer` is the name of one occupation, which is not the one that it is read as.
+            let is_named = || {
+                let filing = Filing::of(&self.own_title, Some(cv.language), vocabulary);
+                filing.is_certain && filing.occupation == self.title
+            };
+            let is_settled = occupation.is_some_and(|occupation| {
                 self.skills.iter().any(|one| title::supports(&one.skill, occupation, vocabulary))
-                    || Filing::of(&self.own_title, Some(cv.language), vocabulary).is_certain
+                    || is_named()
             });
+            self.is_uncertain = !is_settled;
             // After a CV a phone has the embeddings too.
             let read = titles::read(&self.own_title, None).occupations;
             self.choices = read.into_iter().map(|(id, _)| id).collect();
