@@ -106,7 +106,7 @@ fn required_words_count_wherever_she_compares_herself_with_a_job() {
     let table = "title,gains,cost,days\nBerlin,Python,390 EUR,5\n";
     let (role, courses) = (written(&ada, "role.json", job), written(&ada, "courses.csv", table));
     let gap = ada.run(&["job", "gap", &role]).ok().stdout;
-    assert!(gap.contains("you meet 3 of 4"), "{gap}");
+    assert!(gap.contains("3 requirements met, 1 to answer"), "{gap}");
     let path = ada.run(&["job", "path", &role, "--offers", &courses, "--json"]).json();
     assert_eq!(path["unoffered"].as_array().map(Vec::len), Some(1), "{path}");
     let demand = ada.json(&["job", "demand", &role]);

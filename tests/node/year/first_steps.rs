@@ -81,7 +81,7 @@ fn the_web_ui_the_command_line_and_the_draft_make_one_profile() {
     for cv in [
         TWO_JOBS,
         "Experience\nApprentice Plumber, 2024 - present\nSkills\nExcel, Geberit\nLanguages\nPolish (fluent)\n",
-        "Experience\nAccountant, 2018 - present\n\nCertifications\nCertified Public Accountant (CPA)\n",
+        "Experience\nAccountant, 2018 - present\n\nCertifications\nCertified Public Accountant (CPA)\n\nSkills\nExcel, Xero, Moorepay\n",
         "Experiencia profesional\nPanadera, 2017 - actualidad\n\nCompetencias\nmasa madre, hojaldre, horno de leña\n",
     ] {
         let draft = ProfileDraft::of_cv(

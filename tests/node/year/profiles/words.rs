@@ -69,7 +69,8 @@ fn words_are_published_by_her_press_for_employers_and_by_her_tick_for_everybody(
     assert_eq!(lacking(&ada.json(&["preview"])["content"]), WORDS);
 
     // They would link a new candidate number to the old.
-    ada.json(&["profile", "renew", "third", "--discreet", "no"]);
+    let link = text(&hub.json(&["hub", "invite"])["link"]);
+    ada.json(&["profile", "renew", "third", "--discreet", "no", "--hub", &link]);
     let preview = ada.json(&["--profile", "third", "preview", "--audience", "employers"]);
     assert_eq!(lacking(&preview["content"]), WORDS);
     let third =
