@@ -89,7 +89,7 @@ fn a_title_is_suggested_only_as_far_as_it_is_surely_one() {
         ("Senior Java Developer", "Wrote programs", Some("Senior Java Developer")),
         ("Blue Farm Manager", "Ran a farm", Some("Farm Manager")),
         ("Assistant Architect", "Drew plans", Some("Assistant Architect")),
-        ("Legal Recruitment Consultant", "Interviewed candidates", Some("Legal Recruitment Consultant")),
+        ("Helpdesk Support Analyst", "Kept records", Some("Helpdesk Support Analyst")),
         ("Royal Cross Agent", "Sold policies", None),
     ] {
         let draft = draft(&format!("Experience\n{written}, 2019 - present\n- {duty}\nSkills\nExcel\n"));
