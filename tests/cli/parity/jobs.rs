@@ -90,10 +90,10 @@ fn a_path_compares_courses_in_the_same_currency() {
         let page = browser.upload("/grow", &[("text", ROLE), ("currency", currency)], ("courses", table));
         assert!(page.contains(&format!("<h3>{course}</h3>")), "{page}");
     }
-    let unnamed = ("courses", "title,cost,days\nSQL for analysts,390 EUR,5\n");
+    let unnamed = ("courses", "title,cost,days\nSQL in practice,390 EUR,5\n");
     for (confirm, counts) in [("", false), ("yes", true)] {
         let page = browser.upload("/grow", &[("text", ROLE), ("confirm", confirm)], unnamed);
-        assert_eq!(page.contains("<h3>SQL for analysts</h3>"), counts, "{page}");
+        assert_eq!(page.contains("<h3>SQL in practice</h3>"), counts, "{page}");
     }
 }
 
