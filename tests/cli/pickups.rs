@@ -75,6 +75,8 @@ fn a_code_works_once_and_until_it_expires_is_replaced_or_revoked() {
     let new = text(&school.json(&["issuer", "pickup", "resend", "2", "--out", &out])["code"]);
     assert_eq!(refusal(&other, &short), "collection_replaced");
     assert_eq!(refusal(&other, &new[..50]), "collection_invalid");
+    // Without a place for its lists, it is collected without a status.
+    school.json(&["node", "config", "unset", "issuer.status_url"]);
     other.json(&["import", &new]);
     let unseen = school.run(&["issuer", "pickup", "revoke", "2"]);
     assert!(unseen.code != Some(0) && unseen.stderr.contains("would stay valid"), "{}", unseen.stderr);
