@@ -1,14 +1,11 @@
 //! How a search was read: the row above its list, and the terms that each person meets.
 
-use knackmesh_protocol::query::{MetBy, ReadTerm, Reading, TermKind, Tree};
+use knackmesh_protocol::query::{MetBy, ReadTerm, Reading, TermKind, TermMet, Tree};
 use maud::{Markup, html};
 
 use super::{card::Backing, finding::Search, labels::Labels, words::Translate};
 use crate::{
-    api::search::{
-        candidate::Candidate,
-        reading::{Demand, demands, retyped, unsearched_places, wording},
-    },
+    api::search::reading::{Demand, demands, retyped, unsearched_places, wording},
     client::hiring::CandidateProfile,
 };
 
@@ -126,8 +123,13 @@ pub(super) fn met_by(labels: Labels<'_>, by: Option<&MetBy>, profile: &Candidate
 }
 
 /// The terms of a search, with what one person has for each. A match lacks nothing for an alternative that she does not meet.
-pub(super) fn terms_met(labels: Labels<'_>, row: &Candidate, profile: &CandidateProfile) -> Markup {
-    let terms = row.terms_met.iter().filter(|term| term.is_met() || term.is_preferred || row.is_further);
+pub(super) fn terms_met(
+    labels: Labels<'_>,
+    terms: &[TermMet],
+    is_further: bool,
+    profile: &CandidateProfile,
+) -> Markup {
+    let terms = terms.iter().filter(|term| term.is_met() || term.is_preferred || is_further);
     let terms = Vec::from_iter(terms);
     html! {
         @if !terms.is_empty() {

@@ -104,7 +104,7 @@ pub(super) async fn show(site: &Site, language: Language, number: u64, sent: &Se
                 }
                 ol.list.further[is_further] {
                     @for (row, profile) in rows {
-                        li.panel.match { (result(shown, row, profile, &names, selected.contains(&row.view.as_str()))) }
+                        li.panel.match { (result(shown, row, profile, &names, is_further, selected.contains(&row.view.as_str()))) }
                     }
                 }
             }
@@ -201,6 +201,7 @@ fn result(
     row: &Candidate,
     profile: &CandidateProfile,
     names: &Names,
+    is_further: bool,
     is_checked: bool,
 ) -> Markup {
     let (language, labels) = (cards.language, Labels::new(cards.site, cards.language));
@@ -224,7 +225,7 @@ fn result(
         }
         div.about {
             (cards.profile(&label, profile))
-            (reading::terms_met(labels, row, profile))
+            (reading::terms_met(labels, &row.terms_met, is_further, profile))
             @if !evidence.is_empty() {
                 dl.skills { div { dt { (language.say("find-evidence")) } @for claim in evidence { dd { (labels.named(&claim.label)) } } } }
             }
