@@ -54,8 +54,7 @@ impl Filing {
                 all.iter().find(|one| one.label.eq_ignore_ascii_case(title) || one.id.as_str() == title);
             let meant = match (labelled, vocabulary.meaning(title)) {
                 (Some(one), _) => one,
-                // `driver` is a name of hearse drivers, but means far more.
-                (None, Some(Meaning::Occupation(one))) if !is_kind_of(&one.label, title) => one,
+                (None, Some(Meaning::Occupation(one))) if !shares_only_noun(&one.label, title) => one,
                 _ => return None,
             };
             Some((&meant.id, labelled.is_some(), namesakes(title, all)))
@@ -82,8 +81,11 @@ impl Filing {
     }
 }
 
-fn is_kind_of(label: &str, word: &str) -> bool {
-    label.rsplit_once(' ').is_some_and(|(_, last)| last.eq_ignore_ascii_case(word))
+/// Such a title means far more than this occupation: `driver` for hearse drivers, `Staff Engineer` for hardware engineers.
+fn shares_only_noun(label: &str, title: &str) -> bool {
+    let (kind, noun) = title.rsplit_once(' ').unwrap_or(("", title));
+    label.rsplit_once(' ').is_some_and(|(_, last)| last.eq_ignore_ascii_case(noun))
+        && !words(kind).any(|word| has_words(label, word))
 }
 
 /// Whether an uncertain reading is a regulated profession that the title does not name: a Member Advocate is no lawyer.

@@ -463,6 +463,8 @@ mod wallet_title {
         let vocabulary = Vocabulary::standard();
         let filed = Filing::of("driver", Some("en"), &vocabulary).occupation;
         assert_eq!(filed.as_ref().map(|id| vocabulary.label(id)), Some("cargo vehicle driver"));
+        let staff = Filing::of("Staff Engineer", Some("en"), &vocabulary);
+        assert!(!staff.is_certain, "{staff:?}");
     }
 }
 
