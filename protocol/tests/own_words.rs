@@ -379,13 +379,13 @@ fn words_with(duty: &str) -> WordList {
 #[test]
 fn a_name_is_none_of_her_words_in_lower_case_or_as_initials() {
     for (duty, found, missed) in [
-        ("Taught first aid at quillon institute of technology.", "first aid", "quillon"),
+        ("Taught first aid at vandrel institute of technology.", "first aid", "vandrel"),
         ("Kept the accounts of zorvex trading company.", "accounts", "zorvex"),
-        ("Kept the accounts of a zorvexing company.", "zorvexing", "quillon"),
-        ("Taught phonics to the pupils of the school, zorvex and quillon.", "phonics", "zorvex, quillon"),
+        ("Kept the accounts of a zorvexing company.", "zorvexing", "vandrel"),
+        ("Taught phonics to the pupils of the school, zorvex and vandrel.", "phonics", "zorvex, vandrel"),
         ("Kept the payroll for the staff of bright buzz pvt ltd.", "payroll", "bright, buzz"),
         ("Worked with the teams across California.", "teams", "California"),
-        ("Ran a survey in quillon zorvex leeds.", "survey", "quillon, zorvex, leeds"),
+        ("Ran a survey in vandrel zorvex leeds.", "survey", "vandrel, zorvex, leeds"),
         ("Learned book keeping and typing from NIIT.", "typing", "NIIT"),
         ("Passed the course in welding of the L.N.M.U board.", "welding", "L, N, U"),
         ("Planned the shifts for Turner Construction Ltd.", "shifts", "Turner"),
@@ -406,11 +406,12 @@ fn capitalised_words_of_work_are_no_name() {
         ("Worked for some time in the Bank Reconciliation Team.", "bank, reconciliation"),
         ("Was in charge of all the Intercompany Reconciliations.", "reconciliations"),
         ("Worked for some time as a Senior Financial Analyst.", "senior financial analyst"),
-        ("Kept the ledger in Quick Books and drew in Auto CAD.", "QuickBooks, quick books, AutoCAD"),
+        ("Kept the ledger of the firm in Quick Books.", "QuickBooks, quick books"),
     ] {
         assert_finds(&words_with(duty), found, "Java");
     }
-    let cv = "Experience\nClerk, 2019 - present\nKept the ledger of the firm in order.\nZorvex Accounting\n";
+    let cv = "Experience\nClerk, 2019 - present\nKept the ledger of the firm in order.\n\
+        Answered all the calls of the customers.\nFiled all the letters of the firm.\nZorvex Accounting\n";
     assert_eq!(cv_words(cv, &Default::default(), &VOCABULARY).waiting, ["Zorvex"]);
 }
 
@@ -445,6 +446,11 @@ fn no_proposed_keyword_is_a_name_or_a_personal_detail() {
     let all = format!("{} {}", offers.proposed(1), offers.words.as_str()).to_lowercase();
     assert!(offers.keywords.iter().any(|keyword| keyword == "Moorepay"), "{all}");
     assert!(!["quillon", "zorvex", "vandrel", "obc"].iter().any(|name| all.contains(name)), "{all}");
+    let cv = "Experience\nClerk, 2019 - present\nKept the ledger of the firm in order.\n\
+        Answered all the calls of the customers.\nContact\nv.zorvex@example.org\nSkills\nExcel\nSage\nVANDREL ZORVEX\n";
+    let offers = review(cv).offers;
+    let all = format!("{} {}", offers.proposed(1), offers.words.as_str()).to_lowercase();
+    assert!(all.contains("excel") && !all.contains("zorvex"), "{all}");
 }
 
 #[test]

@@ -149,7 +149,7 @@ fn shaped(line: &str, least: usize) -> Option<String> {
 }
 
 /// The part of an e-mail address or a profile's link that its owner chose.
-fn mailbox(address: &str) -> String {
+pub(super) fn mailbox(address: &str) -> String {
     let own = address.split_once('@').map(|(own, _)| own).or(address.split_once("/in/").map(|(_, own)| own));
     normalised(own.unwrap_or_default())
 }

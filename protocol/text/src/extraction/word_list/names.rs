@@ -41,6 +41,9 @@ const ENDING_LETTERS: usize = 6;
 const VILLAGE_LETTERS: usize = 9;
 /// Letters from which the ending of an abstract noun rules out a surname.
 const ABSTRACT_LETTERS: usize = 9;
+/// The mail addresses that are read, and the letters from which a word in one is no chance.
+const MAILBOXES: usize = 8;
+const MAILBOX_LETTERS: usize = 5;
 
 /// Hides each name where it stands, and its words everywhere unless they are ordinary. Returns the keys of the words
 /// that are nothing but names.
@@ -54,6 +57,13 @@ pub(super) fn hide(
     let employers: Vec<Vec<String>> = employers.names().map(|name| keys(name)).collect();
     let own = outline.owner.iter().map(String::as_str).chain(further_details(&outline.screened));
     let own: BTreeSet<String> = own.flat_map(keys).collect();
+    // A name that stands in no usual place is mostly in the mail address too.
+    let addresses = outline.screened.split_whitespace().filter(|word| word.contains('@'));
+    let mailboxes: Vec<String> = addresses.take(MAILBOXES).map(owner::mailbox).collect();
+    let is_own = |key: &str| {
+        own.contains(key)
+            || key.len() >= MAILBOX_LETTERS && mailboxes.iter().any(|mailbox| mailbox.contains(key))
+    };
     let (mut barred, mut follows_name) = (BTreeSet::new(), false);
     for at in 0..runs.len() {
         let label =
@@ -83,7 +93,7 @@ pub(super) fn hide(
         let ends_run = |name: &Range<usize>| {
             name.end == run.words.len() && run.words[name.clone()].iter().any(is_marker)
         };
-        follows_name = sure.iter().any(ends_run) && !run.names_product();
+        follows_name = (is_labelled || sure.iter().any(ends_run)) && !run.names_product();
         for (name, is_sure) in
             sure.iter().map(|name| (name, true)).chain(doubtful.iter().map(|name| (name, false)))
         {
@@ -117,7 +127,7 @@ pub(super) fn hide(
             for word in run.words.iter_mut().filter(|word| !word.is_licence) {
                 let is_unknown = word.sense == Sense::Unknown;
                 let is_name = barred.contains(&word.key)
-                    || is_unknown && own.contains(&word.key)
+                    || is_unknown && is_own(&word.key)
                     || is_long_name(word, knowledge);
                 names.extend((is_name && (is_unknown || word.is_obscure)).then(|| word.key.clone()));
                 word.is_hidden = word.is_hidden
