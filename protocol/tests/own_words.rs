@@ -391,6 +391,12 @@ fn a_name_is_none_of_her_words_in_lower_case_or_as_initials() {
         ("Planned the shifts for Turner Construction Ltd.", "shifts", "Turner"),
         ("2011 - 2012: compassion international, kenya", "patients", "compassion international, kenya"),
         ("Was awarded a certificate by the digital computer college.", "certificate", "computer college"),
+        ("Surveyed the flats of vandreli and zorvas for the owners.", "flats", "vandreli, zorvas"),
+        ("Kept the rota in Kronos. Planned all the visits of Fanuc to the plant.", "Kronos", "Fanuc"),
+        ("Repaired the engines in the shed near katni.", "engines", "katni"),
+        ("Surveyed the flats of the south avenue road.", "flats", "south avenue, avenue road"),
+        ("Checked the boilers of india power corporation limited.", "boilers", "power corporation"),
+        ("Skills\nWound Care\nGolden Star Bakery", "wound care", "golden star, star bakery"),
         ("Reported on the budget of the HIV/AIDS Project.", "budget", "HIV, AIDS"),
     ] {
         assert_finds(&words_with(duty), found, missed);
@@ -451,6 +457,19 @@ fn no_proposed_keyword_is_a_name_or_a_personal_detail() {
     let offers = review(cv).offers;
     let all = format!("{} {}", offers.proposed(1), offers.words.as_str()).to_lowercase();
     assert!(all.contains("excel") && !all.contains("zorvex"), "{all}");
+}
+
+#[test]
+fn a_word_that_nothing_vouches_for_waits_for_her_tick() {
+    let offers = review(
+        "Experience\nClerk, 2014 - 2022\nKept the ledger of the firm in order.\nFiled all the letters of the firm.\n\
+        Surveyed the flats of vandreli for the owners.\nSkills\nExcel, Loxone\n\
+        Cleared by the General Department of Criminal Evidence, Farwania, Kuwait.\n",
+    )
+    .offers;
+    let has = |list: &[String], word: &str| list.iter().any(|one| one == word);
+    assert!(has(&offers.keywords, "Loxone") && !has(&offers.keywords, "Farwania"), "{offers:?}");
+    assert!(has(&offers.further, "Farwania") && has(&offers.waiting, "vandreli"), "{offers:?}");
 }
 
 #[test]

@@ -57,12 +57,12 @@ pub struct CvWords {
     pub list: WordList,
     /// Names that no list has and that may be tools, as they are written, the likeliest first.
     pub waiting: Vec<String>,
-    /// The keys of the words that are only names of people, places or organisations.
+    /// The keys of the words that are, or may be, only names of people, places or organisations.
     names: BTreeSet<String>,
 }
 
 impl CvWords {
-    /// Whether a keyword has a word that the CV uses as a name.
+    /// Whether a keyword has a word that the CV uses as a name, or that nothing shows to be something else.
     pub fn has_name(&self, keyword: &str) -> bool {
         wording::words(keyword).any(|word| self.names.contains(&word.key()))
     }
@@ -75,12 +75,18 @@ pub fn cv_words(text: &str, employers: &Employers, vocabulary: &Vocabulary) -> C
     let mut runs = runs::of(&outline, &mut knowledge);
     knowledge.learn_usage(&runs);
     letters::hide(&mut runs);
-    let names = names::hide(&mut runs, &outline, employers, &knowledge);
-    let (mut terms, mut waiting) = (BTreeMap::new(), Vec::new());
+    let mut names = names::hide(&mut runs, &outline, employers, &knowledge);
+    let (mut terms, mut waiting, mut beside_tools) = (BTreeMap::new(), Vec::new(), BTreeSet::<&str>::new());
     for (at, run) in runs.iter().enumerate() {
-        let is_tool = is_in_tools(&runs, at);
+        let (items, products) = list_around(&runs, at);
+        let is_tool = run.words.len() <= TOOL_WORDS && items >= LIST_ITEMS && products >= LIST_PRODUCTS;
+        let has_tools = products > usize::from(run.words.len() <= ITEM_WORDS && run.names_product());
+        if products > 0 && run.words.len() <= ITEM_WORDS {
+            beside_tools
+                .extend(run.words.iter().filter(|word| !word.is_hidden).map(|word| word.key.as_str()));
+        }
         let reasons: Vec<bool> = (0..run.words.len())
-            .map(|at| !run.words[at].is_hidden && (is_tool || has_reason(run, at, &knowledge)))
+            .map(|at| !run.words[at].is_hidden && (is_tool || has_reason(run, at, has_tools, &knowledge)))
             .collect();
         for term in cut(run, &reasons, &knowledge) {
             let is_rare = term.iter().any(|word| word.sense != Sense::Ordinary && !word.is_lower());
@@ -98,6 +104,15 @@ pub fn cv_words(text: &str, employers: &Employers, vocabulary: &Vocabulary) -> C
         wait(run, &reasons, &mut waiting);
     }
     let published: BTreeSet<&str> = terms.keys().flatten().copied().collect();
+    // In other languages, the lists lack too many ordinary words for this.
+    let doubtful = runs.iter().flat_map(|run| &run.words).filter(|word| {
+        let key = word.key.as_str();
+        outline.language == "en"
+            && is_doubtful(word)
+            && !published.contains(key)
+            && !beside_tools.contains(key)
+    });
+    names.extend(doubtful.map(|word| word.key.clone()));
     waiting.retain(|(name, _): &(String, u32)| {
         wording::words(name).any(|word| !published.contains(&*word.key()))
     });
@@ -109,27 +124,38 @@ pub fn cv_words(text: &str, employers: &Employers, vocabulary: &Vocabulary) -> C
     }
 }
 
-/// Whether a run is a short item of a list that has known products.
-fn is_in_tools(runs: &[Run<'_>], at: usize) -> bool {
-    if runs[at].words.len() > TOOL_WORDS || runs[at].is_entry {
-        return false;
-    }
+/// Whether a word is written as a name, and no list says what else it is.
+fn is_doubtful(word: &Token<'_>) -> bool {
+    word.sense == Sense::Unknown
+        && !word.is_stop
+        && !word.is_lower()
+        && word.text.chars().all(char::is_alphabetic)
+}
+
+/// The numbers of short items and of known products around a run. An entry and a list of customers have none.
+fn list_around(runs: &[Run<'_>], at: usize) -> (usize, usize) {
     let is_near = |run: &&Run<'_>| run.list == runs[at].list;
     let before = runs[..at].iter().rev().take(LIST_REACH).take_while(is_near);
     let near = before.chain(runs[at..].iter().take(LIST_REACH).take_while(is_near));
     let mut items: Vec<&Run<'_>> = near.collect();
-    if !runs[at].is_listed && items.iter().flat_map(|run| &run.words).any(|word| word.is_in(CUSTOMERS)) {
-        return false;
+    let is_customer = |word: &Token<'_>| word.is_in(CUSTOMERS);
+    if runs[at].is_entry || !runs[at].is_listed && items.iter().any(|run| run.words.iter().any(is_customer)) {
+        return (0, 0);
     }
     items.retain(|run| run.words.len() <= ITEM_WORDS);
     let products = items.iter().filter(|run| run.names_product()).map(|run| &run.words[0].key);
-    items.len() >= LIST_ITEMS && products.collect::<BTreeSet<_>>().len() >= LIST_PRODUCTS
+    (items.len(), products.collect::<BTreeSet<_>>().len())
 }
 
-fn has_reason(run: &Run<'_>, at: usize, knowledge: &Knowledge<'_>) -> bool {
+/// `has_tools` says that its list names another product.
+fn has_reason(run: &Run<'_>, at: usize, has_tools: bool, knowledge: &Knowledge<'_>) -> bool {
     let word = &run.words[at];
     let next = run.words.get(at + 1).filter(|_| !run.is_entry && word.is_acronym());
-    word.sense != Sense::Unknown
+    let is_used = || run.words[..at].iter().rev().take(TOOL_WORDS).any(|word| word.is_in(BEFORE_TOOL));
+    word.sense != Sense::Unknown && !word.is_obscure
+        || word.is_obscure
+            && !run.is_entry
+            && (run.is_listed || has_tools || word.text.contains('&') || is_used())
         || word.is_licence
         || knowledge.is_written_small(word)
         || next.is_some_and(|next| next.is_in(AFTER_TOOL))
@@ -138,18 +164,17 @@ fn has_reason(run: &Run<'_>, at: usize, knowledge: &Knowledge<'_>) -> bool {
 
 /// The terms of a run. Two capitalised words, or two of an entry, may be a name. They stay together only for a reason.
 fn cut<'r, 't>(run: &'r Run<'t>, reasons: &[bool], knowledge: &Knowledge<'_>) -> Vec<&'r [Token<'t>]> {
-    let is_item = run.is_listed && !run.is_entry && run.words.len() <= ITEM_WORDS;
     let belong = |first: &Token<'_>, second: &Token<'_>| {
-        if names::is_institution(second) {
+        if names::is_marker(second) && !second.is_person {
             return knowledge.is_in_label(first, second);
         }
         !run.is_entry && (first.is_lower() || second.is_lower())
-            || is_item
             || titles::is_noise(first.text) && !first.is_letter()
             || first.is_product && second.is_product && second.gap == Gap::Joint
             || second.is_person
             || first.is_licence && second.is_licence
-            || !run.is_entry && (second.gap == Gap::Joint || first.sense == Sense::Product)
+            || !run.is_entry
+                && (second.gap == Gap::Joint || first.sense == Sense::Product && !first.is_obscure)
             || knowledge.is_pair(first, second)
     };
     let (mut terms, mut start) = (Vec::new(), 0);
@@ -181,7 +206,7 @@ fn wait(run: &Run<'_>, reasons: &[bool], waiting: &mut Vec<(String, u32)>) {
         let is_used = name[0] > 0 && run.words[name[0] - 1].is_in(BEFORE_TOOL);
         let is_code = words.iter().any(|word| word.text.chars().skip(1).any(char::is_uppercase));
         // A sentence's first word has a capital anyway.
-        let is_name = is_code || name[0] > 0 && !words[0].is_lower();
+        let is_name = is_code || name[0] > 0;
         let is_item = run.is_listed && run.words.len() <= ITEM_WORDS;
         // `Pastel Accounting`, on a line of its own
         let is_line = run.mark.is_empty()

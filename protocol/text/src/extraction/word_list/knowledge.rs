@@ -37,7 +37,9 @@ const ACRONYM_LETTERS: usize = 4;
 const GERMAN_NOUNS: &str =
     "ung ungen ion ionen keit keiten heit heiten schaft ik ie ien ment nis nisse tat taten wesen ismus";
 /// Endings of English words that few names have.
-const ENGLISH_ENDINGS: &str = "ion ment ing ed ic al ity ness ive ance ence er or ly able ist ism ogy s";
+const ENGLISH_ENDINGS: &str = "ion ment ing ed ic al ity ness ive ance ence er or ly able ist ism ogy";
+/// A shorter piece of the word vectors is as often a syllable of a name.
+const PIECE_LETTERS: usize = 4;
 /// Endings of participles and past tenses that have a gender in the Romance languages and in Polish.
 const GENDERED: &str = "é ée ado ada ido ida ato ata ito ita uto uta łem łam";
 
@@ -127,17 +129,17 @@ impl<'v> Knowledge<'v> {
             let is_sentence = list.iter().any(|run| run.words.len() > ITEM_WORDS)
                 && words().any(|word| word.is_stop)
                 && !words().all(Token::is_lower);
-            // Beside one name, a word in lower case is often another.
-            let has_names = is_sentence && self.language == "en" && speaks_of_names(list);
-            let is_word = |word: &&Token<'_>| {
-                word.is_lower()
-                    && !is_place(word.text)
-                    && (!has_names
-                        || word.sense == Sense::Ordinary
-                        || ENGLISH_ENDINGS.split(' ').any(|end| word.text.ends_with(end)))
-            };
-            let small = words().filter(|word| is_sentence && is_word(word));
-            self.small.extend(small.map(|word| word.key.clone()));
+            let has_names = is_sentence && speaks_of_names(list);
+            for run in list.iter().filter(|_| is_sentence) {
+                for (at, word) in run.words.iter().enumerate().filter(|(_, word)| word.is_lower()) {
+                    let has_article = at > 0 && run.words[at - 1].is_in("a an the");
+                    if !is_place(word.text)
+                        && (self.language != "en" || seems_english(word, has_article, has_names))
+                    {
+                        self.small.insert(word.key.clone());
+                    }
+                }
+            }
             let pairs = list.iter().flat_map(|run| run.words.windows(2)).filter(|pair| pair[1].is_lower());
             self.pairs.extend(pairs.map(|pair| (pair[0].key.clone(), pair[1].key.clone())));
         }
@@ -261,6 +263,17 @@ impl<'v> Knowledge<'v> {
         };
         is_listed(word) && self.vocabulary.about(word).iter().any(names_it)
     }
+}
+
+/// Whether a word in lower case shows that it is no name. Beside one name it is often another, so it needs more.
+fn seems_english(word: &Token<'_>, has_article: bool, has_names: bool) -> bool {
+    let singular = word.text.strip_suffix('s').unwrap_or(word.text);
+    let has_ending =
+        ENGLISH_ENDINGS.split(' ').any(|end| word.text.ends_with(end) || singular.ends_with(end));
+    let is_common = || singular.len() >= PIECE_LETTERS && linking::is_piece(&plain(singular));
+    word.sense == Sense::Ordinary
+        || word.text.starts_with(char::is_numeric)
+        || (has_ending || !has_names && (has_article || is_common())) && !place::is_name(word.text)
 }
 
 /// A word as the lists have it.

@@ -119,11 +119,7 @@ pub(super) fn hide(
         let is_tool = |run: &&Run<'_>| run.names_product() && !run.words.iter().any(|word| word.is_person);
         let has_tools = list.iter().filter(is_tool).count() > 1;
         for run in list {
-            let is_caption = run.is_entry && !has_tools && !run.words.iter().any(|word| word.is_person);
-            let is_alone = is_caption && run.words.len() == 1;
-            // `NIIT`, but not `Windows XP`
-            let is_bare =
-                is_caption && run.words.iter().all(|word| word.is_obscure || word.sense == Sense::Unknown);
+            let is_alone = run.is_entry && !has_tools && matches!(&run.words[..], [word] if !word.is_person);
             for word in run.words.iter_mut().filter(|word| !word.is_licence) {
                 let is_unknown = word.sense == Sense::Unknown;
                 let is_name = barred.contains(&word.key)
@@ -133,7 +129,6 @@ pub(super) fn hide(
                 word.is_hidden = word.is_hidden
                     || is_name
                     || word.is_in(ONLY_FORMS)
-                    || is_bare && word.is_obscure
                     // Beside a job's dates, `Reading` and `Ajax` are towns.
                     || (is_unknown || is_alone) && is_place(word.text);
             }
@@ -246,12 +241,12 @@ fn after_title(run: &Run<'_>, name: &Range<usize>) -> Range<usize> {
     name.start + title.map_or(0, |last| last + 1)..name.end
 }
 
-fn is_marker(word: &Token<'_>) -> bool {
+pub(super) fn is_marker(word: &Token<'_>) -> bool {
     word.is_in(MARKERS) || word.is_in(INSTITUTIONS) || word.is_in(LEGAL_FORMS) && !word.is_in(NO_MARKERS)
 }
 
 /// In the plural it names no single one.
-pub(super) fn is_institution(word: &Token<'_>) -> bool {
+fn is_institution(word: &Token<'_>) -> bool {
     is_among(INSTITUTIONS, &plain(word.text)) || word.is_in(ONLY_FORMS)
 }
 
