@@ -480,7 +480,7 @@ pub enum Reading {
     All(Vec<Reading>),
     Any(Vec<Reading>),
     Not(Box<Reading>),
-    Term(ReadTerm),
+    Term(Box<ReadTerm>),
 }
 
 /// How one term of a search was read.
