@@ -17,6 +17,8 @@ use super::{
 const COMMON: u32 = if cfg!(test) { 4 } else { 32 };
 /// Common words whose sets are kept, for a bit a person each.
 const COMMON_MAX: usize = if cfg!(test) { 3 } else { 1024 };
+/// Words that are looked through at once for a part of a word.
+const PAGE_WORDS: usize = if cfg!(test) { 2 } else { 32 };
 
 /// Words, and where they are looked for.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -66,7 +68,7 @@ impl Dictionaries {
 struct Dictionary {
     fields: KeyFields,
     /// Each on a line. Looking for a part of a word takes far longer in tantivy's dictionary.
-    lines: String,
+    pages: Vec<Box<str>>,
     common: HashMap<Box<str>, Bits>,
 }
 
@@ -83,7 +85,8 @@ impl Dictionary {
                 frequent.push((Reverse(people), Box::<str>::from(word)));
             }
         }
-        lines.shrink_to_fit();
+        let lines = Vec::from_iter(lines.lines());
+        let pages = lines.chunks(PAGE_WORDS).map(|page| page.join("\n").into()).collect();
         frequent.sort_unstable();
         let mut common = HashMap::new();
         for (_, word) in frequent.into_iter().take(COMMON_MAX) {
@@ -91,7 +94,7 @@ impl Dictionary {
             lists.add_term(word.as_bytes(), &mut found)?;
             common.insert(word, found);
         }
-        Ok(Dictionary { fields, lines, common })
+        Ok(Dictionary { fields, pages, common })
     }
 
     /// Adds the documents that meet a key. A pair meets a star without a space only if one of its words does, so such a star
@@ -127,13 +130,9 @@ impl Dictionary {
         self.common.get(word).map(|documents| found.add(documents)).is_some()
     }
 
+    /// The words that contain a part, among others.
     fn containing<'a>(&'a self, part: &'a str) -> impl Iterator<Item = &'a str> {
-        let mut rest = self.lines.as_str();
-        std::iter::from_fn(move || {
-            let start = rest[..rest.find(part)?].rfind('\n').map_or(0, |end| end + 1);
-            let (word, after) = rest[start..].split_once('\n')?;
-            rest = after;
-            Some(word)
-        })
+        // `contains` uses SIMD, and `find` does not.
+        self.pages.iter().filter(move |page| page.contains(part)).flat_map(|page| page.lines())
     }
 }
