@@ -192,10 +192,16 @@ fn a_certificate_moves_once_to_the_account_that_its_holder_named_and_keeps_name_
 
 #[test]
 fn a_certificate_without_a_status_or_an_address_does_not_move() {
-    let changes: [fn(&mut PickupRecord); 2] = [|record| record.status = false, |record| record.email.clear()];
+    let changes: [fn(&mut OpenHome); 2] = [
+        |own| {
+            std::fs::write(own.home.dir().join("config.toml"), "[issuer]\nname = 'Sample Guild'").unwrap();
+            revise(own, |record| record.status = false);
+        },
+        |own| revise(own, |record| record.email.clear()),
+    ];
     for change in changes {
         let (_dir, mut own) = office(100, Format::Jcs);
-        revise(&mut own, change);
+        change(&mut own);
         let held = collect(&mut own);
         assert!(!release(&mut own, &held, 1, 2));
     }
