@@ -82,8 +82,7 @@ pub fn cv_words(text: &str, employers: &Employers, vocabulary: &Vocabulary) -> C
         let is_tool = run.words.len() <= TOOL_WORDS && items >= LIST_ITEMS && products >= LIST_PRODUCTS;
         let has_tools = products > usize::from(run.words.len() <= ITEM_WORDS && run.names_product());
         if products > 0 && run.words.len() <= ITEM_WORDS {
-            beside_tools
-                .extend(run.words.iter().filter(|word| !word.is_hidden).map(|word| word.key.as_str()));
+            beside_tools.extend(run.words.iter().map(|word| word.key.as_str()));
         }
         let reasons: Vec<bool> = (0..run.words.len())
             .map(|at| !run.words[at].is_hidden && (is_tool || has_reason(run, at, has_tools, &knowledge)))

@@ -270,10 +270,11 @@ fn seems_english(word: &Token<'_>, has_article: bool, has_names: bool) -> bool {
     let singular = word.text.strip_suffix('s').unwrap_or(word.text);
     let has_ending =
         ENGLISH_ENDINGS.split(' ').any(|end| word.text.ends_with(end) || singular.ends_with(end));
-    let is_common = || singular.len() >= PIECE_LETTERS && linking::is_piece(&plain(singular));
+    let is_common = singular.len() >= PIECE_LETTERS && linking::is_piece(&plain(singular));
     word.sense == Sense::Ordinary
         || word.text.starts_with(char::is_numeric)
-        || (has_ending || !has_names && (has_article || is_common())) && !place::is_name(word.text)
+        || (has_ending || is_common && singular != word.text || !has_names && (has_article || is_common))
+            && !place::is_name(word.text)
 }
 
 /// A word as the lists have it.
