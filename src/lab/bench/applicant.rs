@@ -31,15 +31,18 @@ pub(super) fn read_in(year: Option<u16>, text: &str, vocabulary: &Vocabulary) ->
     read.map(|cv| ProfileDraft::of_cv(&cv, vocabulary)).unwrap_or_default()
 }
 
-/// The summary of a draft with these own words; `None` without any claim.
-pub(super) fn summary(draft: &ProfileDraft, words: OwnWords, vocabulary: &Vocabulary) -> Option<Summary> {
+/// The summary of a draft, with these own words and its list if she confirms any; `None` without any claim.
+pub(super) fn summary(
+    draft: &ProfileDraft,
+    words: Option<OwnWords>,
+    vocabulary: &Vocabulary,
+) -> Option<Summary> {
     let key = SecretKey::from_seed([1; 32]);
     let mut selection = Selection::new(&[], &draft.claims(), vocabulary, &key);
-    // Whoever confirms no words publishes no list either.
-    if !words.is_empty() {
+    if let Some(words) = words {
         selection.set_word_list(draft.word_list());
+        selection.set_words(words);
     }
-    selection.set_words(words);
     selection.set_particulars(Particulars {
         experience: draft.experience.as_ref().map(|one| one.value),
         education: draft.education.as_ref().map(|one| one.value),

@@ -11,9 +11,7 @@ use std::{
 };
 
 use knackmesh_node::search::typed::Part;
-use knackmesh_protocol::{
-    id::Id, keywords::OwnWords, linking::Linker, summary::Summary, titles, vocabulary::Vocabulary,
-};
+use knackmesh_protocol::{id::Id, linking::Linker, summary::Summary, titles, vocabulary::Vocabulary};
 use serde::{Deserialize, Serialize};
 
 use super::{
@@ -55,12 +53,11 @@ impl Confirming {
     /// The summary of the person in this place of a collection.
     fn summary(self, at: usize, draft: &ProfileDraft, vocabulary: &Vocabulary) -> Option<Summary> {
         let words = match self.titles {
-            _ if at % 2 >= self.of_two => OwnWords::default(),
             1 => draft.words(vocabulary),
             2.. if draft.is_typed => draft.words(vocabulary),
             titles => draft.offers.proposed(titles),
         };
-        applicant::summary(draft, words, vocabulary)
+        applicant::summary(draft, (at % 2 < self.of_two).then_some(words), vocabulary)
     }
 }
 

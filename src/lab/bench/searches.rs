@@ -153,7 +153,7 @@ impl People {
             let bytes = fs::read(file).map_err(|e| unusable(file, e))?;
             let cv = without_placeholders(&document::read(&bytes).map_err(|e| unusable(file, e))?.text);
             let draft = applicant::read(&cv, vocabulary);
-            let summary = applicant::summary(&draft, draft.words(vocabulary), vocabulary);
+            let summary = applicant::summary(&draft, Some(draft.words(vocabulary)), vocabulary);
             let content = summary.as_ref().map(Summary::content);
             profiles.push(ProfileRow {
                 file: name(file),

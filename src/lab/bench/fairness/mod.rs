@@ -181,7 +181,7 @@ fn audit_file(path: &Path, file: &str, seed: u64, vocabulary: &Vocabulary) -> Re
 
 /// A person's points with the default profile.
 fn score(person: &ProfileDraft, query: &Query, vocabulary: &Vocabulary) -> i64 {
-    let summary = applicant::summary(person, person.words(vocabulary), vocabulary);
+    let summary = applicant::summary(person, Some(person.words(vocabulary)), vocabulary);
     summary.map_or(0, |own| {
         ranking::score(query, &own, &ranking::stated_for_anyone(&own), vocabulary, now()).points
     })
