@@ -186,6 +186,9 @@ test("the school awards its certificate to her name, and she collects it and clo
   await search(COURSE);
   assert.equal(await employer.locator(".match").count(), 0, "nothing is published without her");
   await follow(nurse, "Review and publish");
+  const proof = nurse.getByRole("checkbox", { name: /show as verified at once/ });
+  assert.equal(await proof.isChecked(), false, "a profile for everybody has only the proofs that she ticks");
+  await proof.check();
   await publish(COURSE);
   assert.match(await read(employer, "found-by-certificate"), /Certificate from an issuer that you have not verified.*Ward Management Certificate/s);
 });
