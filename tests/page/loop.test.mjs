@@ -289,6 +289,8 @@ test("they finish, and the employer's search finds her by what she earned, prove
 
   await search(EARNED);
   assert.equal(await employer.locator(".match").count(), 0);
+  // The award may have arrived in the live part of a page whose banner is older.
+  await until(nurse, nurse.getByRole("link", { name: "Review and publish" }));
   await follow(nurse, "Review and publish");
   await nurse.getByText("For how long, and more").click();
   await nurse.getByText("Who gets your certificates?").first().click();
